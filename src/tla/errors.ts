@@ -1,0 +1,40 @@
+/** Errors in a TLA+ specification. Each message is one line, and `place` says where the cause stands. */
+import type { SourceLocation } from "../spec/call-site.ts";
+import { SpecError } from "../spec/errors.ts";
+
+export type Place = SourceLocation;
+
+/** Why a specification is refused before the search. */
+export type Refusal = "syntax" | "meaning" | "config" | "unsupported" | "assumption";
+
+/** The specification cannot be checked. The message does not repeat the place. */
+export class TlaError extends SpecError {
+  override readonly name = "TlaError";
+  readonly refusal: Refusal;
+  readonly place: Place;
+  constructor(refusal: Refusal, place: Place, message: string) {
+    super(message);
+    this.refusal = refusal;
+    this.place = place;
+  }
+}
+
+export function unsupported(place: Place, construct: string, remedy = ""): TlaError {
+  return new TlaError("unsupported", place, `${construct} is not supported${remedy && `; ${remedy}`}`);
+}
+
+/** An expression has no value, such as `Head(<<>>)`, or an `Assert` is false. */
+export class NoValue extends Error {
+  override readonly name = "NoValue";
+  /** The innermost expression that failed. It is set before the error leaves a compiled formula. */
+  place: Place | null = null;
+  readonly isAssertion: boolean;
+  constructor(message: string, isAssertion = false) {
+    super(message);
+    this.isAssertion = isAssertion;
+  }
+}
+
+export function fail(message: string): never {
+  throw new NoValue(message);
+}

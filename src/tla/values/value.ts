@@ -1,0 +1,81 @@
+/**
+ * The values of TLA+ as they stand in a state or within another value. They never change. Each value has one form: a
+ * set has its members in TLC's order (order.ts), and tuples and records are functions.
+ */
+export type Value = boolean | number | Atom | FiniteSet | Mapping;
+
+/** A string or a model value. There is one object for each (names.ts), so `===` compares them. */
+export class Atom {
+  readonly text: string;
+  readonly isModelValue: boolean;
+  /** Position in TLC's order. */
+  readonly rank: number;
+  /** The number of the symmetry set that has this model value, or -1. */
+  orbit = -1;
+
+  constructor(text: string, isModelValue: boolean, rank: number) {
+    this.text = text;
+    this.isModelValue = isModelValue;
+    this.rank = rank;
+  }
+}
+
+export class FiniteSet {
+  /** Sorted, each once. */
+  declare readonly members: readonly Value[];
+  /** A cache of stored.ts. */
+  declare stored: unknown;
+
+  constructor(members: readonly Value[]) {
+    this.members = members;
+    this.stored = undefined;
+  }
+}
+
+/** A function with a finite domain. */
+export class Mapping {
+  /** Sorted. Null exactly if the domain is 1..n for some n from 0: the function is a sequence. */
+  declare readonly keys: readonly Value[] | null;
+  declare readonly values: readonly Value[];
+  /** A cache of stored.ts. */
+  declare stored: unknown;
+
+  constructor(keys: readonly Value[] | null, values: readonly Value[]) {
+    this.keys = keys;
+    this.values = values;
+    this.stored = undefined;
+  }
+}
+
+export const EMPTY_SET = new FiniteSet([]);
+export const EMPTY_TUPLE = new Mapping(null, []);
+
+export function tupleOf(values: readonly Value[]): Mapping {
+  return new Mapping(null, values);
+}
+
+/** Returns the function with these keys, which are sorted. */
+export function mappingOf(keys: readonly Value[], values: readonly Value[]): Mapping {
+  const count = keys.length;
+  return new Mapping(count === 0 || (keys[0] === 1 && keys[count - 1] === count) ? null : keys, values);
+}
+
+export function keysOf({ keys, values }: Mapping): readonly Value[] {
+  return keys ?? values.map((_, at) => at + 1);
+}
+
+export function isString(value: unknown): value is Atom & { readonly isModelValue: false } {
+  return value instanceof Atom && !value.isModelValue;
+}
+
+export function isModelValue(value: unknown): value is Atom & { readonly isModelValue: true } {
+  return value instanceof Atom && value.isModelValue;
+}
+
+/** Whether a member of a symmetry set occurs in a value. */
+export function hasSymmetric(value: Value): boolean {
+  if (typeof value !== "object") return false;
+  if (value instanceof Atom) return value.orbit >= 0;
+  if (value instanceof FiniteSet) return value.members.some(hasSymmetric);
+  return value.values.some(hasSymmetric) || (value.keys?.some(hasSymmetric) ?? false);
+}
