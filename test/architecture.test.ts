@@ -57,6 +57,7 @@ type Layer =
   | "engine"
   | "walk"
   | "conform"
+  | "tla"
   | "search"
   | "report"
   | "viewer"
@@ -70,7 +71,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(spec|engine|walk|conform|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(spec|tla|engine|walk|conform|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -83,6 +84,7 @@ const FORMATS = "src/formats.ts";
 const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   formats: [],
   spec: ["src/spec/", "immutable"],
+  tla: ["src/tla/", "src/spec/", "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
   walk: ["src/walk/", "src/engine/", "src/spec/", "immutable"],
@@ -133,6 +135,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   check: [
     FORMATS,
     "src/check/",
+    "src/tla/",
     "src/search/",
     "src/walk/",
     "src/engine/",

@@ -25,6 +25,7 @@ import {
   SpecError,
   takeBrokenRule,
   takeFailedAssertion,
+  UnsupportedError,
 } from "../spec/errors.ts";
 import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
@@ -112,6 +113,7 @@ function call<T>(
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
   for (const source of sources) source.close();
   const broken = takeBrokenRule();
+  if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
   if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
   return made;
 }

@@ -1,5 +1,5 @@
 /** From what was thrown while a model was searched to what is told of it. */
-import { callSite } from "../spec/call-site.ts";
+import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import { EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { CheckpointError } from "./checkpoint.ts";
@@ -16,7 +16,8 @@ export function failureOf(error: unknown, model: Model | null): SearchFailure {
     return { kind, message: error.message, action: null, location };
   }
   if (error instanceof RuleError) return { kind: "rule", message: error.message, ...culpritOf(error, model) };
-  if (error instanceof SpecError) return { kind: "spec", message: error.message, ...nowhere };
+  if (error instanceof SpecError)
+    return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };
   if (error instanceof CheckpointError || error instanceof StorageError || error instanceof AddressSpaceError)
     return { kind: "system", message: error.message, ...nowhere };
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);

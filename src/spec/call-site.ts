@@ -14,9 +14,30 @@ export const COPY = "?copy";
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
 const IMMUTABLE = "/node_modules/immutable/";
 
+let placed: SourceLocation | null = null;
+
+/** Gives a place to all that `declare` declares. A spec in another language than JavaScript is in no stack. */
+export function placing<T>({ file, line, column }: SourceLocation, declare: () => T): T {
+  const outer = placed;
+  placed = { file, line, column };
+  try {
+    return declare();
+  } finally {
+    placed = outer;
+  }
+}
+
+/** Returns the place that an error has as its field `at`, or null. */
+export function ownPlaceOf(thrown: unknown): SourceLocation | null {
+  const at = thrown instanceof Error ? (thrown as { at?: SourceLocation | null }).at : null;
+  return typeof at?.file === "string" ? { file: at.file, line: at.line, column: at.column } : null;
+}
+
 /** The first place in a spec that a stack names, or null: by default the place from which the caller was called. */
-export function callSite(error = new Error()): SourceLocation | null {
-  for (const line of error.stack?.split("\n").slice(1) ?? []) {
+export function callSite(error?: Error): SourceLocation | null {
+  const known = error === undefined ? placed : ownPlaceOf(error);
+  if (known !== null) return known;
+  for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
     // `at name (place)` or `at place`. A path may have brackets; `<anonymous>` is no path.
     const match = /(?:\(|^at (?:async )?)((?:file:\/\/|\/)[^<>]*?):(\d+):(\d+)\)?$/.exec(line.trim());
     if (match === null) continue;

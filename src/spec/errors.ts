@@ -9,6 +9,16 @@ export class SpecError extends Error {
   override readonly name: string = "SpecError";
 }
 
+/** The spec uses something that dscheck cannot evaluate. That ends a run without a verdict, whenever it is found. */
+export class UnsupportedError extends SpecError {
+  override readonly name = "UnsupportedError";
+  readonly at: SourceLocation | null;
+  constructor(message: string, at: SourceLocation | null) {
+    super(message);
+    this.at = at;
+  }
+}
+
 /** A parameter value is unknown, of the wrong type or out of range. */
 export class ParameterError extends SpecError {
   override readonly name = "ParameterError";

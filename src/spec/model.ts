@@ -233,6 +233,16 @@ export class Model {
     return set;
   }
 
+  /** Ids whose names are given, as those of model values in TLA+. @internal */
+  namedIds(name: string, members: readonly string[], isOrdered: boolean): IdSet {
+    const ids = members.map((member, at) =>
+      isOrdered ? new OrderedId(name, at + 1, member) : new ModelValue(name, at, member),
+    );
+    const set = new IdSet<Id>(name, this.idSets.length, ids, isOrdered);
+    this.#addIds(set);
+    return set;
+  }
+
   // --- state variables ---------------------------------------------------------------------------
 
   /** A variable with one value in the whole system, which any action may read. */
