@@ -11,11 +11,11 @@ export type Refusal = "syntax" | "meaning" | "config" | "unsupported" | "assumpt
 export class TlaError extends SpecError {
   override readonly name = "TlaError";
   readonly refusal: Refusal;
-  readonly place: Place;
+  readonly at: Place;
   constructor(refusal: Refusal, place: Place, message: string) {
     super(message);
     this.refusal = refusal;
-    this.place = place;
+    this.at = place;
   }
 }
 
@@ -27,7 +27,7 @@ export function unsupported(place: Place, construct: string, remedy = ""): TlaEr
 export class NoValue extends Error {
   override readonly name = "NoValue";
   /** The innermost expression that failed. It is set before the error leaves a compiled formula. */
-  place: Place | null = null;
+  at: Place | null = null;
   readonly isAssertion: boolean;
   constructor(message: string, isAssertion = false) {
     super(message);

@@ -20,3 +20,28 @@ export interface Native {
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
 }
+
+/** An operator whose parameters are all values is written as a function alone. */
+export type Entry = ((this: Host, ...args: Result[]) => Result) | Omit<Native, "name">;
+
+export interface LibraryModule {
+  /** Whether it comes with TLA+ itself. */
+  readonly isStandard?: boolean;
+  readonly extended?: readonly string[];
+  readonly operators?: Readonly<Record<string, Entry>>;
+  /** The operators that TLC computes in Java, whatever a file of the module says. */
+  readonly overridden?: string;
+  /** By the reason: operators that are refused where they are used, each with the arities of its parameters, `Op/020`. */
+  readonly refused?: Readonly<Record<string, string>>;
+}
+
+/** Declares an operator that takes operators. */
+export function taking<const Arities extends readonly number[]>(
+  arities: Arities,
+  run: (
+    this: Host,
+    ...args: { -readonly [At in keyof Arities]: Arities[At] extends 0 ? Result : Callback }
+  ) => Result,
+): Entry {
+  return { arities, run: run as unknown as Native["run"] };
+}

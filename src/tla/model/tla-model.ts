@@ -31,7 +31,10 @@ export interface TlaModel {
   readonly actions: readonly TlaAction[];
   /** Compiles a term of one state. The function takes the values of `free` in the same order. */
   stateFunction(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => Value;
-  statePredicate(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => boolean;
+  statePredicate(
+    term: Term,
+    free?: readonly Local[],
+  ): (state: StateView, values?: readonly Value[]) => boolean;
   stepPredicate(
     term: Term,
     free?: readonly Local[],

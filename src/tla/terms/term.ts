@@ -8,7 +8,7 @@ import type { Value } from "../values/value.ts";
 
 export interface Variable {
   readonly name: string;
-  /** Position among the variables of the specification. */
+  /** Position among the variables of the specification. Mapped variables of instances come after them. */
   readonly index: number;
   readonly place: Place;
 }
@@ -63,7 +63,15 @@ export type Term = { readonly place: Place } & (
   | { readonly kind: "variable"; readonly variable: Variable }
   | { readonly kind: "local"; readonly local: Local; readonly args: readonly Term[] }
   | { readonly kind: "call"; readonly definition: Definition; readonly args: readonly Term[] }
-  | { readonly kind: "operator"; readonly operator: Operator; readonly args: readonly Term[] }
+  | {
+      readonly kind: "operator";
+      readonly operator: Operator;
+      readonly args: readonly Term[];
+      /** Of ENABLED, WF and SF in an instance: its mapped variables, whose next values are free. */
+      readonly own?: readonly Variable[];
+    }
+  /** A variable of an instantiated module. The one argument is the term that is substituted for it. */
+  | { readonly kind: "mapped"; readonly variable: Variable; readonly args: readonly Term[] }
   /** An operator of a standard or community module that is computed in TypeScript. */
   | { readonly kind: "native"; readonly native: Native; readonly args: readonly Term[] }
   | {
@@ -93,6 +101,11 @@ export type TermOf<Kind extends Term["kind"]> = Extract<Term, { readonly kind: K
 
 export function operation(operator: Operator, args: readonly Term[], place: Place): Term {
   return { kind: "operator", operator, args, place };
+}
+
+/** Returns `ENABLED <<A>>_v` for `WF_v(A)` or `SF_v(A)`. */
+export function enablingOf(fairness: TermOf<"operator">): Term {
+  return { ...fairness, operator: "ENABLED", args: [operation("<<A>>_v", fairness.args, fairness.place)] };
 }
 
 export function isOperation<const O extends Operator>(

@@ -10,6 +10,10 @@ export class Atom {
   readonly isModelValue: boolean;
   /** Position in TLC's order. */
   readonly rank: number;
+  /** A cache of text.ts. */
+  written: string | undefined;
+  /** The code of the letter that gives a model value its type, as in `a_1`; else 0. */
+  readonly type: number;
   /** The number of the symmetry set that has this model value, or -1. */
   orbit = -1;
 
@@ -17,18 +21,19 @@ export class Atom {
     this.text = text;
     this.isModelValue = isModelValue;
     this.rank = rank;
+    this.type = isModelValue && text.length > 2 && text[1] === "_" ? text.charCodeAt(0) : 0;
   }
 }
 
 export class FiniteSet {
   /** Sorted, each once. */
   declare readonly members: readonly Value[];
-  /** A cache of stored.ts. */
-  declare stored: unknown;
+  /** A cache of text.ts. */
+  declare text: string | undefined;
 
   constructor(members: readonly Value[]) {
     this.members = members;
-    this.stored = undefined;
+    this.text = undefined;
   }
 }
 
@@ -37,13 +42,13 @@ export class Mapping {
   /** Sorted. Null exactly if the domain is 1..n for some n from 0: the function is a sequence. */
   declare readonly keys: readonly Value[] | null;
   declare readonly values: readonly Value[];
-  /** A cache of stored.ts. */
-  declare stored: unknown;
+  /** A cache of text.ts. */
+  declare text: string | undefined;
 
   constructor(keys: readonly Value[] | null, values: readonly Value[]) {
     this.keys = keys;
     this.values = values;
-    this.stored = undefined;
+    this.text = undefined;
   }
 }
 

@@ -1,0 +1,266 @@
+/**
+ * Writes the JavaScript that finds the states which satisfy an action or an initial predicate, as TLC does: from left to
+ * right, where `x' = e` assigns if x' has no value yet. Each way to satisfy the formula gives a state, so a guard `P \/ Q`
+ * gives the same state twice if both hold. Once all variables have values, the remaining conjuncts are only tested.
+ *
+ * In the code `s` is the state and `n` the one that is built; for an initial predicate they are the same. `return true` ends
+ * the search. The parameter `then` holds the statements to run for each solution.
+ */
+import { factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
+import { expand } from "../terms/substitute.ts";
+import {
+  isOperation,
+  type Local,
+  localsOf,
+  operation,
+  type Term,
+  type TermOf,
+  type Variable,
+} from "../terms/term.ts";
+import { appliesItself, armsOf, ExpressionWriter, isFunctionTerm, meant, NO_ARM } from "./expressions.ts";
+import type { Mode, Unit } from "./unit.ts";
+
+export function expressionWriter(unit: Unit): ExpressionWriter {
+  return new ExpressionWriter(unit, (term) => {
+    const own = term.own ?? [];
+    const writer = new ActionWriter(unit, { kind: "enabled", own });
+    const variables = unit.refer(unit.linker.variables);
+    const found =
+      term.operator === "ENABLED"
+        ? writer.write(term.args[0]!, "return true;")
+        : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
+    return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
+  });
+}
+
+export class ActionWriter {
+  readonly #unit: Unit;
+  readonly #mode: Mode;
+  readonly #of: ExpressionWriter;
+  /** The recursive functions whose body is being written, with the names of their code. */
+  readonly #functions = new Map<Local, string>();
+  readonly #branching = new Map<Term, boolean>();
+
+  constructor(unit: Unit, mode: Mode) {
+    this.#unit = unit;
+    this.#mode = mode;
+    this.#of = expressionWriter(unit);
+  }
+
+  write(term: Term, then: string): string {
+    const mayAssign = factsOf(term).level >= (this.#mode.kind === "initial" ? LEVEL.state : LEVEL.action);
+    return (mayAssign || this.#branches(term) ? this.#solve(term, then) : null) ?? this.#test(term, then);
+  }
+
+  #test(term: Term, then: string): string {
+    return `if(${this.#of.truth(term)}){${then}}`;
+  }
+
+  /** Whether a term may be satisfied in several ways that count. */
+  #branches(term: Term): boolean {
+    if (this.#mode.kind === "enabled") return false;
+    if (!this.#branching.has(term)) this.#branching.set(term, this.#findBranch(term));
+    return this.#branching.get(term)!;
+  }
+
+  #findBranch(term: Term): boolean {
+    const any = (terms: readonly Term[]): boolean => terms.some((one) => this.#branches(one));
+    switch (term.kind) {
+      case "call":
+        // TLC has computed the definitions of constants before.
+        if (term.definition.body.kind === "native" || (term.args.length === 0 && isFixed(term))) return false;
+        return isRecursive(term.definition) || any([expand(term)]);
+      case "local":
+        return term.local.meaning !== null && any([term.local.meaning]);
+      case "let":
+        return any([term.body]);
+      case "mapped":
+        return any(term.args);
+      case "binder":
+        return term.binder === "\\E" || (term.binder === "\\A" && any([term.body]));
+      case "operator":
+        break;
+      default:
+        return false;
+    }
+    const { operator, args } = term;
+    if (operator === "and") return any(args);
+    if (operator === "if" || operator === "=>") return any(args.slice(1));
+    if (operator === "case" || operator === "<<A>>_v") return any(args);
+    if (operator !== "apply") return operator === "or" || operator === "[A]_v" || operator === "\\cdot";
+    const f = meant(args[0]!);
+    if (f.kind === "local") return this.#functions.has(f.local);
+    return isFunctionTerm(f) && !isFixed(f) && (appliesItself(f) || any([f.body]));
+  }
+
+  /** Returns null for a term that can only be tested. */
+  #solve(term: Term, then: string): string | null {
+    switch (term.kind) {
+      case "call": {
+        if (term.definition.body.kind === "native") return null;
+        if (!isRecursive(term.definition)) return this.write(expand(term), then);
+        const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
+        return `if(${code}.run(s,n,()=>{${then}},${this.#of.passed(term)}))return true;`;
+      }
+      case "local": {
+        const { meaning, role } = term.local;
+        if (meaning === null) return null;
+        if (role === "let") return this.write(meaning, then);
+        // TLC does not go into an argument whose value it has computed.
+        return this.#unless(`${this.#unit.name(term.local)}.isKnown(s)`, meaning, then);
+      }
+      case "mapped":
+        return this.write(term.args[0]!, then);
+      case "let":
+        return this.#hoisting(then, (go) => this.#of.declaration(term.local) + this.write(term.body, go));
+      case "binder":
+        if (term.binder === "\\E")
+          return this.#hoisting(then, (go) => this.#of.loops(term, this.write(term.body, go)));
+        return term.binder === "\\A" ? this.#forAll(term, then) : null;
+      case "operator":
+        return this.#operation(term, then);
+      default:
+        return null;
+    }
+  }
+
+  /** Makes a function of `then`, so that it can stand several times, and within other scopes. */
+  #hoisting(then: string, write: (then: string) => string): string {
+    if (/^(if\([$\w]+\(\)\))?return true;$/.test(then)) return `{${write(then)}}`;
+    const name = this.#unit.fresh();
+    return `{const ${name}=()=>{${then}};{${write(`if(${name}())return true;`)}}}`;
+  }
+
+  /** Solves a term, but only tests it where the condition holds. */
+  #unless(condition: string, term: Term, then: string): string {
+    if (!this.#branches(term)) return this.write(term, then);
+    return this.#hoisting(
+      then,
+      (go) => `if(${condition}){${this.#test(term, go)}}else{${this.write(term, go)}}`,
+    );
+  }
+
+  #forAll(term: TermOf<"binder">, then: string): string {
+    const names = this.#unit.names(localsOf(term));
+    const [rows, row, go] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
+    const body = this.#unless(`n.missing===0&&${row}!==${rows}[0]`, term.body, `if(${go}())return true;`);
+    return `{const ${rows}=[];${this.#of.loops(term, `${rows}.push([${names}])`)}
+if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}))return true;}`;
+  }
+
+  #operation(term: TermOf<"operator">, then: string): string | null {
+    const { operator, args, place } = term;
+    const [a, b] = args as [Term, Term];
+    switch (operator) {
+      case "and":
+        return args.reduceRight(
+          (rest, arg, at) => (at === 0 ? this.write(arg, rest) : this.#unless("n.missing===0", arg, rest)),
+          then,
+        );
+      case "or":
+        return this.#hoisting(then, (go) => args.map((arg) => this.write(arg, go)).join(""));
+      case "=>":
+        return this.#hoisting(then, (go) => `${this.#test(a, this.write(b, go))}else{${go}}`);
+      case "if":
+      case "case":
+        return this.#hoisting(then, (go) => {
+          const { arms, other } = armsOf(term);
+          const tests = arms.map(([condition, arm]) => `${this.#test(condition, this.write(arm, go))}else `);
+          return `${tests.join("")}{${other === null ? this.#of.failure(term, NO_ARM) : this.write(other, go)}}`;
+        });
+      case "=":
+      case "\\in":
+      case "\\subseteq":
+        return this.#assignment(term, then);
+      case "UNCHANGED":
+        return this.#unchanged(a, then);
+      case "[A]_v":
+        return this.write(operation("or", [a, operation("UNCHANGED", [b], place)], place), then);
+      case "<<A>>_v":
+        return this.write(a, `if(!${this.#of.unchanged(b)}){${then}}`);
+      case "apply":
+        return this.#application(meant(a), b, then);
+      case "\\cdot":
+        return this.#composition(a, b, then);
+      default:
+        return null;
+    }
+  }
+
+  /** Follows names, but not a mapped variable that has a next value of its own. */
+  #plain(written: Term): Term {
+    const term = meant(written);
+    return term.kind === "mapped" && !this.#mode.own.includes(term.variable)
+      ? this.#plain(term.args[0]!)
+      : term;
+  }
+
+  #assignedBy(left: Term): Variable | null {
+    let term = this.#plain(left);
+    if (this.#mode.kind !== "initial") {
+      if (!isOperation(term, "'")) return null;
+      term = this.#plain(term.args[0]!);
+    }
+    return term.kind === "variable" || term.kind === "mapped" ? term.variable : null;
+  }
+
+  #assignment(term: TermOf<"operator">, then: string): string | null {
+    const [left, right] = term.args as [Term, Term];
+    const variable = this.#assignedBy(left);
+    if (variable === null) return null;
+    const { index } = variable;
+    const [given, isNew, one] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
+    const result = this.#of.result(
+      term.operator === "\\subseteq" ? operation("SUBSET", [right], right.place) : right,
+    );
+    const start = `const ${given}=${result},${isNew}=n.values[${index}]===undefined;`;
+    const old = `n.get(${this.#unit.refer(variable)})`;
+    const end = `${then}if(${isNew})n.retract(${index});`;
+    if (term.operator === "=")
+      return `{${start}if(${this.#of.traced(term, `${isNew}?(n.assign(${index},${given}),true):equals(${old},${given})`)}){${end}}}`;
+    const choices = this.#of.traced(term, `${isNew}?members(${given}):isIn(${old},${given})?[0]:[]`);
+    return `{${start}for(const ${one} of ${choices}){if(${isNew})n.assign(${index},${one});${end}}}`;
+  }
+
+  #unchanged(written: Term, then: string): string {
+    const itemsOf = (one: Term): Term[] => {
+      const term = this.#plain(one);
+      return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [term];
+    };
+    const items = itemsOf(written);
+    if (items.every((item) => item.kind === "variable")) {
+      const kept = this.#unit.fresh();
+      const variables = this.#unit.refer(items.map(({ variable }) => variable));
+      return `{const ${kept}=[];if(n.keepAll(${variables},${kept})){${then}}n.retractAll(${kept});}`;
+    }
+    return items.reduceRight((rest, item) => {
+      if (item.kind === "variable") return this.#unchanged(item, rest);
+      return this.write(operation("=", [operation("'", [item], item.place), item], item.place), rest);
+    }, then);
+  }
+
+  /** TLC goes into the body of a function that it has not written out. */
+  #application(f: Term, key: Term, then: string): string | null {
+    const call = (name: string): string => `if(${name}(${this.#of.value(key)},()=>{${then}}))return true;`;
+    if (f.kind === "local" && this.#functions.has(f.local)) return call(this.#functions.get(f.local)!);
+    if (!isFunctionTerm(f) || isFixed(f)) return null;
+    const [name, go] = [this.#unit.fresh(), this.#unit.fresh()];
+    const self = appliesItself(f) ? `const ${this.#unit.name(f.self!)}=${this.#of.function(f, true)};` : "";
+    if (f.self !== null) this.#functions.set(f.self, name);
+    const body = this.write(f.body, `if(${go}())return true;`);
+    const check = this.#of.traced(key, `inDomain(key,${this.#of.domain(f)})`);
+    return `{${self}const ${name}=(key,${go})=>{${check};${this.#of.bindings(f)}${body}};${call(name)}}`;
+  }
+
+  /** `first \cdot second`: each step is solved by itself, and the last state is then assigned. */
+  #composition(first: Term, second: Term, then: string): string {
+    const { variables } = this.#unit.linker;
+    const all = this.#unit.refer(variables);
+    const [found, last, given] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
+    const writer = new ActionWriter(this.#unit, { kind: "next", own: [] });
+    const step = (from: string, term: Term, rest: string): string =>
+      `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from}.copy(${all}));`;
+    return `{const ${found}=[];${step("s", first, step("n", second, `${found}.push(${all}.map(v=>n.get(v)));`))}
+for(const ${last} of ${found}){const ${given}=[];if(n.takeAll(${all},${last},${given})){${then}}n.retractAll(${given});}}`;
+  }
+}

@@ -1,0 +1,223 @@
+/**
+ * Compiles terms to JavaScript functions, each when it is first called. The code does not track places. When an expression
+ * has no value, the formula is run again as code that does, which gives the error its place.
+ */
+import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
+import { fail, NoValue } from "../errors.ts";
+import type { Host } from "../library/native.ts";
+import { capturedBy, factsOf } from "../terms/level.ts";
+import { expectSupported } from "../terms/supported.ts";
+import type { Definition, Local, Term, Variable } from "../terms/term.ts";
+import { DefinedFunction } from "../values/functions.ts";
+import { Lazy, type Result } from "../values/lazy.ts";
+import { isListable, sizeOf } from "../values/sets.ts";
+import type { Symmetry } from "../values/symmetry.ts";
+import type { Value } from "../values/value.ts";
+import { ActionWriter, expressionWriter } from "./actions.ts";
+import { appliesItself, isFunctionTerm } from "./expressions.ts";
+import { Frame } from "./frame.ts";
+import { attempt, type Continuation } from "./runtime.ts";
+import { type Linker, type Mode, Unit } from "./unit.ts";
+
+/** `values`: of the free locals. */
+export type Compiled<T> = (state: Frame, values: readonly Value[]) => T;
+
+/** Calls `found` for each solution, until it returns true. `state` is null for an initial predicate. */
+export type Solver = (
+  state: Frame | null,
+  values: readonly Value[],
+  found: (built: Frame) => boolean,
+) => void;
+
+type Code = { run: (...args: unknown[]) => unknown };
+
+/** A constant function with up to so many keys is written out. */
+const TABULATED_MAX = 4096;
+
+export const NO_STATE = new Frame(() => fail("a variable stands where a constant is expected"));
+
+export class Compiler implements Linker {
+  readonly host: Host;
+  readonly variables: readonly Variable[];
+  readonly isTraced: boolean;
+  readonly #symmetry: Symmetry | null;
+  readonly #operators = new WeakMap<Definition, Code>();
+  readonly #actions: { readonly definition: Definition; readonly mode: Mode; readonly code: Code }[] = [];
+  readonly #constants = new WeakMap<Term, Constant>();
+  #tracing: Compiler | null = null;
+
+  constructor(host: Host, variables: readonly Variable[], symmetry: Symmetry | null, isTraced = false) {
+    this.host = host;
+    this.variables = variables;
+    this.#symmetry = symmetry;
+    this.isTraced = isTraced;
+  }
+
+  get isSymmetric(): boolean {
+    return this.#symmetry !== null;
+  }
+
+  value(term: Term, free: readonly Local[] = []): Compiled<Value> {
+    return this.#expression(term, free, "value");
+  }
+
+  predicate(term: Term, free: readonly Local[] = []): Compiled<boolean> {
+    return this.#expression(term, free, "truth");
+  }
+
+  solver(term: Term, free: readonly Local[], kind: "initial" | "next"): Solver {
+    const count = this.variables.length;
+    return this.#placing(term, (compiler): Solver => {
+      const unit = new Unit(compiler);
+      const body = new ActionWriter(unit, { kind, own: [] }).write(term, "if(then())return true;");
+      const run = unit.finish<(s: Frame, n: Frame, values: readonly Value[], then: Continuation) => void>(
+        "s,n,values,then",
+        `${prologue(unit, term, free)}{${body}}`,
+      );
+      return (state, values, found) => {
+        const built = state?.open(count) ?? new Frame(null, count);
+        run(state ?? built, built, values, () =>
+          built.missing > 0 ? this.#incomplete(built) : found(built),
+        );
+      };
+    });
+  }
+
+  #incomplete({ values, before }: Frame): never {
+    const names = this.variables.filter(({ index }) => values[index] === undefined).map(({ name }) => name);
+    if (before === null) fail(`the initial predicate gives no value to ${names.join(", ")}`);
+    return fail(`the step gives no value to ${names.join("', ")}'; assign one, or add UNCHANGED`);
+  }
+
+  #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): Compiled<T> {
+    return this.#placing(term, (compiler) => {
+      const unit = new Unit(compiler);
+      return unit.finish<Compiled<T>>(
+        "s,values",
+        `${prologue(unit, term, free)}return ${expressionWriter(unit)[as](term)}`,
+      );
+    });
+  }
+
+  #placing<Args extends unknown[], T>(
+    term: Term,
+    compile: (by: Compiler) => (...args: Args) => T,
+  ): (...args: Args) => T {
+    expectSupported(term);
+    let fast: ((...args: Args) => T) | undefined;
+    let traced: typeof fast;
+    return (...args) => {
+      try {
+        fast ??= compile(this);
+        return fast(...args);
+      } catch (thrown) {
+        const isTooDeep = thrown instanceof RangeError && thrown.message.includes("call stack");
+        const error = isTooDeep ? new NoValue("the recursion is too deep, or has no end") : thrown;
+        if (!(error instanceof NoValue)) throw error;
+        try {
+          this.#tracing ??= new Compiler({ ...this.host, print() {} }, this.variables, this.#symmetry, true);
+          traced ??= compile(this.#tracing);
+          if (!isTooDeep) traced(...args);
+        } catch (again) {
+          if (again instanceof NoValue) error.at = again.at;
+        }
+        error.at ??= term.place;
+        throw error;
+      }
+    };
+  }
+
+  operator(definition: Definition): Code {
+    const code =
+      this.#operators.get(definition) ??
+      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit).defined(definition.body)}`);
+    this.#operators.set(definition, code);
+    return code;
+  }
+
+  action(definition: Definition, mode: Mode): Code {
+    const known = this.#actions.find((one) => one.definition === definition && one.mode === mode);
+    if (known !== undefined) return known.code;
+    const code = this.#lazily(definition, "s,n,then", (unit) =>
+      new ActionWriter(unit, mode).write(definition.body, "if(then())return true;"),
+    );
+    this.#actions.push({ definition, mode, code });
+    return code;
+  }
+
+  #lazily(definition: Definition, first: string, write: (unit: Unit) => string): Code {
+    const code: Code = {
+      run: (...args) => {
+        const unit = new Unit(this);
+        code.run = unit.finish(
+          `${first},${unit.names([...capturedBy(definition), ...definition.parameters])}`,
+          write(unit),
+        );
+        return code.run(...args);
+      },
+    };
+    return code;
+  }
+
+  constant(term: Term): Constant {
+    const constant = this.#constants.get(term) ?? new Constant(() => this.#compute(term), this.#symmetry);
+    this.#constants.set(term, constant);
+    return constant;
+  }
+
+  #compute(term: Term): Result {
+    const unit = new Unit(this);
+    const writer = expressionWriter(unit);
+    const code = isFunctionTerm(term) ? writer.function(term, true) : writer.computed(term);
+    const result = unit.finish<(state: Frame) => Result>("s", `return ${code}`)(NO_STATE);
+    if (!(result instanceof DefinedFunction) || !isFunctionTerm(term) || appliesItself(term)) return result;
+    const keys = result.domain();
+    return attempt<Result>(
+      () => (isListable(keys) && sizeOf(keys) <= TABULATED_MAX ? result.force() : result),
+      result,
+    );
+  }
+}
+
+/** Returns the statements that declare the free locals of a term: those that are given, and those of LETs around it. */
+function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
+  const writer = expressionWriter(unit);
+  const defined = [...factsOf(term).free].filter(({ meaning }) => meaning !== null);
+  return [
+    ...given.map((local, at) =>
+      given.includes(local, at + 1) ? "" : `const ${unit.name(local)}=values[${at}];`,
+    ),
+    ...defined.map((local) => writer.declaration(local)),
+  ].join("");
+}
+
+/** The value of a constant term, computed once. If it tells symmetric values apart, each use is noted for the audit. */
+class Constant {
+  readonly #compute: () => Result;
+  readonly #symmetry: Symmetry | null;
+  #value: Result | undefined;
+  #isAsymmetric = false;
+
+  constructor(compute: () => Result, symmetry: Symmetry | null) {
+    this.#compute = compute;
+    this.#symmetry = symmetry;
+  }
+
+  get(): Result {
+    this.#value ??= this.#symmetry === null ? this.#compute() : this.#judged(this.#symmetry);
+    if (this.#isAsymmetric) noteOrderRead();
+    return this.#value;
+  }
+
+  #judged(symmetry: Symmetry): Result {
+    const wasRead = takeOrderRead();
+    try {
+      const value = this.#compute();
+      const readsOrder = takeOrderRead();
+      this.#isAsymmetric = value instanceof Lazy ? readsOrder : !symmetry.preserves(value);
+      return value;
+    } finally {
+      if (wasRead) noteOrderRead();
+    }
+  }
+}

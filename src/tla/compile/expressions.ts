@@ -1,0 +1,358 @@
+/**
+ * Writes the JavaScript that computes a term. In it `s` is the state (a Frame). A bound name holds a value, a `let` a
+ * Thunk, and a parameter either; an operator is a function that takes the state first.
+ */
+import { unsupported } from "../errors.ts";
+import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
+import { expand, unfold } from "../terms/substitute.ts";
+import { type Bound, isOperation, type Local, type Operator, type Term, type TermOf } from "../terms/term.ts";
+import { compare } from "../values/order.ts";
+import { hasSymmetric, type Value } from "../values/value.ts";
+import { sieveOf } from "./sieve.ts";
+import type { Unit } from "./unit.ts";
+
+const CALLED: Partial<Record<Operator, string>> = {
+  "=": "equals",
+  "#": "!equals",
+  "\\in": "isIn",
+  "\\notin": "!isIn",
+  "\\subseteq": "isSubset",
+  "\\cup": "union",
+  "\\cap": "intersection",
+  "\\": "difference",
+  SUBSET: "new PowerSet",
+  DOMAIN: "domain",
+  functions: "functionsFrom",
+};
+
+const BOOLEAN: ReadonlySet<string> = new Set(
+  "and or ~ => <=> = # \\in \\notin \\subseteq \\A \\E".split(" "),
+);
+const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "tuple", "record", "map", "CHOOSE"]);
+
+function formOf(term: Term): string {
+  return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
+}
+
+export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonly binder: "function" } {
+  return term.kind === "binder" && term.binder === "function";
+}
+
+export function appliesItself({ self, body }: TermOf<"binder">): boolean {
+  return self !== null && factsOf(body).free.has(self);
+}
+
+/** Follows definitions without parameters. */
+export function meant(term: Term): Term {
+  const isName = (term.kind === "call" || term.kind === "local") && term.args.length === 0;
+  const next = isName ? unfold(term) : null;
+  return next === null ? term : meant(next);
+}
+
+export class ExpressionWriter {
+  readonly #unit: Unit;
+  /** Writes ENABLED and `\cdot`, which run actions. */
+  readonly #solved: (term: TermOf<"operator">) => string;
+
+  constructor(unit: Unit, solved: (term: TermOf<"operator">) => string) {
+    this.#unit = unit;
+    this.#solved = solved;
+  }
+
+  /** The code gives a Result. */
+  result(term: Term): string {
+    if (!isFixed(term)) return this.computed(term);
+    const plain = meant(term);
+    if (plain.kind === "value" && !hasSymmetric(plain.value)) return this.#unit.refer(plain.value);
+    return this.traced(term, `${this.#unit.refer(this.#unit.linker.constant(plain))}.get()`);
+  }
+
+  /** The code gives a Value. */
+  value(term: Term): string {
+    if (term.kind === "value" || WRITTEN_OUT.has(formOf(term))) return this.result(term);
+    return this.traced(term, `force(${this.result(term)})`);
+  }
+
+  truth(term: Term): string {
+    return BOOLEAN.has(formOf(term)) ? this.result(term) : this.traced(term, `truth(${this.result(term)})`);
+  }
+
+  /** As `result`, for the body of a definition: of a function only the values that are used are computed. */
+  defined(term: Term): string {
+    return isFunctionTerm(term) && !isFixed(term) ? this.function(term, true) : this.result(term);
+  }
+
+  /** As `result`, without the cache of constants for the term itself. */
+  computed(term: Term): string {
+    return this.traced(term, this.#code(term));
+  }
+
+  traced({ place }: Term, code: string): string {
+    return this.#unit.linker.isTraced ? `at(${this.#unit.refer(place)},()=>${code})` : code;
+  }
+
+  failure(term: Term, message: string): string {
+    return this.traced(term, `fail(${this.#unit.refer(message)})`);
+  }
+
+  declaration(local: Local): string {
+    const meaning = local.meaning!;
+    const code = local.role === "let" ? this.defined(meaning) : this.result(meaning);
+    return `const ${this.#unit.name(local)}=${thunk(meaning, code)};`;
+  }
+
+  /** The captured locals and the arguments of a call. */
+  passed({ definition, args }: TermOf<"call">): string {
+    return [
+      ...capturedBy(definition).map((one) => this.#unit.name(one)),
+      ...args.map((arg) => this.#argument(arg)),
+    ].join();
+  }
+
+  /** Returns statements that run `body` for all values of the bound names. As in TLC, the first name changes fastest. */
+  loops(term: TermOf<"binder">, body: string): string {
+    let sets = "";
+    let loops = body;
+    for (const bound of term.bounds) {
+      const [all, at] = [this.#unit.fresh(), this.#unit.fresh()];
+      sets += `const ${all}=${this.traced(bound.set ?? term, `members(${this.#set(term, bound)})`)};`;
+      loops = `for(let ${at}=0;${at}<${all}.length;${at}++){${this.#binding(bound, `${all}[${at}]`)}${loops}}`;
+    }
+    return `{${sets}${loops}}`;
+  }
+
+  /** The code gives the domain of a function. */
+  domain(term: TermOf<"binder">): string {
+    const sets = term.bounds.map((bound) => this.#set(term, bound));
+    return sets.length === 1 ? sets[0]! : `new Product(null,[${sets}])`;
+  }
+
+  /** Returns statements that bind the names of a function to `key`, a member of its domain. */
+  bindings({ bounds }: TermOf<"binder">): string {
+    return bounds
+      .map((bound, at) => this.#binding(bound, bounds.length === 1 ? "key" : `key.values[${at}]`))
+      .join("");
+  }
+
+  function(term: TermOf<"binder">, isLazy: boolean): string {
+    const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${this.result(term.body)}}`;
+    if (!appliesItself(term)) return `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
+    const self = this.#unit.name(term.self!);
+    return block(`const ${self}=new DefinedFunction(${given});return ${self}`);
+  }
+
+  unchanged(written: Term): string {
+    const term = meant(written);
+    if (term.kind === "variable") return this.traced(written, `s.keeps(${this.#unit.refer(term.variable)})`);
+    if (isOperation(term, "tuple"))
+      return `(${["true", ...term.args.map((one) => this.unchanged(one))].join("&&")})`;
+    return `(of=>equals(of(s),of(s.after())))(s=>${this.result(written)})`;
+  }
+
+  #binding({ locals, isTuple }: Bound, value: string): string {
+    const names = this.#unit.names(locals);
+    return isTuple ? `const[${names}]=unpack(${value},${locals.length});` : `const ${names}=${value};`;
+  }
+
+  #set(term: TermOf<"binder">, { set, locals }: Bound): string {
+    const { name } = locals[0]!;
+    if (set === null)
+      return this.failure(
+        term,
+        `${term.binder} ${name} has no set to go through; write ${name} \\in S, or replace the definition in the configuration`,
+      );
+    const { level, carried } = factsOf(set);
+    const sieve = level === LEVEL.constant && carried.size === 0 ? [] : sieveOf(term);
+    if (sieve.length === 0) return this.result(set);
+    const member = this.#unit.name(locals[0]!);
+    const test = sieve.reduceRight((rest, condition) => {
+      const unknown = condition.fields.map((field) => `positionOf(${member},${this.#unit.refer(field)})<0||`);
+      return `(${unknown.join("")}${this.truth(condition.term)}&&${rest})`;
+    }, "true");
+    return `sift(${this.result(set)},${member}=>${test})`;
+  }
+
+  #argument(term: Term): string {
+    if (term.kind === "lambda") return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+    if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
+    return meant(term).kind === "value" ? this.result(term) : thunk(term, this.result(term));
+  }
+
+  #code(term: Term): string {
+    const unit = this.#unit;
+    switch (term.kind) {
+      case "value":
+        return unit.refer(term.value);
+      case "variable":
+        return `s.get(${unit.refer(term.variable)})`;
+      case "mapped": {
+        const variable = unit.refer(term.variable);
+        return `(s.own?.includes(${variable})?s.get(${variable}):${this.result(term.args[0]!)})`;
+      }
+      case "local": {
+        const name = unit.name(term.local);
+        if (term.args.length > 0) return `${name}(s,${term.args.map((arg) => this.#argument(arg))})`;
+        if (term.local.role === "parameter") return `(${name} instanceof Thunk?${name}.get(s):${name})`;
+        return term.local.role === "bound" ? name : `${name}.get(s)`;
+      }
+      case "call":
+        return this.#call(term);
+      case "native": {
+        const args = term.args.map((arg) => (arg.kind === "lambda" ? this.#code(arg) : this.result(arg)));
+        return `${unit.refer(term.native.run)}.call(${unit.refer(unit.linker.host)},${args})`;
+      }
+      case "lambda":
+        return `(${unit.names(term.parameters)})=>${this.result(term.body)}`;
+      case "let": {
+        let declarations = "";
+        let body: Term = term;
+        for (; body.kind === "let"; body = body.body) declarations += this.declaration(body.local);
+        return block(`${declarations}return ${this.result(body)}`);
+      }
+      case "except": {
+        const old = factsOf(term.body).free.has(term.old) ? unit.name(term.old) : "";
+        const path = term.path.map((key) => this.value(key));
+        return `except(${this.result(term.base)},[${path}],(${old})=>${this.result(term.body)})`;
+      }
+      case "binder":
+        return this.#binder(term);
+      case "operator":
+        return this.#operation(term);
+      case "unsupported":
+        return block(`throw ${unit.refer(unsupported(term.place, term.construct, term.remedy))}`);
+    }
+  }
+
+  #call(term: TermOf<"call">): string {
+    const { definition, args } = term;
+    const { body } = definition;
+    // The body of a library's operator hands its parameters on as they are.
+    if (body.kind === "native")
+      return this.#code({ ...body, args: args.slice(args.length - body.args.length) });
+    const { free, level, hasEnabled } = factsOf(body);
+    // ENABLED has to see the action that a parameter stands for.
+    if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
+    const code = this.#unit.refer(this.#unit.linker.operator(definition));
+    return free.size === 0 && level <= LEVEL.state
+      ? `s.remembered(${code})`
+      : `${code}.run(s,${this.passed(term)})`;
+  }
+
+  #binder(term: TermOf<"binder">): string {
+    const { binder, bounds, body } = term;
+    switch (binder) {
+      case "\\A":
+        return block(`${this.loops(term, `if(!${this.truth(body)})return false`)}return true`);
+      case "\\E":
+        return block(`${this.loops(term, `if(${this.truth(body)})return true`)}return false`);
+      case "map":
+        return `setOf(${this.#collected(term, this.value(body))})`;
+      case "function":
+        return this.function(term, false);
+      case "filter":
+      case "CHOOSE": {
+        const { isSymmetric, host } = this.#unit.linker;
+        const given = `${this.#set(term, bounds[0]!)},key=>{${this.bindings(term)}return ${this.truth(body)}}`;
+        return binder === "filter"
+          ? `filter(${given})`
+          : `choose(${given},${this.#unit.refer(isSymmetric ? host : null)})`;
+      }
+      default:
+        return this.failure(term, `${binder} is temporal, and has no value in a state`);
+    }
+  }
+
+  #collected(term: TermOf<"binder">, item: string): string {
+    return block(`const all=[];${this.loops(term, `all.push(${item})`)}return all`);
+  }
+
+  #operation(term: TermOf<"operator">): string {
+    const { operator, args } = term;
+    const [a, b, c] = args as [Term, Term, Term];
+    const results = (terms = args): string => terms.map((arg) => this.result(arg)).join();
+    const values = (terms = args): string => terms.map((arg) => this.value(arg)).join();
+    if (CALLED[operator] !== undefined) return `${CALLED[operator]}(${results()})`;
+    switch (operator) {
+      case "and":
+      case "or":
+        return `(${args.map((arg) => this.truth(arg)).join(operator === "and" ? "&&" : "||") || operator === "and"})`;
+      case "~":
+        return `!${this.truth(a)}`;
+      case "=>":
+        return `(!${this.truth(a)}||${this.truth(b)})`;
+      case "<=>":
+        return `(${this.truth(a)}===${this.truth(b)})`;
+      case "if":
+        return `(${this.truth(a)}?${this.result(b)}:${this.result(c)})`;
+      case "case": {
+        const { arms, other } = armsOf(term);
+        const tests = arms.map(([condition, result]) => `${this.truth(condition)}?${this.result(result)}:`);
+        return `(${tests.join("")}${other === null ? this.failure(term, NO_ARM) : this.result(other)})`;
+      }
+      case "set":
+        return `setOf([${values()}])`;
+      case "tuple":
+        return `new Mapping(null,[${values()}])`;
+      case "product":
+        return `new Product(null,[${results()}])`;
+      case "record":
+      case "records": {
+        const fields = fieldsOf(term);
+        const keys = this.#unit.refer(this.#unit.linker.host.names.shared(fields.map(([key]) => key)));
+        const terms = fields.map(([, one]) => one);
+        return operator === "record"
+          ? `new Mapping(${keys},[${values(terms)}])`
+          : `new Product(${keys},[${results(terms)}])`;
+      }
+      case "apply":
+        return `apply(${isFunctionTerm(a) ? this.function(a, true) : this.result(a)},${this.value(b)})`;
+      case "UNION": {
+        // The sets stay lazy: they may be infinite.
+        const sets = isFixed(a) ? meant(a) : a;
+        if (isOperation(sets, "set")) return `unionOf([${results(sets.args)}])`;
+        if (sets.kind === "binder" && sets.binder === "map")
+          return `unionOf(${this.#collected(sets, this.result(sets.body))})`;
+        return `unionOf(members(${this.result(a)}))`;
+      }
+      case "STRING":
+        return "STRINGS";
+      case "'":
+        return isFixed(a) ? this.result(a) : `(s=>${this.result(a)})(s.after())`;
+      case "UNCHANGED":
+        return this.unchanged(a);
+      case "[A]_v":
+        return `(${this.truth(a)}||${this.unchanged(b)})`;
+      case "<<A>>_v":
+        return `(${this.truth(a)}&&!${this.unchanged(b)})`;
+      default:
+        if (levelOf(term) < LEVEL.temporal) return this.#solved(term);
+        return this.failure(term, `${operator} is temporal, and has no value in a state`);
+    }
+  }
+}
+
+export const NO_ARM = "no condition of the CASE is true";
+
+export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; other: Term | null } {
+  const arms = Array.from({ length: args.length >> 1 }, (_, n): [Term, Term] => [
+    args[2 * n]!,
+    args[2 * n + 1]!,
+  ]);
+  return { arms, other: args.length % 2 === 1 ? args.at(-1)! : null };
+}
+
+/** Returns the fields of `[a |-> x]` or `[a : S]`, sorted. */
+export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
+  return armsOf(term)
+    .arms.map(([key, one]): [Value, Term] => [(key as TermOf<"value">).value, one])
+    .sort(([one], [other]) => compare(one, other));
+}
+
+function thunk(term: Term, code: string): string {
+  const { level, carried } = factsOf(term);
+  return `new Thunk(s=>${code},${level <= LEVEL.state && carried.size === 0})`;
+}
+
+function block(statements: string): string {
+  return `(()=>{${statements}})()`;
+}

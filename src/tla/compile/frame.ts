@@ -1,0 +1,155 @@
+/** What compiled terms run on: the variables of one state, and arguments that are computed when they are needed. */
+import { fail } from "../errors.ts";
+import type { Variable } from "../terms/term.ts";
+import { equals, Lazy, type Result } from "../values/lazy.ts";
+
+/** In a next state: the variable keeps its value, which need not have been read. */
+export const KEPT = Symbol("kept");
+
+export type Assigned = Result | typeof KEPT;
+
+/** Returns the value of the variable with an index. */
+export type Load = (index: number) => Result;
+
+export class Frame {
+  declare readonly values: (Assigned | undefined)[];
+  /** Null in a state that is being built: there variables are assigned, and taken back. */
+  declare readonly load: Load | null;
+  declare next: Frame | null;
+  declare before: Frame | null;
+  /** How many variables have no value yet. */
+  declare missing: number;
+  /** Changes with each assignment in this state or the next. */
+  declare stamp: number;
+  /** The mapped variables that ENABLED gives values of their own. */
+  declare own: readonly Variable[] | null;
+  /** The values of definitions in this state. */
+  declare known: Map<object, Result> | null;
+
+  constructor(load: Load | null, missing = 0) {
+    this.values = [];
+    this.load = load;
+    this.next = null;
+    this.before = null;
+    this.missing = missing;
+    this.stamp = 0;
+    this.own = null;
+    this.known = null;
+  }
+
+  static of(values: readonly Result[]): Frame {
+    return new Frame((index) => values[index]!);
+  }
+
+  /** Gives this state an empty next one, in which `count` variables are to be assigned, and returns that. */
+  open(count: number): Frame {
+    this.next = new Frame(null, count);
+    this.next.before = this;
+    return this.next;
+  }
+
+  /** Returns the same state without its next one. */
+  copy(variables: readonly Variable[]): Frame {
+    return new Frame((index) => this.get(variables[index]!));
+  }
+
+  get(variable: Variable): Result {
+    const value = this.values[variable.index];
+    if (value !== undefined) return value === KEPT ? this.before!.get(variable) : value;
+    if (this.load === null)
+      fail(`${variable.name}${this.before === null ? "" : "'"} is used before it is given a value`);
+    const loaded = this.load(variable.index);
+    this.values[variable.index] = loaded;
+    return loaded;
+  }
+
+  after(): Frame {
+    return this.next ?? fail("a prime stands where there is no next state");
+  }
+
+  keeps(variable: Variable): boolean {
+    const next = this.after();
+    return next.values[variable.index] === KEPT || equals(this.get(variable), next.get(variable));
+  }
+
+  assign(index: number, value: Assigned): void {
+    this.values[index] = value instanceof Lazy && !value.isView ? value.force() : value;
+    this.missing--;
+    this.#touch();
+  }
+
+  retract(index: number): void {
+    this.values[index] = undefined;
+    this.missing++;
+    this.#touch();
+  }
+
+  /** UNCHANGED: returns whether the variables can keep their values. Those that it assigns are added to `assigned`. */
+  keepAll(variables: readonly Variable[], assigned: number[]): boolean {
+    for (const variable of variables) {
+      if (this.values[variable.index] === undefined) {
+        this.assign(variable.index, KEPT);
+        assigned.push(variable.index);
+      } else if (!this.before!.keeps(variable)) return false;
+    }
+    return true;
+  }
+
+  /** The same for given values. */
+  takeAll(variables: readonly Variable[], values: readonly Result[], assigned: number[]): boolean {
+    return variables.every((variable, at) => {
+      if (this.values[variable.index] !== undefined) return equals(this.get(variable), values[at]!);
+      this.assign(variable.index, values[at]!);
+      return assigned.push(variable.index) > 0;
+    });
+  }
+
+  retractAll(indexes: readonly number[]): void {
+    for (const index of indexes) this.retract(index);
+  }
+
+  /** Returns the value of a definition that depends on this state alone. */
+  remembered(code: { run(frame: Frame): Result }): Result {
+    if (this.load === null) return code.run(this);
+    this.known ??= new Map();
+    const value = this.known.get(code) ?? code.run(this);
+    this.known.set(code, value);
+    return value;
+  }
+
+  #touch(): void {
+    this.stamp++;
+    if (this.before !== null) this.before.stamp++;
+  }
+}
+
+/** An argument or a definition of a LET. It is computed in the state in which it is used, as it may be primed there. */
+export class Thunk {
+  declare readonly compute: (frame: Frame) => Result;
+  /** Whether it certainly does not look at the next state. */
+  declare readonly isUnprimed: boolean;
+  declare frame: Frame | null;
+  declare stamp: number;
+  declare value: Result;
+
+  constructor(compute: (frame: Frame) => Result, isUnprimed: boolean) {
+    this.compute = compute;
+    this.isUnprimed = isUnprimed;
+    this.frame = null;
+    this.stamp = 0;
+    this.value = false;
+  }
+
+  isKnown(frame: Frame): boolean {
+    return this.frame === frame && (this.stamp === frame.stamp || (this.isUnprimed && frame.load !== null));
+  }
+
+  get(frame: Frame): Result {
+    if (!this.isKnown(frame)) {
+      this.value = this.compute(frame);
+      this.frame = frame;
+      this.stamp = frame.stamp;
+    }
+    return this.value;
+  }
+}

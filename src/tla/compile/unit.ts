@@ -1,0 +1,65 @@
+/**
+ * One generated JavaScript function. Its text consists of fixed words and numbered names: whatever comes from a
+ * specification is handed to it as an object, never as text.
+ */
+import type { Host } from "../library/native.ts";
+import type { Definition, Local, Term, Variable } from "../terms/term.ts";
+import { RUNTIME } from "./runtime.ts";
+
+/** How an action is run. `enabled` asks for one solution, and may assign the mapped variables in `own`. */
+export interface Mode {
+  readonly kind: "initial" | "next" | "enabled";
+  readonly own: readonly Variable[];
+}
+
+/** Gives a unit the code that it calls. */
+export interface Linker {
+  readonly host: Host;
+  readonly variables: readonly Variable[];
+  readonly isSymmetric: boolean;
+  /** Whether each expression notes its place in an error. That is slow. */
+  readonly isTraced: boolean;
+  /** Returns an object with `run(state, ...captured, ...arguments)`. */
+  operator(definition: Definition): object;
+  /** Returns an object with `run(state, target, continuation, ...captured, ...arguments)`. */
+  action(definition: Definition, mode: Mode): object;
+  /** Returns an object with `get()`. */
+  constant(term: Term): object;
+}
+
+export class Unit {
+  readonly linker: Linker;
+  readonly #objects = new Map<unknown, string>();
+  readonly #locals = new Map<Local, string>();
+  #count = 0;
+
+  constructor(linker: Linker) {
+    this.linker = linker;
+  }
+
+  /** Returns the code for any value of JavaScript. */
+  refer(object: unknown): string {
+    if (typeof object === "number" || typeof object === "boolean" || object === null) return `(${object})`;
+    if (!this.#objects.has(object)) this.#objects.set(object, this.fresh());
+    return this.#objects.get(object)!;
+  }
+
+  name(local: Local): string {
+    if (!this.#locals.has(local)) this.#locals.set(local, this.fresh());
+    return this.#locals.get(local)!;
+  }
+
+  names(locals: readonly Local[]): string {
+    return locals.map((local) => this.name(local)).join();
+  }
+
+  fresh(): string {
+    return `$${this.#count++}`;
+  }
+
+  finish<Run>(parameters: string, statements: string): Run {
+    const text = `"use strict";const{${Object.keys(RUNTIME)}}=runtime,[${[...this.#objects.values()]}]=objects;
+return(function(${parameters}){${statements}})`;
+    return new Function("runtime", "objects", text)(RUNTIME, [...this.#objects.keys()]) as Run;
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Chooses how to cut each variable into parts, by the values that it has in a sample of states. The choice decides the
+ * speed alone: layout.ts stores a value of any other shape too. A shape is the same under all renamings of symmetric values.
+ */
+import { areSame, same } from "../values/order.ts";
+import type { Symmetry } from "../values/symmetry.ts";
+import { textOf } from "../values/text.ts";
+import {
+  Atom,
+  FiniteSet,
+  hasSymmetric,
+  isString,
+  keysOf,
+  Mapping,
+  mappingOf,
+  type Value,
+} from "../values/value.ts";
+import { Buckets, fieldOf } from "./buckets.ts";
+
+export type Collection = "set" | "function" | "bag";
+
+export type Shape =
+  | { readonly kind: "whole" }
+  /** A function that always has the keys of `example`. */
+  | { readonly kind: "keyed"; readonly example: Mapping; readonly children: readonly Shape[] }
+  /** A set, or a function whose domain changes, with its members or keys sorted into buckets. */
+  | { readonly kind: "sorted"; readonly collection: Collection; readonly buckets: Buckets };
+
+/** What the text of the specification says about its values. */
+export interface Usage {
+  /** The fields by which quantifiers select members, with how often they do. */
+  readonly sifted: ReadonlyMap<Value, number>;
+  readonly subtractsBags: boolean;
+}
+
+export const WHOLE: Shape = { kind: "whole" };
+
+/** A part of the engine belongs to at most two ids. */
+export const OWNERS_MAX = 2;
+
+/** Each part costs some time in every state. */
+const PARTS_MAX = 64;
+
+/** A collection whose sample has fewer different members has too few values to be worth cutting. */
+const MEMBERS_MIN = 6;
+
+/** Returns the symmetric values in a key, in order; null if a renaming may change their order. */
+export function symmetricIn(key: Value): Atom[] | null {
+  if (!hasSymmetric(key)) return [];
+  if (key instanceof Atom) return [key];
+  if (!(key instanceof Mapping) || key.keys?.some(hasSymmetric)) return null;
+  const within = key.values.map(symmetricIn);
+  return within.includes(null) ? null : (within as Atom[][]).flat();
+}
+
+export class Shaper {
+  /** The domains of variables that are functions: their members are likely to be processes. */
+  readonly domains: readonly (readonly Value[])[];
+  readonly #symmetry: Symmetry | null;
+  readonly #usage: Usage;
+
+  /** `samples`: the values of each variable. */
+  constructor(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
+    this.#symmetry = symmetry;
+    this.#usage = usage;
+    this.domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0]!)] : []));
+  }
+
+  shapeOf(values: readonly Value[], parts = PARTS_MAX, owners = OWNERS_MAX): Shape {
+    if (haveOneDomain(values)) return this.#keyed(values, parts, owners);
+    if (parts < PARTS_MAX) return WHOLE;
+    if (values.every((one) => one instanceof FiniteSet))
+      return this.#sorted(
+        "set",
+        values.map(({ members }) => members),
+        owners,
+      );
+    if (!values.every((one) => one instanceof Mapping)) return WHOLE;
+    const isBag = this.#usage.subtractsBags && values.every((one) => one.values.every(isCount));
+    return this.#sorted(isBag ? "bag" : "function", values.map(keysOf), owners);
+  }
+
+  #keyed(values: readonly Mapping[], parts: number, owners: number): Shape {
+    const example = values[0]!;
+    const keys = keysOf(example);
+    const needed = keys.map((key) => symmetricIn(key)?.length ?? Number.POSITIVE_INFINITY);
+    if (keys.length > parts || needed.some((count) => count > owners)) return WHOLE;
+    if (this.#symmetry?.preserves(new FiniteSet(keys)) === false) return WHOLE;
+    // The fields of a record differ in kind, and the values for other keys are alike.
+    const groups = keys.map((key, at) => (isString(key) ? key : needed[at]!));
+    const shapes = new Map<unknown, Shape>();
+    for (const group of new Set(groups)) {
+      const within = [
+        ...new Set(values.flatMap((one) => one.values.filter((_, at) => groups[at] === group))),
+      ];
+      const isConstant = within.every((one) => same(one, within[0]!));
+      const left = owners - needed[groups.indexOf(group)]!;
+      shapes.set(group, isConstant ? WHOLE : this.shapeOf(within, parts / keys.length, left));
+    }
+    return { kind: "keyed", example, children: groups.map((group) => shapes.get(group)!) };
+  }
+
+  #sorted(collection: Collection, lists: readonly (readonly Value[])[], owners: number): Shape {
+    const members = distinct(lists.flat()).filter((one) => one instanceof Mapping);
+    if (members.length < MEMBERS_MIN || lists.every(({ length }) => length <= 2)) return WHOLE;
+    let fields: Value[] = [];
+    let labels: Mapping[] = [];
+    for (const field of this.#candidates(members)) {
+      const finer = this.#labels(members, [...fields, field]);
+      if (finer.length < PARTS_MAX && finer.every((label) => symmetricIn(label)!.length <= owners))
+        [fields, labels] = [[...fields, field], finer];
+    }
+    return labels.length < 2 ? WHOLE : { kind: "sorted", collection, buckets: new Buckets(fields, labels) };
+  }
+
+  /** Returns the fields that may be worth sorting by, the best first: tags, processes, and what quantifiers ask for. */
+  #candidates(members: readonly Mapping[]): Value[] {
+    const fields = new Set(members.flatMap((one) => one.keys?.filter(isString) ?? keysOf(one)));
+    const scored = [...fields].map((field) => {
+      const all = members.flatMap((one) => fieldOf(one, field) ?? []);
+      const values = [...new Set(all)];
+      if (!values.every(isScalar)) return { field, score: 0 };
+      const areNames = values.every((one) => one instanceof Atom);
+      const isProcess = this.domains.some(
+        (keys) => values.every((one) => keys.includes(one)) && (areNames || keys.length === values.length),
+      );
+      const isTag = areNames && all.length === members.length && !isProcess && !values.some(hasSymmetric);
+      const share = all.length / members.length;
+      return {
+        field,
+        score: (isTag ? 100 : isProcess ? 3 * share : 0) + (this.#usage.sifted.get(field) ?? 0),
+      };
+    });
+    return scored
+      .filter(({ score }) => score > 0)
+      .sort((a, b) => b.score - a.score)
+      .map(({ field }) => field);
+  }
+
+  /** Returns the labels of some members, under all names. It stops when they are too many. */
+  #labels(members: readonly Mapping[], fields: readonly Value[]): Mapping[] {
+    const labels = new Map<string, Mapping>();
+    for (const member of members) {
+      const keys = keysOf(member).filter((key) => fields.includes(key));
+      const label = mappingOf(
+        keys,
+        keys.map((key) => fieldOf(member, key)!),
+      );
+      if (label.values.every(isScalar)) labels.set(textOf(label), label);
+    }
+    for (const label of labels.values())
+      if (labels.size < PARTS_MAX)
+        for (const other of this.#symmetry?.neighbours(label) ?? [])
+          labels.set(textOf(other), other as Mapping);
+    return [...labels.values()];
+  }
+}
+
+export function isCount(value: Value): boolean {
+  return typeof value === "number" && value > 0;
+}
+
+export function hasKeysOf(example: Mapping, value: Value): value is Mapping {
+  return (
+    value instanceof Mapping &&
+    value.values.length === example.values.length &&
+    areSame(value.keys, example.keys)
+  );
+}
+
+export function distinct(values: readonly Value[]): Value[] {
+  return [...new Map(values.map((value) => [textOf(value), value])).values()];
+}
+
+function haveOneDomain(values: readonly Value[]): values is readonly Mapping[] {
+  const [first] = values;
+  return first instanceof Mapping && first.values.length > 0 && values.every((one) => hasKeysOf(first, one));
+}
+
+function isScalar(value: Value): boolean {
+  return typeof value !== "object" || value instanceof Atom;
+}

@@ -1,0 +1,289 @@
+/**
+ * A variable that is cut, as an expression sees it. A view reads a part when its value is needed, and keeps changes beside
+ * the parts: `[x EXCEPT ![i] = 0]` reads nothing, and as the value of x' it writes one part.
+ */
+import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
+import { force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import { difference, isIn, members, union } from "../values/sets.ts";
+import { FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
+import type { Buckets } from "./buckets.ts";
+import { type Collection, hasKeysOf, isCount } from "./shape.ts";
+
+/** A shape whose parts have numbers. */
+export type Cut = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
+
+interface Keyed {
+  readonly kind: "keyed";
+  readonly example: Mapping;
+  readonly children: readonly Cut[];
+}
+
+interface Sorted {
+  readonly kind: "sorted";
+  readonly collection: Collection;
+  readonly buckets: Buckets;
+  /** By bucket. */
+  readonly parts: readonly number[];
+}
+
+/** The parts of one state. */
+export interface Parts {
+  read(part: number): Value;
+}
+
+export type Write = readonly [part: number, value: Value];
+
+const UNCHANGED: readonly never[] = [];
+
+export function viewOf(cut: Cut, parts: Parts): Result {
+  if (cut.kind === "whole") return parts.read(cut.part);
+  if (cut.kind === "keyed") return new KeyedView(cut, parts, UNCHANGED);
+  const contents = new Contents(cut, parts, UNCHANGED);
+  return cut.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
+}
+
+/** Adds the writes that turn `parts` into a value. Returns false if the value does not have the shape. */
+export function addWrites(cut: Cut, value: Result, parts: Parts | null, writes: Write[]): boolean {
+  if (cut.kind === "whole") return writes.push([cut.part, force(value)]) > 0;
+  if (cut.kind === "keyed") {
+    const write = (item: Result | undefined, at: number): boolean =>
+      item === undefined || addWrites(cut.children[at]!, item, parts, writes);
+    if (value instanceof KeyedView && value.cut === cut && value.parts === parts)
+      return value.changes.every(write);
+    const whole = force(value);
+    return hasKeysOf(cut.example, whole) && whole.values.every(write);
+  }
+  const contents =
+    value instanceof EntriesView || (value instanceof MembersView && value.isVariable)
+      ? value.contents
+      : null;
+  const changes =
+    contents?.cut === cut && contents.parts === parts ? contents.changes : distributed(cut, force(value));
+  changes?.forEach((content, at) => {
+    if (content !== undefined) writes.push([cut.parts[at]!, content]);
+  });
+  return changes !== null;
+}
+
+function distributed({ collection, buckets, parts }: Sorted, value: Value): Value[] | null {
+  const keys = parts.map((): Value[] => []);
+  if (collection === "set") {
+    if (!(value instanceof FiniteSet)) return null;
+    for (const member of value.members) keys[buckets.of(member)]!.push(member);
+    return keys.map((some) => new FiniteSet(some));
+  }
+  if (!(value instanceof Mapping) || (collection === "bag" && !value.values.every(isCount))) return null;
+  const values = parts.map((): Value[] => []);
+  for (const [key, item] of entriesOf(value)) {
+    const at = buckets.of(key);
+    keys[at]!.push(key);
+    values[at]!.push(item);
+  }
+  return keys.map((some, at) => mappingOf(some, values[at]!));
+}
+
+/** Returns the members of any set that are in the same bucket as `example`. */
+export function slice(set: Result, buckets: Buckets, example: Value): Result {
+  const bucket = buckets.of(example);
+  if (set instanceof MembersView && set.contents.cut.buckets === buckets && set.only === null)
+    return new MembersView(set.contents, bucket);
+  return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
+}
+
+function changedAt<T>(changes: readonly (T | undefined)[], at: number, value: T): (T | undefined)[] {
+  const copy = changes.slice();
+  copy[at] = value;
+  return copy;
+}
+
+abstract class FunctionView extends LazyFunction {
+  override get isView(): boolean {
+    return true;
+  }
+}
+
+class KeyedView extends FunctionView {
+  declare readonly cut: Keyed;
+  declare readonly parts: Parts;
+  /** By the position of the key. */
+  declare readonly changes: readonly (Result | undefined)[];
+  declare items: (Result | undefined)[];
+  declare written: Mapping | null;
+
+  constructor(cut: Keyed, parts: Parts, changes: readonly (Result | undefined)[]) {
+    super();
+    this.cut = cut;
+    this.parts = parts;
+    this.changes = changes;
+    this.items = changes.slice();
+    this.written = null;
+  }
+
+  domain(): Result {
+    return domain(this.cut.example);
+  }
+
+  hasKey(key: Value): boolean {
+    return positionOf(this.cut.example, key) >= 0;
+  }
+
+  at(key: Value): Result | undefined {
+    const at = positionOf(this.cut.example, key);
+    return at < 0 ? undefined : this.item(at);
+  }
+
+  item(at: number): Result {
+    this.items[at] ??= viewOf(this.cut.children[at]!, this.parts);
+    return this.items[at];
+  }
+
+  with(key: Value, value: Result): Result {
+    const kept = value instanceof Lazy && value.isView ? value : force(value);
+    return new KeyedView(
+      this.cut,
+      this.parts,
+      changedAt(this.changes, positionOf(this.cut.example, key), kept),
+    );
+  }
+
+  override changed(key: Value, value: Value | undefined): Result | null {
+    return value !== undefined && this.hasKey(key) ? this.with(key, value) : null;
+  }
+
+  force(): Mapping {
+    this.written ??= new Mapping(
+      this.cut.example.keys,
+      this.cut.children.map((_, at) => force(this.item(at))),
+    );
+    return this.written;
+  }
+}
+
+/** The buckets of a collection, each a set or a function. */
+class Contents {
+  declare readonly cut: Sorted;
+  declare readonly parts: Parts;
+  declare readonly changes: readonly (Value | undefined)[];
+
+  constructor(cut: Sorted, parts: Parts, changes: readonly (Value | undefined)[]) {
+    this.cut = cut;
+    this.parts = parts;
+    this.changes = changes;
+  }
+
+  at(bucket: number): Value {
+    return this.changes[bucket] ?? this.parts.read(this.cut.parts[bucket]!);
+  }
+
+  /** Changes the bucket to which a member belongs. */
+  changed(member: Value, change: (content: Value) => Result): Contents {
+    const bucket = this.cut.buckets.of(member);
+    return new Contents(
+      this.cut,
+      this.parts,
+      changedAt(this.changes, bucket, force(change(this.at(bucket)))),
+    );
+  }
+}
+
+/** A set, or the domain of a function; or of either the members in one bucket. */
+class MembersView extends LazySet {
+  declare readonly contents: Contents;
+  declare readonly only: number | null;
+
+  constructor(contents: Contents, only: number | null) {
+    super();
+    this.contents = contents;
+    this.only = only;
+  }
+
+  override get isView(): boolean {
+    return true;
+  }
+
+  get isListable(): boolean {
+    return true;
+  }
+
+  get isVariable(): boolean {
+    return this.only === null && this.contents.cut.collection === "set";
+  }
+
+  has(member: Result): boolean {
+    const bucket = this.contents.cut.buckets.of(force(member));
+    if (this.only !== null && bucket !== this.only) return false;
+    const content = this.contents.at(bucket);
+    return isIn(member, content instanceof Mapping ? domain(content) : content);
+  }
+
+  protected list(): FiniteSet {
+    return this.sifted(() => true);
+  }
+
+  override sifted(mayMatter: (known: Mapping) => boolean): FiniteSet {
+    const { labels } = this.contents.cut.buckets;
+    const all: Value[] = [];
+    for (let bucket = this.only ?? 0; bucket <= (this.only ?? labels.length); bucket++) {
+      if (bucket < labels.length && !mayMatter(labels[bucket]!)) continue;
+      const content = this.contents.at(bucket);
+      for (const member of content instanceof Mapping ? keysOf(content) : members(content)) all.push(member);
+    }
+    return this.only === null ? setOf(all) : new FiniteSet(all);
+  }
+
+  override changed(some: FiniteSet, areAdded: boolean): Result | null {
+    if (!this.isVariable) return null;
+    let { contents } = this;
+    for (const member of some.members)
+      contents = contents.changed(member, (old) =>
+        (areAdded ? union : difference)(old, new FiniteSet([member])),
+      );
+    return new MembersView(contents, null);
+  }
+}
+
+/** A function whose domain changes. */
+class EntriesView extends FunctionView {
+  declare readonly contents: Contents;
+  declare written: Mapping | null;
+
+  constructor(contents: Contents) {
+    super();
+    this.contents = contents;
+    this.written = null;
+  }
+
+  override get isBag(): boolean {
+    return this.contents.cut.collection === "bag";
+  }
+
+  domain(): Result {
+    return new MembersView(this.contents, null);
+  }
+
+  hasKey(key: Value): boolean {
+    return this.at(key) !== undefined;
+  }
+
+  at(key: Value): Result | undefined {
+    return lookUp(this.contents.at(this.contents.cut.buckets.of(key)), key);
+  }
+
+  with(key: Value, value: Result): Result {
+    return put(this, key, force(value));
+  }
+
+  override changed(key: Value, value: Value | undefined): Result | null {
+    if (this.isBag && value !== undefined && !isCount(value)) return null;
+    return new EntriesView(this.contents.changed(key, (old) => put(old, key, value)));
+  }
+
+  force(): Mapping {
+    const { contents } = this;
+    this.written ??= fromEntries(
+      contents.cut.parts.flatMap((_, bucket) => entriesOf(contents.at(bucket) as Mapping)),
+    );
+    return this.written;
+  }
+}

@@ -1,0 +1,92 @@
+/** The modules Bags and BagsExt. A bag is changed key by key, so that a variable is read only where it changes. */
+import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
+import { force, integer, LazyFunction, type Result } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import { Interval, members } from "../values/sets.ts";
+import { Product } from "../values/spaces.ts";
+import { EMPTY_TUPLE, keysOf, type Value } from "../values/value.ts";
+import { product, sum } from "./folds.ts";
+import { type LibraryModule, taking } from "./native.ts";
+import { fitting } from "./numbers.ts";
+
+type Counts = readonly (readonly [Value, number])[];
+
+function countsOf(bag: Result): Counts {
+  return entriesOf(asMapping(bag)).map(([member, count]) => [member, integer(count)]);
+}
+
+function copiesIn(member: Result, bag: Result): number {
+  return integer(lookUp(bag, force(member)) ?? 0);
+}
+
+export function bagOf(counts: Counts, start: Result = EMPTY_TUPLE): Result {
+  return counts.reduce(
+    (bag, [member, count]) => put(bag, member, fitting(copiesIn(member, bag) + count)),
+    start,
+  );
+}
+
+function positive(counts: Counts): Value {
+  return fromEntries(counts.filter(([, count]) => count > 0));
+}
+
+function listed(bag: Result): Value[] {
+  return countsOf(bag).flatMap(([member, count]) => Array.from({ length: count }, () => member));
+}
+
+export const Bags: LibraryModule = {
+  isStandard: true,
+  extended: ["TLC"],
+  operators: {
+    EmptyBag: () => EMPTY_TUPLE,
+    IsABag: (bag) => asMapping(bag).values.every((count) => typeof count === "number" && count > 0),
+    BagToSet: domain,
+    SetToBag: (set) => tabulate(set, () => 1),
+    BagIn: (member, bag) => copiesIn(member, bag) > 0,
+    CopiesIn: copiesIn,
+    BagCardinality: (bag) => sum(asMapping(bag).values),
+    BagUnion: (bags) => bagOf(members(bags).flatMap(countsOf)),
+    BagOfAll: taking([1, 0], (f, bag) =>
+      bagOf(countsOf(bag).map(([member, count]) => [force(f(member)), count])),
+    ),
+    "(+)": (a, b) => (b instanceof LazyFunction ? bagOf(countsOf(a), b) : bagOf(countsOf(b), a)),
+    "\\sqsubseteq": (a, b) => countsOf(a).every(([member, count]) => count <= copiesIn(member, b)),
+    "(-)"(a, b) {
+      if (!(a instanceof LazyFunction && a.isBag))
+        return positive(countsOf(a).map(([member, count]) => [member, count - copiesIn(member, b)]));
+      return countsOf(b).reduce<Result>((bag, [member, count]) => {
+        const had = copiesIn(member, bag);
+        return put(bag, member, had > Math.max(0, count) ? had - count : undefined);
+      }, a);
+    },
+    SubBag(bag) {
+      const choices = new Product(
+        asMapping(bag).keys,
+        countsOf(bag).map(([, count]) => new Interval(0, count)),
+      );
+      return setOf(members(choices).map((some) => positive(countsOf(some))));
+    },
+  },
+};
+
+export const BagsExt: LibraryModule = {
+  overridden: "FoldBag",
+  refused: { "put BagsExt.tla beside the specification": "MapThenFoldBag/20110" },
+  operators: {
+    BagAdd: (bag, member) => bagOf([[force(member), 1]], bag),
+    BagRemoveAll: (bag, member) => put(bag, force(member), undefined),
+    SumBag: (bag) => sum(listed(bag)),
+    ProductBag: (bag) => product(listed(bag)),
+    // TLC gives the operator the result so far first, and the member second.
+    FoldBag: taking([2, 0, 0], function (op, base, bag) {
+      this.readsOrder(keysOf(asMapping(bag)));
+      return listed(bag).reduce<Result>((total, member) => op(total, member), base);
+    }),
+    BagRemove(bag, member) {
+      const count = lookUp(bag, force(member));
+      return count === undefined
+        ? bag
+        : put(bag, force(member), count === 1 ? undefined : integer(count) - 1);
+    },
+  },
+};

@@ -1,0 +1,164 @@
+/**
+ * The modules FiniteSets, FiniteSetsExt, Functions and Folds. TLC folds a set or a function from its first member on, which
+ * is the other way round than the text of the modules does.
+ */
+import { fail } from "../errors.ts";
+import {
+  apply,
+  asMapping,
+  domain,
+  entriesOf,
+  fromEntries,
+  functionOn,
+  tabulate,
+} from "../values/functions.ts";
+import { equals, force, integer, type Result, truth } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import {
+  asSet,
+  DescribedSet,
+  difference,
+  filter,
+  isListable,
+  isSubset,
+  members,
+  sizeOf,
+  union,
+  unionOf,
+} from "../values/sets.ts";
+import { addSubsets, functionsFrom, Product } from "../values/spaces.ts";
+import { FiniteSet, type Value } from "../values/value.ts";
+import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+import { fitting } from "./numbers.ts";
+
+export function sum(numbers: readonly Result[]): number {
+  return numbers.reduce<number>((total, one) => fitting(total + integer(one)), 0);
+}
+
+export function product(numbers: readonly Result[]): number {
+  return numbers.reduce<number>((total, one) => fitting(total * integer(one)), 1);
+}
+
+export function rangeOf(f: Result): FiniteSet {
+  return setOf(asMapping(f).values.slice());
+}
+
+function fold(host: Host, op: Callback, base: Result, set: Result, f: Result | null): Result {
+  host.readsOrder(members(set));
+  return members(set).reduce<Result>((total, one) => op(f === null ? one : apply(f, one), total), base);
+}
+
+export const foldFunction = taking([2, 0, 0], function (op, base, f) {
+  return fold(this, op, base, domain(f), f);
+});
+
+export const FiniteSets: LibraryModule = {
+  isStandard: true,
+  operators: {
+    Cardinality: (set) => fitting(sizeOf(set)),
+    IsFiniteSet(set) {
+      if (isListable(asSet(set))) return true;
+      const isInfinite =
+        set instanceof DescribedSet &&
+        ["Nat", "Int", "STRING", "Seq(S)"].some((name) => name === set.listing);
+      return isInfinite ? false : fail("cannot tell whether a set that is made of an infinite one is finite");
+    },
+  },
+};
+
+export const Folds: LibraryModule = {
+  operators: {
+    MapThenFoldSet: taking([2, 0, 1, 1, 0], (op, base, f, choose, set) => {
+      const chosen: Value[] = [];
+      for (let left: Result = force(set); sizeOf(left) > 0; ) {
+        if (chosen.push(force(choose(left))) > sizeOf(set))
+          fail("MapThenFoldSet chooses a value outside the set");
+        left = difference(left, new FiniteSet(chosen.slice(-1)));
+      }
+      return chosen.reduceRight<Result>((total, one) => op(f(one), total), base);
+    }),
+  },
+};
+
+export const FiniteSetsExt: LibraryModule = {
+  extended: ["Integers", "FiniteSets", "Functions"],
+  overridden: "Quantify kSubset FoldSet",
+  operators: {
+    FoldSet: taking([2, 0, 0], function (op, base, set) {
+      return fold(this, op, base, set, null);
+    }),
+    ReduceSet: taking([2, 0, 0], function (op, set, base) {
+      return fold(this, op, base, set, null);
+    }),
+    SumSet: (set) => sum(members(set)),
+    ProductSet: (set) => product(members(set)),
+    MapThenSumSet: taking([1, 0], (f, set) => sum(members(set).map((one) => f(one)))),
+    FlattenSet: (sets) => unionOf(members(sets)),
+    SymDiff: (a, b) => union(difference(a, b), difference(b, a)),
+    Quantify: taking([0, 1], (set, test) => members(set).filter((one) => truth(test(one))).length),
+    kSubset: (size, set) => new FiniteSet(addSubsets(members(set), integer(size), [])),
+    Max: (set) => members(set).map(integer).at(-1) ?? fail("the empty set has no Max"),
+    Min: (set) => integer(members(set)[0] ?? fail("the empty set has no Min")),
+    Choices: (sets) => setOf(members(new Product(null, members(sets))).map(rangeOf)),
+    ChooseUnique: taking([0, 1], (set, test) => {
+      const found = members(set).filter((one) => truth(test(one)));
+      return found.length === 1 ? found[0]! : fail(`ChooseUnique finds ${found.length} values`);
+    }),
+  },
+};
+
+function isInjective(f: Result): boolean {
+  return sizeOf(rangeOf(f)) === asMapping(f).values.length;
+}
+
+function inverse(host: Host, f: Result, from: Result, to: Result): Result {
+  return tabulate(to, (wanted) => {
+    const isTaken = asMapping(f).values.some((value) => equals(value, wanted));
+    const keys = members(from).filter((key) => !isTaken || equals(apply(f, key), wanted));
+    host.readsOrder(keys);
+    return keys[0] ?? fail("Inverse finds no key for a value");
+  });
+}
+
+export const Functions: LibraryModule = {
+  extended: ["Integers", "Folds"],
+  overridden: "IsInjective AntiFunction FoldFunction FoldFunctionOnSet",
+  operators: {
+    Range: rangeOf,
+    Restrict: (f, set) => functionOn(set, (key) => apply(f, key)),
+    RestrictDomain: taking([0, 1], (f, test) =>
+      fromEntries(entriesOf(asMapping(f)).filter(([key]) => truth(test(key)))),
+    ),
+    RestrictValues: taking([0, 1], (f, test) =>
+      fromEntries(entriesOf(asMapping(f)).filter(([, value]) => truth(test(value)))),
+    ),
+    IsRestriction: (f, g) =>
+      isSubset(domain(f), domain(g)) &&
+      entriesOf(asMapping(f)).every(([key, value]) => equals(value, apply(g, key))),
+    Pointwise: taking([0, 0, 2], (f, g, op) =>
+      functionOn(domain(f), (key) => op(apply(f, key), apply(g, key))),
+    ),
+    IsInjective: isInjective,
+    Injection: (from, to) => filter(functionsFrom(from, to), isInjective),
+    Surjection: (from, to) => filter(functionsFrom(from, to), (f) => isSubset(to, rangeOf(f))),
+    Bijection: (from, to) =>
+      filter(functionsFrom(from, to), (f) => isInjective(f) && isSubset(to, rangeOf(f))),
+    ExistsInjection: (from, to) => sizeOf(from) <= sizeOf(to),
+    ExistsSurjection: (from, to) => (sizeOf(to) === 0 ? sizeOf(from) === 0 : sizeOf(from) >= sizeOf(to)),
+    ExistsBijection: (from, to) => sizeOf(from) === sizeOf(to),
+    FoldFunction: foldFunction,
+    FoldFunctionOnSet: taking([2, 0, 0, 0], function (op, base, f, set) {
+      return fold(this, op, base, set, f);
+    }),
+    SumFunction: (f) => sum(asMapping(f).values),
+    SumFunctionOnSet: (f, set) => sum(members(set).map((key) => apply(f, key))),
+    Inverse(f, from, to) {
+      return inverse(this, f, from, to);
+    },
+    AntiFunction(f) {
+      return isInjective(f)
+        ? inverse(this, f, domain(f), rangeOf(f))
+        : fail("AntiFunction needs an injective function");
+    },
+  },
+};

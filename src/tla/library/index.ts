@@ -1,0 +1,117 @@
+/** The modules that need no file: the standard ones, the community modules, and those of the proof system. */
+import type { Place } from "../errors.ts";
+import { type Definition, type Local, newLocal, type Term, use } from "../terms/term.ts";
+import { Bags, BagsExt } from "./bags.ts";
+import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
+import { Graphs, Relation, UndirectedGraphs } from "./graphs.ts";
+import type { LibraryModule, Native } from "./native.ts";
+import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
+import { Sequences, SequencesExt } from "./sequences.ts";
+import { EXTERNAL, RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
+
+const OUTPUT = "dscheck writes traces itself: remove it from the formulas that are checked";
+
+export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
+  Object.entries<LibraryModule>({
+    ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
+    ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
+    ...{ Relation, Graphs, UndirectedGraphs },
+    Randomization: {
+      refused: { [RANDOM]: "RandomSubset/00 RandomSetOfSubsets/000 TestRandomSetOfSubsets/000" },
+    },
+    CSV: { refused: { [EXTERNAL]: "CSVWrite/000 CSVWriteRecord/0000 CSVRead/000 CSVRecords/0" } },
+    Json: {
+      refused: {
+        [OUTPUT]: "ToJson/0 ToJsonArray/0 ToJsonObject/0",
+        [EXTERNAL]: "JsonSerialize/00 JsonDeserialize/0 ndJsonSerialize/00 ndJsonDeserialize/0",
+      },
+    },
+    IOUtils: {
+      refused: {
+        [EXTERNAL]: `IOSerialize/000 IODeserialize/00 Serialize/000 Deserialize/00 IOExec/0 IOEnvExec/00 IOExecTemplate/00
+          IOEnvExecTemplate/000 IOEnv/ atoi/0 zeroPadN/00`,
+      },
+    },
+    SVG: {
+      refused: {
+        [OUTPUT]: `SVGElem/0000 Line/00000 Circle/0000 Rect/00000 Text/0000 Image/000000 Group/00 Svg/00 SVGDoc/000000
+          SVGElemToString/0 NodeOfRingNetwork/00000 NodesOfDirectedMultiGraph/000 PointOnLine/000 SVGSerialize/000`,
+      },
+    },
+    GraphViz: { refused: { [OUTPUT]: "DotDiGraph/011" } },
+    // These have theorems and tactics, which proofs alone use.
+    TLAPS: {},
+    NaturalsInduction: {
+      extended: ["Integers"],
+      refused: { "it is for proofs": "NatInductiveDefHypothesis/002 NatInductiveDefConclusion/002" },
+    },
+    WellFoundedInduction: {
+      extended: ["NaturalsInduction"],
+      refused: {
+        "it is for proofs": "IsWellFoundedOn/00 IsTransitivelyClosedOn/00 SetLessThan/000 OpToRel/20",
+      },
+    },
+    FiniteSetTheorems: { extended: ["FiniteSets", "Functions", "Sequences", "WellFoundedInduction"] },
+    SequenceTheorems: { extended: ["Sequences", "Functions", "WellFoundedInduction"] },
+    FunctionTheorems: { extended: ["Functions", "FiniteSets"] },
+    BagsTheorems: { extended: ["Bags", "Integers", "FiniteSets"] },
+    FoldsTheorems: { extended: ["Folds", "FiniteSets"] },
+    FiniteSetsExtTheorems: { extended: ["FiniteSetsExt"] },
+    SequencesExtTheorems: { extended: ["SequencesExt", "WellFoundedInduction"] },
+    GraphTheorems: { extended: ["Graphs"] },
+  }),
+);
+
+type Refused = Omit<Native, "run"> & { readonly remedy: string };
+
+function operatorsOf(module: string): (Native | Refused)[] {
+  const { operators = {}, refused = {} } = LIBRARY.get(module) ?? {};
+  return [
+    ...Object.entries(operators).map(([name, entry]) =>
+      typeof entry === "function"
+        ? { name, arities: Array<number>(entry.length).fill(0), run: entry }
+        : { name, ...entry },
+    ),
+    ...Object.entries(refused).flatMap(([remedy, list]) =>
+      [...list.matchAll(/(\S+)\/(\d*)/g)].map(([, name, arities]) => ({
+        name: name!,
+        arities: [...arities!].map(Number),
+        remedy,
+      })),
+    ),
+  ];
+}
+
+function bodyOf(operator: Native | Refused, parameters: readonly Local[], place: Place): Term {
+  if ("remedy" in operator)
+    return { kind: "unsupported", construct: operator.name, remedy: operator.remedy, place };
+  return { kind: "native", native: operator, args: parameters.map((one) => use(one, place)), place };
+}
+
+/** Returns new definitions of the operators of a module. */
+export function definitionsOf(module: string, place: Place): Definition[] {
+  return operatorsOf(module).map((operator) => {
+    const parameters = operator.arities.map((arity) => newLocal("_", "parameter", arity));
+    return { name: operator.name, place, parameters, body: bodyOf(operator, parameters, place) };
+  });
+}
+
+/** Returns what stands in place of a definition in a copy of a module, where TLC does not go by its text; else null. */
+export function overrideOf(
+  module: string,
+  name: string,
+  parameters: readonly Local[],
+  place: Place,
+): Term | null {
+  const operator = operatorsOf(module).find((one) => one.name === name);
+  if (operator?.arities.join() !== parameters.map(({ arity }) => arity).join()) return null;
+  const { overridden } = LIBRARY.get(module)!;
+  const isOverridden =
+    overridden?.split(/\s+/).includes(name) ?? ("remedy" in operator || module === "TLCExt");
+  return isOverridden ? bodyOf(operator, parameters, place) : null;
+}
+
+export function moduleThatDefines(name: string): string | null {
+  for (const [module, { operators = {} }] of LIBRARY) if (Object.hasOwn(operators, name)) return module;
+  return null;
+}

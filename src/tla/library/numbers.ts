@@ -1,0 +1,128 @@
+/** The modules about numbers. As in TLC, integers have 32 bits, and a result beyond them is an error. */
+import { fail } from "../errors.ts";
+import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";
+import { integer, type Result } from "../values/lazy.ts";
+import { DescribedSet, Interval, noMember } from "../values/sets.ts";
+import type { Host, LibraryModule } from "./native.ts";
+
+export function fitting(number: number): number {
+  return (number | 0) === number ? number | 0 : fail(`${number} does not fit an integer of 32 bits`);
+}
+
+const NAT = new DescribedSet((n) => (typeof n === "number" ? n >= 0 : noMember("an integer", n)), "Nat");
+const INT = new DescribedSet((n) => typeof n === "number" || noMember("an integer", n), "Int");
+
+export const Naturals: LibraryModule = {
+  isStandard: true,
+  operators: {
+    Nat: () => NAT,
+    "+": (a, b) => fitting(integer(a) + integer(b)),
+    "-": (a, b) => fitting(integer(a) - integer(b)),
+    "*": (a, b) => fitting(integer(a) * integer(b)),
+    "<": (a, b) => integer(a) < integer(b),
+    ">": (a, b) => integer(a) > integer(b),
+    "<=": (a, b) => integer(a) <= integer(b),
+    ">=": (a, b) => integer(a) >= integer(b),
+    "..": (a, b) => new Interval(integer(a), integer(b)),
+    "\\div": (a, b) => (b === 0 ? fail("division by 0") : fitting(Math.floor(integer(a) / integer(b)))),
+    "%"(a, b) {
+      const divisor = integer(b);
+      if (divisor <= 0) fail(`expected a number above 0 after %, found ${divisor}`);
+      return (((integer(a) % divisor) + divisor) % divisor) | 0;
+    },
+    "^"(a, b) {
+      const [base, exponent] = [integer(a), integer(b)];
+      if (exponent < 0 || (base === 0 && exponent === 0)) fail(`${base} ^ ${exponent} has no value`);
+      return fitting(Math.round(base ** exponent));
+    },
+  },
+};
+
+export const Integers: LibraryModule = {
+  isStandard: true,
+  extended: ["Naturals"],
+  operators: { Int: () => INT, "-.": (a) => fitting(0 - integer(a)) },
+};
+
+export const Reals: LibraryModule = {
+  isStandard: true,
+  extended: ["Integers"],
+  refused: { "replace it in the configuration, as for TLC": "Real/ Infinity/ //00" },
+};
+
+export const Bitwise: LibraryModule = {
+  overridden: "& | ^^ Not shiftR",
+  operators: {
+    "&": (a, b) => integer(a) & integer(b),
+    "|": (a, b) => integer(a) | integer(b),
+    "^^": (a, b) => integer(a) ^ integer(b),
+    Not: (a) => (integer(a) < 0 ? 0 : 2 ** (32 - Math.clz32(integer(a))) - 1 - integer(a)),
+    shiftR: (a, by) => (integer(a) >>> integer(by)) | 0,
+  },
+};
+
+function factorial(n: number): number {
+  let product = 1;
+  for (let factor = 2; factor <= n; factor++) product = fitting(product * factor);
+  return product;
+}
+
+export const Combinatorics: LibraryModule = {
+  extended: ["Naturals"],
+  operators: {
+    factorial: () => new DefinedFunction(NAT, (n) => factorial(integer(n))),
+    choose(all, some) {
+      const [n, k] = [integer(all), integer(some)];
+      if (k < 0 || k > n) fail(`choose(${n}, ${k}) has no value`);
+      let count = 1;
+      for (let at = 0; at < Math.min(k, n - k); at++) count = fitting((count * (n - at)) / (at + 1));
+      return count;
+    },
+  },
+};
+
+function fraction({ names }: Host, numerator: number, denominator: number): Result {
+  const divisorOf = (a: number, b: number): number => (b === 0 ? Math.abs(a) : divisorOf(b, a % b));
+  const divisor = divisorOf(fitting(numerator), fitting(denominator));
+  return fromEntries([
+    [names.string("num"), fitting(numerator / divisor)],
+    [names.string("den"), fitting(denominator / divisor)],
+  ]);
+}
+
+function partsOf({ names }: Host, number: Result): [number, number] {
+  return [integer(apply(number, names.string("num"))), integer(apply(number, names.string("den")))];
+}
+
+export const DyadicRationals: LibraryModule = {
+  operators: {
+    Zero() {
+      return fraction(this, 0, 1);
+    },
+    One() {
+      return fraction(this, 1, 1);
+    },
+    IsDyadicRational(p) {
+      const [, below] = partsOf(this, p);
+      return below > 0 && (below & (below - 1)) === 0;
+    },
+    Add(p, q) {
+      const [[a, b], [c, d]] = [partsOf(this, p), partsOf(this, q)];
+      const common = Math.max(b, d);
+      return a === 0 && b === 1
+        ? q
+        : fraction(this, a * Math.floor(common / b) + c * Math.floor(common / d), common);
+    },
+    Half(p) {
+      const [above, below] = partsOf(this, p);
+      return fraction(this, above, 2 * below);
+    },
+    PrettyPrint(p) {
+      return this.names.string(
+        partsOf(this, p)
+          .join("/")
+          .replace(/^([01])\/1$/, "$1"),
+      );
+    },
+  },
+};

@@ -1,0 +1,217 @@
+/** The modules Sequences and SequencesExt. As in TLC, some of their operators take strings too. */
+import { fail } from "../errors.ts";
+import { asMapping, domain, except, itemsOf } from "../values/functions.ts";
+import { equals, force, integer, LazyFunction, type Result, truth } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import { Interval, members, unionOf } from "../values/sets.ts";
+import { functionsFrom, ordersOf, PowerSet, sequencesOf } from "../values/spaces.ts";
+import { EMPTY_TUPLE, FiniteSet, isString, tupleOf, type Value } from "../values/value.ts";
+import { bagOf } from "./bags.ts";
+import { foldFunction, rangeOf } from "./folds.ts";
+import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+
+function lengthOf(s: Result): number {
+  if (isString(s)) return s.text.length;
+  const keys = s instanceof LazyFunction && s.isView ? s.domain() : null;
+  return keys instanceof Interval ? keys.high : itemsOf(s).length;
+}
+
+function part({ names }: Host, s: Result, from: number, to: number): Value {
+  const length = lengthOf(s);
+  if (from > to) return isString(s) ? names.string("") : EMPTY_TUPLE;
+  if (from < 1 || to > length) fail(`a sequence of length ${length} has no items from ${from} to ${to}`);
+  return isString(s) ? names.string(s.text.slice(from - 1, to)) : tupleOf(itemsOf(s).slice(from - 1, to));
+}
+
+function joined({ names }: Host, s: Result, t: Result): Value {
+  return isString(s) && isString(t) ? names.string(s.text + t.text) : tupleOf(itemsOf(s).concat(itemsOf(t)));
+}
+
+/** Sorts by insertion, which decides the result where `isBefore` is no strict order. */
+export function sorted(items: readonly Value[], isBefore: Callback): Value {
+  const done: Value[] = [];
+  for (const item of items)
+    done.splice(done.findLastIndex((other) => !truth(isBefore(item, other))) + 1, 0, item);
+  return tupleOf(done);
+}
+
+export const Sequences: LibraryModule = {
+  isStandard: true,
+  operators: {
+    Seq: sequencesOf,
+    Len: lengthOf,
+    Head: (s) => itemsOf(s)[0] ?? fail("the empty sequence has no Head"),
+    Append: (s, item) => tupleOf([...itemsOf(s), force(item)]),
+    SelectSeq: taking([0, 1], (s, test) => tupleOf(itemsOf(s).filter((item) => truth(test(item))))),
+    Tail(s) {
+      return part(this, s, 2, lengthOf(s) || fail("the empty sequence has no Tail"));
+    },
+    SubSeq(s, from, to) {
+      return part(this, s, integer(from), integer(to));
+    },
+    "\\o"(s, t) {
+      return joined(this, s, t);
+    },
+  },
+};
+
+function upTo(last: number): number[] {
+  return Array.from({ length: last + 1 }, (_, n) => n);
+}
+
+function upToLength(set: Result, length: Result): Result {
+  return unionOf(upTo(integer(length)).map((n) => functionsFrom(new Interval(1, n), set)));
+}
+
+function isPrefix(s: Result, t: Result): boolean {
+  if (isString(s) && isString(t)) return t.text.startsWith(s.text);
+  const [short, long] = [itemsOf(s), itemsOf(t)];
+  return short.length <= long.length && short.every((item, at) => equals(item, long[at]!));
+}
+
+function reversed(s: Result): Value {
+  return tupleOf(itemsOf(s).toReversed());
+}
+
+function prefixes(host: Host, s: Result): Value[] {
+  return upTo(lengthOf(s)).map((length) => part(host, s, 1, length));
+}
+
+function commonPrefixes(host: Host, set: Result): Value[] {
+  const [first, ...others] = members(set);
+  return first === undefined ? [] : prefixes(host, first).filter((s) => others.every((t) => isPrefix(s, t)));
+}
+
+function withoutFirst(s: Result, test: (item: Value) => boolean): Result {
+  const at = itemsOf(s).findIndex(test);
+  return at < 0 ? s : tupleOf(itemsOf(s).toSpliced(at, 1));
+}
+
+/** Returns `s` with `count` items from the position `at` on replaced. */
+function spliced(host: Host, s: Result, at: number, count: number, by: Result): Value {
+  return joined(host, joined(host, part(host, s, 1, at - 1), by), part(host, s, at + count, lengthOf(s)));
+}
+
+/** Returns the first position at which `s` stands in `t`, or 0. */
+function find(host: Host, s: Result, t: Result): number {
+  return upTo(lengthOf(t)).findIndex((at) => isPrefix(s, part(host, t, at + 1, lengthOf(t)))) + 1;
+}
+
+/** TLC counts the position from the beginning of the whole sequence; the module's text counts it from `from`. */
+function selecting(method: "findIndex" | "findLastIndex") {
+  return taking([0, 0, 0, 1], function (s, from, to, test) {
+    const at = itemsOf(part(this, s, integer(from), integer(to)))[method]((item) => truth(test(item)));
+    return at < 0 ? 0 : at + integer(from);
+  });
+}
+
+function fromLeft(op: Callback, base: Result, items: readonly Value[]): Result {
+  return items.reduce<Result>((sum, item) => op(sum, item), base);
+}
+
+function fromRight(op: Callback, base: Result, items: readonly Value[]): Result {
+  return items.reduceRight<Result>((sum, item) => op(item, sum), base);
+}
+
+export const SequencesExt: LibraryModule = {
+  extended: ["Sequences", "FiniteSetsExt", "Bags"],
+  overridden: `SetToSeq SetToSeqs Contains LongestCommonPrefix FoldSeq FoldLeft FoldRight FoldLeftDomain FoldRightDomain IsPrefix
+    SelectInSeq SelectInSubSeq SelectLastInSeq SelectLastInSubSeq RemoveFirst RemoveFirstMatch Suffixes AllSubSeqs`,
+  refused: { "put SequencesExt.tla beside the specification": "ReplaceAllSubSeqs/000 Interleave/00" },
+  operators: {
+    ToSet: rangeOf,
+    ToBag: (s) => bagOf(asMapping(s).values.map((item) => [item, 1])),
+    SetToSeqs: (set) => new FiniteSet(ordersOf(members(set)).map(tupleOf)),
+    SetToAllKPermutations: (set) =>
+      setOf(members(new PowerSet(set)).flatMap((some) => ordersOf(members(some)).map(tupleOf))),
+    TupleOf: (set, length) => functionsFrom(new Interval(1, integer(length)), set),
+    SeqOf: upToLength,
+    BoundedSeq: upToLength,
+    Contains: (s, wanted) => itemsOf(s).some((item) => equals(item, wanted)),
+    IsSorted: taking([0, 2], (s, op) =>
+      itemsOf(s).every((a, at, all) => all.slice(at + 1).every((b) => truth(op(a, b)))),
+    ),
+    Reverse: reversed,
+    Remove: (s, gone) => tupleOf(itemsOf(s).filter((item) => !equals(item, gone))),
+    RemoveFirst: (s, gone) => withoutFirst(s, (item) => equals(item, gone)),
+    RemoveFirstMatch: taking([0, 1], (s, test) => withoutFirst(s, (item) => truth(test(item)))),
+    ReplaceAll: (s, old, by) => tupleOf(itemsOf(s).map((item) => (equals(item, old) ? force(by) : item))),
+    ReplaceAt: (s, at, item) => except(s, [force(at)], () => item),
+    SelectInSeq: taking([0, 1], (s, test) => itemsOf(s).findIndex((item) => truth(test(item))) + 1),
+    SelectLastInSeq: taking([0, 1], (s, test) => itemsOf(s).findLastIndex((item) => truth(test(item))) + 1),
+    SelectInSubSeq: selecting("findIndex"),
+    SelectLastInSubSeq: selecting("findLastIndex"),
+    Cons: (item, s) => tupleOf([force(item), ...itemsOf(s)]),
+    Snoc: (item, s) => tupleOf([...itemsOf(s), force(item)]),
+    Last: (s) => itemsOf(s).at(-1) ?? fail("the empty sequence has no Last"),
+    IsPrefix: isPrefix,
+    IsStrictPrefix: (s, t) => isPrefix(s, t) && !equals(s, t),
+    IsSuffix: (s, t) => isPrefix(reversed(s), reversed(t)),
+    IsStrictSuffix: (s, t) => isPrefix(reversed(s), reversed(t)) && !equals(s, t),
+    Suffixes: (s) => setOf(upTo(lengthOf(s)).map((from) => tupleOf(itemsOf(s).slice(from)))),
+    AllSubSeqs: (s) =>
+      setOf(
+        members(new PowerSet(domain(s))).map((some) =>
+          tupleOf(members(some).map((at) => itemsOf(s)[integer(at) - 1]!)),
+        ),
+      ),
+    Zip: (s, t) =>
+      tupleOf(
+        itemsOf(s)
+          .slice(0, lengthOf(t))
+          .map((item, at) => tupleOf([item, itemsOf(t)[at]!])),
+      ),
+    FoldSeq: foldFunction,
+    FoldLeft: taking([2, 0, 0], (op, base, s) => fromLeft(op, base, itemsOf(s))),
+    FoldRight: taking([2, 0, 0], (op, s, base) => fromRight(op, base, itemsOf(s))),
+    FoldLeftDomain: taking([2, 0, 0], (op, base, s) => fromLeft(op, base, upTo(lengthOf(s)).slice(1))),
+    FoldRightDomain: taking([2, 0, 0], (op, s, base) => fromRight(op, base, upTo(lengthOf(s)).slice(1))),
+    SetToSortSeq: taking([0, 2], function (set, isBefore) {
+      this.readsOrder(members(set));
+      return sorted(members(set), isBefore);
+    }),
+    SetToSeq(set) {
+      this.readsOrder(members(set));
+      return tupleOf(members(set));
+    },
+    SeqMod(a, b) {
+      const divisor =
+        integer(b) > 0 ? integer(b) : fail("expected a number above 0 as the divisor of SeqMod");
+      return ((integer(a) % divisor) + divisor) % divisor || divisor;
+    },
+    InsertAt(s, at, item) {
+      return spliced(this, s, integer(at), 0, tupleOf([force(item)]));
+    },
+    RemoveAt(s, at) {
+      return spliced(this, s, integer(at), 1, part(this, s, 1, 0));
+    },
+    Front(s) {
+      return part(this, s, 1, lengthOf(s) - 1);
+    },
+    Prefixes(s) {
+      return setOf(prefixes(this, s));
+    },
+    CommonPrefixes(set) {
+      return setOf(commonPrefixes(this, set));
+    },
+    LongestCommonPrefix(set) {
+      return commonPrefixes(this, set).at(-1) ?? fail("the empty set has no LongestCommonPrefix");
+    },
+    FlattenSeq(all) {
+      return lengthOf(all) === 0 ? all : itemsOf(all).reduce((s, t) => joined(this, s, t));
+    },
+    SubSeqs(s) {
+      return setOf(upTo(lengthOf(s)).flatMap((from) => prefixes(this, part(this, s, from + 1, lengthOf(s)))));
+    },
+    IndexFirstSubSeq(s, t) {
+      return find(this, s, t) || fail("IndexFirstSubSeq does not find the subsequence");
+    },
+    ReplaceSubSeqAt(at, by, s, t) {
+      return spliced(this, t, integer(at), lengthOf(s), by);
+    },
+    ReplaceFirstSubSeq(by, s, t) {
+      const at = find(this, s, t);
+      return at === 0 ? t : spliced(this, t, at, lengthOf(s), by);
+    },
+  },
+};

@@ -1,0 +1,66 @@
+/** The modules that come with TLC. An operator that is no function of its arguments is refused. */
+import { NoValue } from "../errors.ts";
+import { itemsOf, merge } from "../values/functions.ts";
+import { equals, expected, force, Lazy, truth } from "../values/lazy.ts";
+import { DescribedSet, isListable, members } from "../values/sets.ts";
+import { ordersOf } from "../values/spaces.ts";
+import { textOf } from "../values/text.ts";
+import { FiniteSet, isString, mappingOf } from "../values/value.ts";
+import { type LibraryModule, taking } from "./native.ts";
+import { sorted } from "./sequences.ts";
+
+export const RANDOM = "a search must give the same result each time: choose with \\E";
+export const EXTERNAL = "a specification cannot use files, programs or the environment";
+const OF_THE_RUN = "a formula can depend on the state only, not on the run of the checker";
+
+const ANY = new DescribedSet(() => true, "Any");
+
+export const TLC: LibraryModule = {
+  isStandard: true,
+  refused: { [RANDOM]: "RandomElement/0", [OF_THE_RUN]: "JavaTime/ TLCGet/0 TLCSet/00" },
+  operators: {
+    ":>": (key, value) => mappingOf([force(key)], [force(value)]),
+    "@@": merge,
+    Any: () => ANY,
+    TLCEval: (value) => (value instanceof Lazy && !value.isView && isListable(value) ? force(value) : value),
+    Permutations: (set) =>
+      new FiniteSet(ordersOf(members(set)).map((order) => mappingOf(members(set), order))),
+    SortSeq: taking([0, 2], (s, isBefore) => sorted(itemsOf(s), isBefore)),
+    Assert(condition, message) {
+      if (truth(condition)) return true;
+      throw new NoValue(isString(message) ? message.text : textOf(force(message)), true);
+    },
+    Print(out, value) {
+      this.print(force(out));
+      return value;
+    },
+    PrintT(out) {
+      this.print(force(out));
+      return true;
+    },
+    ToString(value) {
+      // The text of a symmetric value tells it from the others.
+      this.readsOrder([force(value), force(value)]);
+      return this.names.string(textOf(force(value)));
+    },
+  },
+};
+
+export const TLCExt: LibraryModule = {
+  refused: {
+    [OF_THE_RUN]: `AssertError/00 TLCGetOrDefault/00 TLCGetAndSet/0200 Trace/ CounterExample/ ToTrace/0 TLCDefer/0
+      PickSuccessor/0 TLCFP/0 TLCEvalDefinition/0`,
+  },
+  operators: {
+    AssertEq: equals,
+    TLCNoOp: (value) => value,
+    TLCCache: (value, _closure) => value,
+    TLCModelValue(name) {
+      return isString(name) && /^(?!TRUE$|FALSE$)\w*[a-zA-Z]\w*$/.test(name.text)
+        ? this.names.modelValue(name.text)
+        : expected("a name as a string", name);
+    },
+  },
+};
+
+export const Toolbox: LibraryModule = { refused: { [OF_THE_RUN]: "_TETrace/ _TEPosition/" } };

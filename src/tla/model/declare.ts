@@ -1,0 +1,207 @@
+/** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
+import { placing } from "../../spec/call-site.ts";
+import { AssertionFailure } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model.ts";
+import { takeOrderRead } from "../../spec/order-reads.ts";
+import type { PartKind } from "../../spec/part-kind.ts";
+import type { StateView } from "../../spec/state.ts";
+import type { Compiled } from "../compile/compiler.ts";
+import { attempt } from "../compile/runtime.ts";
+import { Access, accessing, joined, type Step, taken } from "../cut/access.ts";
+import { Layout, type Part } from "../cut/layout.ts";
+import { distinct, WHOLE } from "../cut/shape.ts";
+import { Store } from "../cut/stored.ts";
+import { NoValue, type Place } from "../errors.ts";
+import type { Named, Program } from "../program.ts";
+import type { Local, Term, Variable } from "../terms/term.ts";
+import { itemsOf } from "../values/functions.ts";
+import { textOf } from "../values/text.ts";
+import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
+import { Estimates } from "./judge.ts";
+import { Divider, type Piece } from "./pieces.ts";
+import { columnsOf, ONE_ROW } from "./split.ts";
+import { type Survey, surveyOf } from "./survey.ts";
+import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
+
+export interface DeclareOptions {
+  /** With false each variable is one part, and no formula is divided. The result is the same. */
+  readonly cut?: boolean | undefined;
+  /** Variables that are one part each. */
+  readonly apart?: ReadonlySet<Variable> | undefined;
+}
+
+/** A program that has assumptions alone gets one state, and no action. */
+export function declareModel(model: Model, program: Program, options: DeclareOptions = {}): TlaModel {
+  const declared = new Declaration(model, program, options);
+  // Each run notes by itself whether it depends on an order. Left noted here, all runs would be audited.
+  takeOrderRead();
+  return declared;
+}
+
+class Declaration implements TlaModel {
+  readonly model: Model;
+  readonly program: Program;
+  readonly actions: readonly TlaAction[];
+  readonly #layout: Layout;
+  readonly #dividers: Readonly<Record<"action" | "predicate", Divider>>;
+
+  constructor(model: Model, program: Program, { cut = true, apart }: DeclareOptions) {
+    this.model = model;
+    this.program = program;
+    const survey = surveyOf(program);
+    this.actions = survey.actions;
+    const sets = program.orbits.map((orbit) =>
+      model.namedIds(`{${orbit.map(textOf).join(", ")}}`, orbit.map(textOf), false),
+    );
+    const shapes = new Map(
+      program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index]! : WHOLE]),
+    );
+    this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes, survey.domains);
+    const { cuts } = this.#layout;
+    const estimates = new Estimates(program, cuts, survey.sample);
+    const dividerFor = (kind: "action" | "predicate"): Divider =>
+      new Divider(program, cuts, cut ? estimates.judge(kind) : () => false);
+    this.#dividers = { action: dividerFor("action"), predicate: dividerFor("predicate") };
+    this.#initial(survey);
+    for (const action of this.actions) placing(action.place, () => this.#action(action));
+    for (const { name, term, place } of program.invariants) this.invariant(name, term, place);
+    for (const constraint of program.constraints)
+      placing(constraint.place, () => this.#constraint(constraint));
+    if (program.next === null) model.final("Assumptions", () => true);
+  }
+
+  stateFunction(
+    term: Term,
+    free: readonly Local[] = [],
+  ): (state: StateView, values?: readonly Value[]) => Value {
+    const compiled = this.program.compiler.value(term, free);
+    return (state, values = []) => this.#run(compiled, state, null, values);
+  }
+
+  statePredicate(
+    term: Term,
+    free: readonly Local[] = [],
+  ): (state: StateView, values?: readonly Value[]) => boolean {
+    const compiled = this.program.compiler.predicate(term, free);
+    return (state, values = []) => this.#run(compiled, state, null, values);
+  }
+
+  stepPredicate(
+    term: Term,
+    free: readonly Local[] = [],
+  ): (before: StateView, after: StateView, values?: readonly Value[]) => boolean {
+    const compiled = this.program.compiler.predicate(term, free);
+    return (before, after, values = []) => this.#run(compiled, before, after, values);
+  }
+
+  invariant(name: string, term: Term, place: Place): void {
+    const whole = this.program.compiler.predicate(term);
+    const pieces = this.#dividers.predicate.predicate(term, ONE_ROW);
+    const choices = choicesOf(pieces, 0);
+    const tests = pieces.map((piece) => this.program.compiler.predicate(piece.term, piece.locals));
+    // The whole decides where a piece does not hold: an earlier conjunct may guard it, or may have no value itself.
+    const test: Compiled<boolean> = (frame, [at, ...row]) =>
+      attempt(() => tests[at as number]!(frame, row), false) || whole(frame, []);
+    placing(place, () => {
+      if (choices.length === 1)
+        return this.model.invariant(name, (state) => this.#run(whole, state, null, []));
+      this.model.invariant(name, { [PIECE]: choices.map((one) => this.toStored(one)) }, (state, bound) =>
+        this.#run(test, state, null, itemsOf(this.fromStored(bound[PIECE]))),
+      );
+    });
+  }
+
+  toStored(value: Value): unknown {
+    return this.#layout.store.encode(value);
+  }
+
+  fromStored(stored: unknown): Value {
+    return this.#layout.store.decode(stored);
+  }
+
+  join(partAt: (location: number) => unknown): Value[] {
+    return joined(this.#layout, partAt);
+  }
+
+  kindsOf(variable: Variable): PartKind[] {
+    const { parts, cuts, misfits } = this.#layout;
+    const own = new Set(parts.filter((part) => part.variable === variable).map(({ kind }) => kind));
+    return cuts[variable.index]!.kind === "whole" ? [...own] : [...own, misfits!.kind];
+  }
+
+  pathAt(location: number): Part | null {
+    return this.#layout.parts.find((part) => part.location === location) ?? null;
+  }
+
+  #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
+    return asserting(() => accessing(this.#layout, before, after, ({ frame }) => compiled(frame, values)));
+  }
+
+  #initial(survey: Survey): void {
+    this.model.initial((blank) => {
+      const access = new Access(this.#layout, blank, false);
+      return asserting(survey.initialStates).map((values) =>
+        taken(this.#layout, blank, access.stepTo(values)),
+      );
+    });
+  }
+
+  #action({ name, term, parameters, rows }: TlaAction): void {
+    const table = { locals: parameters.map(({ local }) => local), rows };
+    const pieces = this.#dividers.action.action(term, table);
+    const choices = choicesOf(pieces, parameters.length);
+    const columns = columnsOf(table).map((values, at) => [parameters[at]!.name, values] as const);
+    if (choices.length > 1) columns.push([PIECE, choices]);
+    const ranges = Object.fromEntries(
+      columns.map(([key, values]) => [key, values.map((one) => this.toStored(one))]),
+    );
+    const solvers = pieces.map((piece) => this.program.compiler.solver(piece.term, piece.locals, "next"));
+    const valid = pieces.map((piece) => new Set(piece.rows.map((row) => textOf(tupleOf(row)))));
+    const areAllValid =
+      valid.reduce((sum, { size }) => sum + size, 0) ===
+      columns.reduce((count, [, { length }]) => count * length, 1);
+    this.model.action(name, ranges, (state, bound) => {
+      const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]!);
+      const at = choice[0] as number;
+      const row = parameters.map((parameter) => this.fromStored(bound[parameter.name]));
+      for (let n = 1; n < choice.length; n++) row.push(choice[n]!);
+      if (!areAllValid && !valid[at]!.has(textOf(tupleOf(row)))) return null;
+      const stepsFrom = (access: Access): Step[] => {
+        const steps: Step[] = [];
+        solvers[at]!(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        return steps;
+      };
+      return asserting(() => accessing(this.#layout, state, null, stepsFrom)).map((step) =>
+        taken(this.#layout, state, step),
+      );
+    });
+  }
+
+  /** A constraint of the Model has no parameters, so rows that a renaming exchanges are tested together. */
+  #constraint({ name, term }: Named): void {
+    const whole = this.program.compiler.predicate(term);
+    for (const { term: piece, locals, rows } of this.#dividers.predicate.predicate(term, ONE_ROW)) {
+      const holds = this.program.compiler.predicate(piece, locals);
+      for (const some of rows.flat().some(hasSymmetric) ? [rows] : rows.map((row) => [row])) {
+        const test: Compiled<boolean> = (frame) =>
+          attempt(() => some.every((row) => holds(frame, row)), null) ?? whole(frame, []);
+        this.model.constraint(name, (state) => this.#run(test, state, null, []));
+      }
+    }
+  }
+}
+
+/** Returns the values of PIECE: tuples of the number of a piece, and of one of its rows without the first `shown` values. */
+function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
+  return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
+}
+
+/** Turns a false Assert into the failure that the engine knows. */
+function asserting<T>(run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof NoValue && error.isAssertion)) throw error;
+    throw Object.assign(new AssertionFailure(error.message), { at: error.at });
+  }
+}

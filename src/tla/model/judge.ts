@@ -1,0 +1,81 @@
+/**
+ * Estimates from the sample whether dividing a formula pays. Pieces that each read nearly all that the whole does are run as
+ * often as it, and every run has its price.
+ */
+import { Frame, KEPT } from "../compile/frame.ts";
+import { attempt } from "../compile/runtime.ts";
+import { addWrites, type Cut, viewOf, type Write } from "../cut/views.ts";
+import type { Program } from "../program.ts";
+import { textOf } from "../values/text.ts";
+import type { Value } from "../values/value.ts";
+import type { Judge, Piece } from "./pieces.ts";
+import type { Values } from "./sample.ts";
+
+/** A piece is tried in so many states, with so many of its rows. */
+const STATES_MAX = 8;
+const ROWS_MAX = 8;
+
+/** Parts depend on each other: together they are taken to have this power of the product of their numbers of values. */
+const INDEPENDENCE = 0.6;
+
+/** So few runs cost less than one more instance, which is looked up in every state. */
+const INSTANCE_COST = 8;
+
+export class Estimates {
+  readonly #program: Program;
+  readonly #cuts: readonly Cut[];
+  /** Some states, as the values of their parts. */
+  readonly #states: ReadonlyMap<number, Value>[];
+  /** The values of each part in the sample. */
+  readonly #values: Set<string>[] = [];
+  readonly #costs = new WeakMap<Piece, number>();
+
+  constructor(program: Program, cuts: readonly Cut[], sample: readonly Values[]) {
+    this.#program = program;
+    this.#cuts = cuts;
+    const all = sample.map((state) => {
+      const writes: Write[] = [];
+      for (const [index, cut] of cuts.entries()) addWrites(cut, state[index]!, null, writes);
+      for (const [part, value] of writes)
+        this.#values[part] = (this.#values[part] ?? new Set()).add(textOf(value));
+      return writes;
+    });
+    this.#states = spread(all, STATES_MAX).map((writes) => new Map(writes));
+  }
+
+  judge(kind: "action" | "predicate"): Judge {
+    const costOf = (piece: Piece): number => {
+      if (!this.#costs.has(piece)) this.#costs.set(piece, this.#runs(piece, kind));
+      return this.#costs.get(piece)!;
+    };
+    return (whole, pieces) => pieces.reduce((sum, piece) => sum + costOf(piece), 0) < costOf(whole);
+  }
+
+  #runs({ term, locals, rows }: Piece, kind: "action" | "predicate"): number {
+    const { compiler } = this.#program;
+    const run = kind === "action" ? compiler.solver(term, locals, "next") : compiler.predicate(term, locals);
+    const tried = spread(rows, ROWS_MAX);
+    let sum = 0;
+    for (const row of tried) {
+      const read = new Set<number>();
+      for (const state of this.#states) {
+        const parts = { read: (part: number) => read.add(part) && state.get(part)! };
+        const write = ({ values }: Frame): boolean =>
+          !this.#cuts.every(
+            (cut, index) => values[index] === KEPT || addWrites(cut, values[index]!, parts, []),
+          );
+        attempt(() => run(new Frame((index) => viewOf(this.#cuts[index]!, parts)), row, write), false);
+      }
+      sum +=
+        INSTANCE_COST +
+        [...read].reduce((count, part) => count * (this.#values[part]!.size + 1), 1) ** INDEPENDENCE;
+    }
+    return (sum * rows.length) / tried.length;
+  }
+}
+
+/** Returns up to `count` items, at even distances. */
+function spread<T>(items: readonly T[], count: number): readonly T[] {
+  if (items.length <= count) return items;
+  return Array.from({ length: count }, (_, at) => items[Math.floor(((at + 0.5) * items.length) / count)]!);
+}

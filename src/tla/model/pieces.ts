@@ -1,0 +1,182 @@
+/**
+ * Divides formulas into pieces that each read few parts. The engine runs a formula once for each combination of the parts
+ * that it reads, so many small pieces cost the sum where the whole costs the product.
+ *
+ * The pieces of an action have together the successors of the action, each as often. A predicate holds if all its pieces do.
+ */
+import { fieldsOf } from "../compile/expressions.ts";
+import type { Buckets } from "../cut/buckets.ts";
+import { type Cut, slice } from "../cut/views.ts";
+import type { Program } from "../program.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { isOperation, literal, newLocal, operation, type Term, type TermOf, use } from "../terms/term.ts";
+import type { Result } from "../values/lazy.ts";
+import type { Value } from "../values/value.ts";
+import { extended, opened, type Table } from "./split.ts";
+
+export interface Piece extends Table {
+  readonly term: Term;
+}
+
+/** Tells whether some pieces are likely to be faster than the one that they were made of. */
+export type Judge = (whole: Piece, pieces: readonly Piece[]) => boolean;
+
+/** Puts a term into the formula from which it was taken. */
+type Context = (inner: Term) => Term;
+
+const ROWS_MAX = 512;
+
+export class Divider {
+  readonly #program: Program;
+  readonly #cuts: readonly Cut[];
+  readonly #isWorth: Judge;
+
+  constructor(program: Program, cuts: readonly Cut[], isWorth: Judge) {
+    this.#program = program;
+    this.#cuts = cuts;
+    this.#isWorth = isWorth;
+  }
+
+  action(term: Term, table: Table, around: Context = (inner) => inner): Piece[] {
+    const inner = opened(term);
+    if (inner !== null) return this.action(inner, table, around);
+    const whole = { ...table, term: around(term) };
+    if (isOperation(term, "or"))
+      return this.#better(
+        whole,
+        term.args.flatMap((arg) => this.action(arg, table, around)),
+      );
+    if (isOperation(term, "and")) {
+      // Nothing is assigned before this conjunct, so each way to satisfy it counts.
+      const at = term.args.findIndex((arg) => levelOf(arg) > LEVEL.state);
+      if (at >= 0)
+        return this.action(term.args[at]!, table, (one) =>
+          around({ ...term, args: term.args.with(at, one) }),
+        );
+    }
+    if (term.kind !== "binder" || term.binder !== "\\E") return [whole];
+    return this.#better(
+      whole,
+      this.#quantified(term, table, around, (...given) => this.action(...given)),
+    );
+  }
+
+  predicate(written: Term, table: Table, around: Context = (inner) => inner): Piece[] {
+    const whole = { ...table, term: around(written) };
+    if (levelOf(written) === LEVEL.constant) return [whole];
+    const inner = opened(written) ?? this.#rewritten(written);
+    if (inner !== null) {
+      const pieces = this.predicate(inner, table, around);
+      return pieces.length === 1 && pieces[0]!.rows === table.rows ? [whole] : pieces;
+    }
+    const term = written;
+    if (isOperation(term, "and"))
+      return this.#better(
+        whole,
+        term.args.flatMap((arg) => this.predicate(arg, table, around)),
+      );
+    if (isOperation(term, "=>"))
+      return this.predicate(term.args[1]!, table, (one) => around({ ...term, args: term.args.with(1, one) }));
+    if (term.kind !== "binder" || term.binder !== "\\A") return [whole];
+    return this.#better(
+      whole,
+      this.#quantified(term, table, around, (...given) => this.predicate(...given)),
+    );
+  }
+
+  #better(whole: Piece, pieces: Piece[] | null): Piece[] {
+    return pieces !== null && this.#isWorth(whole, pieces) ? pieces : [whole];
+  }
+
+  /** Divides by the values of the first bound name if its set is constant, or by the buckets of its set. */
+  #quantified(
+    term: TermOf<"binder">,
+    table: Table,
+    around: Context,
+    divide: (term: Term, table: Table, around: Context) => Piece[],
+  ): Piece[] | null {
+    const [bound, ...others] = term.bounds;
+    const wider = extended(this.#program, table, [bound!], ROWS_MAX);
+    if (wider !== null)
+      return divide(others.length === 0 ? term.body : { ...term, bounds: others }, wider, around);
+    const local = newLocal("bucket", "bound");
+    const sliced = bound!.set && this.#sliced(bound!.set, use(local, term.place));
+    if (sliced === null) return null;
+    const rows = table.rows.flatMap((row) => sliced.buckets.examples.map((example) => [...row, example]));
+    const piece = around({ ...term, bounds: [{ ...bound!, set: sliced.set }, ...others] });
+    return rows.length > ROWS_MAX ? null : [{ term: piece, locals: [...table.locals, local], rows }];
+  }
+
+  /** Returns the term for the members of a set that are in the bucket of `example`; null if the set has no buckets. */
+  #sliced(written: Term, example: Term): { readonly set: Term; readonly buckets: Buckets } | null {
+    const set = unfolded(written);
+    if (set.kind === "binder" && set.binder === "filter") {
+      const inner = this.#sliced(set.bounds[0]!.set!, example);
+      return inner && { ...inner, set: { ...set, bounds: [{ ...set.bounds[0]!, set: inner.set }] } };
+    }
+    const isDomain = isOperation(set, "DOMAIN") || (set.kind === "native" && set.native.name === "BagToSet");
+    const cut = this.#cutOf(isDomain ? set.args[0]! : set);
+    if (cut?.kind !== "sorted") return null;
+    const { buckets } = cut;
+    const native = {
+      name: "slice",
+      arities: [0, 0],
+      run: (all: Result, one: Value) => slice(all, buckets, one),
+    };
+    return { buckets, set: { kind: "native", native, args: [set, example], place: set.place } };
+  }
+
+  /** Returns how the value of a term is likely to be cut. */
+  #cutOf(written: Term): Cut | null {
+    const term = unfolded(written);
+    if (term.kind === "variable") return this.#cuts[term.variable.index]!;
+    const outer = isOperation(term, "apply") ? this.#cutOf(term.args[0]!) : null;
+    return outer?.kind === "keyed" ? (outer.children.find(({ kind }) => kind !== "whole") ?? null) : null;
+  }
+
+  /** Returns a conjunction or `\A` that says the same as a predicate, or null. */
+  #rewritten(term: Term): Term | null {
+    if (term.kind !== "operator") return null;
+    const { operator, place } = term;
+    const [a, b, c] = term.args as [Term, Term, Term];
+    const op = (name: TermOf<"operator">["operator"], ...args: Term[]): Term => operation(name, args, place);
+    const forAll = (set: Term, bodyOf: (member: Term) => Term): Term => {
+      const local = newLocal("member", "bound");
+      return {
+        kind: "binder",
+        binder: "\\A",
+        bounds: [{ locals: [local], isTuple: false, set }],
+        body: bodyOf(use(local, place)),
+        self: null,
+        place,
+      };
+    };
+    if (operator === "if") return op("and", op("=>", a, b), op("=>", op("~", a), c));
+    if (operator === "~") {
+      const inner = unfolded(a);
+      return inner.kind === "binder" && inner.binder === "\\E"
+        ? { ...inner, binder: "\\A", body: op("~", inner.body) }
+        : null;
+    }
+    if ((operator !== "\\in" && operator !== "\\subseteq") || levelOf(b) > LEVEL.constant) return null;
+    if (operator === "\\subseteq") return forAll(a, (member) => op("\\in", member, b));
+    const set = unfolded(b);
+    if (isOperation(set, "SUBSET")) return op("\\subseteq", a, set.args[0]!);
+    if (this.#cutOf(a)?.kind !== "keyed") return null;
+    const isIn = (key: Term, range: Term): Term => op("\\in", op("apply", a, key), range);
+    if (isOperation(set, "functions"))
+      return op(
+        "and",
+        op("=", op("DOMAIN", a), set.args[0]!),
+        forAll(set.args[0]!, (key) => isIn(key, set.args[1]!)),
+      );
+    if (!isOperation(set, "records")) return null;
+    const fields = fieldsOf(set).map(([key, range]) => [literal(key, place), range] as const);
+    return op(
+      "and",
+      op("=", op("DOMAIN", a), op("set", ...fields.map(([key]) => key))),
+      ...fields.map(([key, range]) => isIn(key, range)),
+    );
+  }
+}

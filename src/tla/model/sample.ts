@@ -1,0 +1,113 @@
+/**
+ * Takes a few walks through a specification, to see what its values look like. Every thread must get the same states, so
+ * nothing here depends on time or chance. A walk prefers the actions that were taken least, which leads it deep into a protocol.
+ */
+import { Frame } from "../compile/frame.ts";
+import { attempt } from "../compile/runtime.ts";
+import type { Program } from "../program.ts";
+import { force } from "../values/lazy.ts";
+import { textOf } from "../values/text.ts";
+import { tupleOf, type Value } from "../values/value.ts";
+import type { TlaAction } from "./tla-model.ts";
+
+/** The values of all variables. */
+export type Values = readonly Value[];
+
+const STEPS_MAX = 400;
+const RUNS_MAX = 40_000;
+const DEPTH_MAX = 80;
+/** The sample ends after so many walks in a row that found no new state. */
+const FUTILE_MAX = 3;
+const CHOICES_MAX = 64;
+/** A walk ends at a state with a longer text: values may grow fast, and without end. */
+const TEXT_LENGTH_MAX = 20_000;
+
+export function valuesIn(program: Program, built: Frame): Values {
+  return program.variables.map((variable) => force(built.get(variable)));
+}
+
+export function sampleOf(
+  program: Program,
+  actions: readonly TlaAction[],
+  starts: readonly Values[],
+): Values[] {
+  const walker = new Walker(program, actions);
+  for (let futile = 0; starts.length > 0 && futile < FUTILE_MAX && !walker.isTired; ) {
+    const before = walker.seen.size;
+    attempt(() => walker.walk(starts), undefined);
+    futile = walker.seen.size === before ? futile + 1 : 0;
+  }
+  return [...walker.seen.values()];
+}
+
+class Walker {
+  readonly seen = new Map<string, Values>();
+  readonly #moves: { taken: number; readonly from: (state: Values) => Values[] }[];
+  readonly #isAllowed: (from: Values, to: Values) => boolean;
+  #steps = 0;
+  #runs = 0;
+  #seed = 1;
+
+  constructor(program: Program, actions: readonly TlaAction[]) {
+    this.#moves = actions.flatMap(({ term, parameters, rows }) => {
+      const solve = program.compiler.solver(
+        term,
+        parameters.map(({ local }) => local),
+        "next",
+      );
+      return rows.map((row) => ({
+        taken: 0,
+        from(state: Values) {
+          const found: Values[] = [];
+          solve(Frame.of(state), row, (built) => found.push(valuesIn(program, built)) >= CHOICES_MAX);
+          return found;
+        },
+      }));
+    });
+    // The search does not go on from a state that violates an invariant either.
+    const ofStates = [...program.constraints, ...program.invariants].map(({ term }) =>
+      program.evaluator(term),
+    );
+    const ofSteps = program.actionConstraints.map(({ term }) => program.evaluator(term));
+    this.#isAllowed = (from, to) =>
+      ofSteps.every((test) => test(from, to)) && ofStates.every((test) => test(to, null));
+  }
+
+  get isTired(): boolean {
+    return this.#steps >= STEPS_MAX || this.#runs >= RUNS_MAX;
+  }
+
+  walk(starts: readonly Values[]): void {
+    const passed = new Set<string>();
+    for (let state: Values | null = this.#pick(starts); state !== null; state = this.#step(state, passed)) {
+      const text = textOf(tupleOf(state));
+      this.seen.set(text, state);
+      passed.add(text);
+      this.#steps++;
+      if (this.isTired || passed.size === DEPTH_MAX || text.length > TEXT_LENGTH_MAX) return;
+    }
+  }
+
+  #step(state: Values, passed: ReadonlySet<string>): Values | null {
+    const ranked = this.#moves.map((move) => ({ move, rank: (move.taken + 1) * this.#random() }));
+    for (const { move } of ranked.sort((a, b) => a.rank - b.rank)) {
+      this.#runs++;
+      const found = move.from(state);
+      if (found.length === 0) continue;
+      move.taken++;
+      const next = this.#pick(found);
+      if (!passed.has(textOf(tupleOf(next))) && this.#isAllowed(state, next)) return next;
+    }
+    return null;
+  }
+
+  #pick<T>(items: readonly T[]): T {
+    return items[Math.floor(this.#random() * items.length)]!;
+  }
+
+  /** A linear congruential generator; the result is from 0 to below 1. */
+  #random(): number {
+    this.#seed = (Math.imul(this.#seed, 1664525) + 1013904223) >>> 0;
+    return this.#seed / 2 ** 32;
+  }
+}

@@ -1,0 +1,104 @@
+/** Finds the actions in a next-state relation, as TLC does. */
+import { NO_STATE } from "../compile/compiler.ts";
+import { attempt } from "../compile/runtime.ts";
+import { distinct } from "../cut/shape.ts";
+import type { Program } from "../program.ts";
+import { isRecursive, LEVEL, levelOf } from "../terms/level.ts";
+import { expand } from "../terms/substitute.ts";
+import { type Bound, isOperation, type Local, type Term } from "../terms/term.ts";
+import { itemsOf } from "../values/functions.ts";
+import { members } from "../values/sets.ts";
+import type { Value } from "../values/value.ts";
+import type { TlaAction } from "./tla-model.ts";
+
+/** Bound names, and the combinations of values that they take. */
+export interface Table {
+  readonly locals: readonly Local[];
+  readonly rows: readonly (readonly Value[])[];
+}
+
+export const ONE_ROW: Table = { locals: [], rows: [[]] };
+
+/** The engine makes an instance for every combination of the values of the parameters. */
+const INSTANCES_MAX = 1024;
+
+export function splitActions(program: Program, next: Term, table = ONE_ROW): TlaAction[] {
+  const actions: TlaAction[] = [];
+  const visit = (term: Term, { locals, rows }: Table, above: readonly Term[]): void => {
+    const path = [...above, term];
+    const inner = opened(term);
+    if (inner !== null) return visit(inner, { locals, rows }, path);
+    if (isOperation(term, "or")) {
+      for (const arg of term.args) visit(arg, { locals, rows }, path);
+      return;
+    }
+    if (term.kind === "binder" && term.binder === "\\E") {
+      const wider = extended(program, { locals, rows }, term.bounds, INSTANCES_MAX);
+      if (wider !== null) return visit(term.body, wider, path);
+    }
+    const { name, place } = namer(path) ?? { name: "Next", place: term.place };
+    const count = actions.filter(({ definitionName }) => definitionName === name).length;
+    const parameters = locals.map((local, at) => {
+      const isTaken =
+        local.name in Object.prototype || locals.slice(0, at).some((other) => other.name === local.name);
+      return { name: isTaken ? `${local.name} #${at + 1}` : local.name, local };
+    });
+    actions.push({
+      name: count === 0 ? name : `${name} #${count + 1}`,
+      definitionName: name,
+      place,
+      parameters,
+      rows,
+      term,
+      path,
+    });
+  };
+  visit(next, table, []);
+  return actions;
+}
+
+/** Returns the definition that names an action: the innermost one, but none within a call that is given a variable. */
+function namer(path: readonly Term[]): Pick<TlaAction, "name" | "place"> | undefined {
+  const calls = path.filter((term) => term.kind === "call");
+  return (calls.find(({ args }) => args.some((arg) => levelOf(arg) > LEVEL.constant)) ?? calls.at(-1))
+    ?.definition;
+}
+
+/** Returns what a call, a LET or a name stands for, or null. The locals of a LET stay free in it. */
+export function opened(term: Term): Term | null {
+  if (term.kind === "let") return term.body;
+  if (term.kind === "local") return term.local.meaning;
+  if (term.kind !== "call" || term.definition.body.kind === "native") return null;
+  return isRecursive(term.definition) ? null : expand(term);
+}
+
+/** Adds names that range over constant sets to a table. Returns null if they do not, or give no row or too many. */
+export function extended(
+  program: Program,
+  table: Table,
+  bounds: readonly Bound[],
+  countMax: number,
+): Table | null {
+  let { locals, rows } = table;
+  for (const bound of bounds) {
+    if (bound.set === null || levelOf(bound.set) > LEVEL.constant) return null;
+    const setFor = program.compiler.value(bound.set, locals);
+    const wider: Value[][] = [];
+    const add = (row: readonly Value[]): boolean =>
+      members(setFor(NO_STATE, row)).every(
+        (one) => wider.push([...row, ...(bound.isTuple ? itemsOf(one) : [one])]) <= countMax,
+      );
+    if (!attempt(() => rows.every(add), false)) return null;
+    locals = [...locals, ...bound.locals];
+    rows = wider;
+    if (rows.length === 0 || rows.some(({ length }) => length !== locals.length)) return null;
+  }
+  return columnsOf({ locals, rows }).reduce((count, { length }) => count * length, 1) > countMax
+    ? null
+    : { locals, rows };
+}
+
+/** Returns the values that each name takes. */
+export function columnsOf({ locals, rows }: Table): Value[][] {
+  return locals.map((_, at) => distinct(rows.map((row) => row[at]!)));
+}

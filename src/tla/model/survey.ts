@@ -1,0 +1,77 @@
+/** What is found out about a program once in a thread, for all models that are declared of it. */
+import { attempt } from "../compile/runtime.ts";
+import { sieveOf } from "../compile/sieve.ts";
+import { type Shape, Shaper, type Usage, WHOLE } from "../cut/shape.ts";
+import type { Program } from "../program.ts";
+import { isFixed } from "../terms/level.ts";
+import { childrenOf, type Term } from "../terms/term.ts";
+import type { Value } from "../values/value.ts";
+import { sampleOf, type Values, valuesIn } from "./sample.ts";
+import { splitActions } from "./split.ts";
+import type { TlaAction } from "./tla-model.ts";
+
+export interface Survey {
+  readonly actions: readonly TlaAction[];
+  readonly sample: readonly Values[];
+  /** By variable. */
+  readonly shapes: readonly Shape[];
+  readonly domains: Shaper["domains"];
+  /** Returns the initial states, each as often as TLC generates it. */
+  initialStates(): readonly Values[];
+}
+
+/** Walks begin among so many initial states. */
+const STARTS_MAX = 2000;
+
+const surveys = new WeakMap<Program, Survey>();
+
+export function surveyOf(program: Program): Survey {
+  const { init, next, variables } = program;
+  if (init === null || next === null)
+    return { actions: [], sample: [], shapes: variables.map(() => WHOLE), domains: [], initialStates: () => [variables.map(() => false)] };
+  const known = surveys.get(program);
+  if (known !== undefined) return known;
+  const solve = program.compiler.solver(init, [], "initial");
+  const first = (count: number): Values[] => {
+    const states: Values[] = [];
+    solve(null, [], (built) => states.push(valuesIn(program, built)) >= count);
+    return states;
+  };
+  // An error is told when the search meets it.
+  const starts = attempt(() => first(STARTS_MAX), null);
+  let all = starts !== null && starts.length < STARTS_MAX ? starts : null;
+  const actions = splitActions(program, next);
+  const sample = sampleOf(program, actions, starts ?? []);
+  const columns = program.variables.map(({ index }) => [
+    ...new Set([...sample, ...(starts ?? [])].map((state) => state[index]!)),
+  ]);
+  const shaper = new Shaper(columns, program.symmetry, usageIn(next));
+  const survey: Survey = {
+    actions,
+    sample,
+    shapes: columns.map((values) => shaper.shapeOf(values)),
+    domains: shaper.domains,
+    initialStates() {
+      all ??= first(Number.POSITIVE_INFINITY);
+      return all;
+    },
+  };
+  surveys.set(program, survey);
+  return survey;
+}
+
+function usageIn(next: Term): Usage {
+  const sifted = new Map<Value, number>();
+  let subtractsBags = false;
+  const terms = new Set([next]);
+  for (const term of terms) {
+    if (isFixed(term)) continue;
+    for (const child of childrenOf(term)) terms.add(child);
+    if (term.kind === "call") terms.add(term.definition.body);
+    if (term.kind === "native" && term.native.name === "(-)") subtractsBags = true;
+    if (term.kind === "binder" && term.bounds.every(({ set }) => set !== null && !isFixed(set)))
+      for (const field of new Set(sieveOf(term).flatMap(({ fields }) => fields)))
+        sifted.set(field, (sifted.get(field) ?? 0) + 1);
+  }
+  return { sifted, subtractsBags };
+}

@@ -1,0 +1,228 @@
+/** A specification with its configuration: the formulas that are to be checked, and the means to evaluate terms. */
+import { noteOrderRead } from "../spec/order-reads.ts";
+import { Compiler, NO_STATE } from "./compile/compiler.ts";
+import { Frame } from "./compile/frame.ts";
+import { TlaError, unsupported } from "./errors.ts";
+import type { Host } from "./library/native.ts";
+import { type SourceText, textsInOrder } from "./sources.ts";
+import {
+  type Config,
+  type ConfigConstant,
+  parseConfig,
+  parseConfigValue,
+  type Section,
+} from "./syntax/config.ts";
+import { parseExpression, parseModule } from "./syntax/parser.ts";
+import { configure, misconfigured } from "./terms/configure.ts";
+import { LEVEL, levelOf } from "./terms/level.ts";
+import { Modules, type Named } from "./terms/modules.ts";
+import { unfolded } from "./terms/substitute.ts";
+import { isOperation, type Local, operation, type Term, type Variable } from "./terms/term.ts";
+import { Names } from "./values/names.ts";
+import { Symmetry } from "./values/symmetry.ts";
+import { textOf } from "./values/text.ts";
+import { type Atom, hasSymmetric, type Value } from "./values/value.ts";
+
+export type { Named };
+
+export interface ProgramInput {
+  /** The root module first. */
+  readonly modules: readonly SourceText[];
+  readonly config: SourceText;
+  /** Values that replace those of the configuration, written as there. */
+  readonly constants?: Readonly<Record<string, string>>;
+  /** Is given what Print and PrintT write in assumptions. Actions run too seldom for their output to mean anything. */
+  readonly print?: (line: string) => void;
+}
+
+const LEVEL_NAMES = ["a constant", "a formula about one state", "an action", "a temporal formula"];
+
+export function loadProgram(input: ProgramInput): Program {
+  return new Program(input);
+}
+
+export class Program {
+  readonly name: string;
+  readonly names: Names;
+  readonly variables: readonly Variable[];
+  /** Both are null if the configuration asks for the assumptions alone. */
+  readonly init: Term | null;
+  readonly next: Term | null;
+  /** The `v` of `[][Next]_v`. */
+  readonly subscript: Term | null;
+  /** The other conjuncts of the SPECIFICATION. */
+  readonly temporal: readonly Term[];
+  readonly invariants: readonly Named[];
+  readonly constraints: readonly Named[];
+  readonly actionConstraints: readonly Named[];
+  readonly properties: readonly Named[];
+  readonly postconditions: readonly Named[];
+  readonly view: Named | null;
+  readonly alias: Named | null;
+  readonly checksDeadlock: boolean;
+  readonly symmetry: Symmetry | null;
+  readonly compiler: Compiler;
+  readonly #modules: Modules;
+  readonly #config: Config;
+  #isAssuming = false;
+  #isAssumed = false;
+
+  constructor(input: ProgramInput) {
+    const files = input.modules.map(parseModule);
+    const root = files[0]!.module;
+    this.#config = parseConfig(input.config);
+    const constants = withValues(this.#config.constants, input);
+    this.name = root.name;
+    this.names = new Names(textsInOrder(constants, files));
+    this.#modules = new Modules(root, new Map(files.map(({ module }) => [module.name, module])), this.names);
+    configure(this.#modules, constants);
+    this.variables = this.#modules.variables;
+    this.invariants = this.#section("INVARIANT", LEVEL.state);
+    this.constraints = this.#section("CONSTRAINT", LEVEL.state);
+    this.actionConstraints = this.#section("ACTION_CONSTRAINT", LEVEL.action);
+    this.properties = this.#section("PROPERTY", LEVEL.temporal);
+    this.postconditions = this.#section("POSTCONDITION", LEVEL.constant);
+    this.view = this.#section("VIEW", LEVEL.state)[0] ?? null;
+    this.alias = this.#section("ALIAS", LEVEL.action)[0] ?? null;
+    this.checksDeadlock = this.#config.checksDeadlock;
+    ({
+      init: this.init,
+      next: this.next,
+      subscript: this.subscript,
+      temporal: this.temporal,
+    } = this.#behaviour());
+    const host: Host = {
+      names: this.names,
+      print: (value) => {
+        if (this.#isAssuming) input.print?.(textOf(value));
+      },
+      readsOrder: (values) => {
+        if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead();
+      },
+    };
+    const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);
+    const plain = new Compiler(host, this.variables, null);
+    this.symmetry = symmetry ? new Symmetry(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
+    this.compiler = new Compiler(host, this.variables, this.symmetry);
+  }
+
+  get orbits(): readonly (readonly Atom[])[] {
+    return this.symmetry?.orbits ?? [];
+  }
+
+  get modelValues(): readonly string[] {
+    return this.names.modelValues;
+  }
+
+  /** Throws a TlaError for the first ASSUME that is false. */
+  checkAssumptions(): void {
+    if (this.#isAssumed) return;
+    this.#isAssuming = true;
+    try {
+      for (const { name, place, term } of this.#modules.assumptions) {
+        if (levelOf(term) > LEVEL.constant)
+          throw new TlaError("meaning", place, "an ASSUME can speak of constants only");
+        if (!this.compiler.predicate(term)(NO_STATE, []))
+          throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
+      }
+      this.#isAssumed = true;
+    } finally {
+      this.#isAssuming = false;
+    }
+  }
+
+  constant(term: Term, free: readonly Local[] = [], values: readonly Value[] = []): Value {
+    return this.compiler.value(term, free)(NO_STATE, values);
+  }
+
+  /** Parses an expression, which may use the names of the root module. */
+  expression(source: SourceText): Term {
+    return this.#modules.term(parseExpression(source));
+  }
+
+  /** Compiles a term for states that are given as the values of their variables. */
+  evaluator(
+    term: Term,
+    free: readonly Local[] = [],
+  ): (state: readonly Value[], next: readonly Value[] | null, values?: readonly Value[]) => Value {
+    const compiled = this.compiler.value(term, free);
+    return (state, next, values = []) => {
+      const frame = Frame.of(state);
+      frame.next = next && Frame.of(next);
+      return compiled(frame, values);
+    };
+  }
+
+  #section(section: Section, levelMax: number): Named[] {
+    const distinct = new Map(this.#config.names[section].map((one) => [one.name, one]));
+    return [...distinct.values()].map(({ name, place }) => {
+      const parts = name.split("!").map((part) => ({ name: part, place, args: [] }));
+      const term = this.#modules.term({ kind: "name", parts, place });
+      const level = levelOf(term);
+      if (level > levelMax)
+        throw misconfigured(
+          place,
+          `${section} needs ${LEVEL_NAMES[levelMax]}, but ${name} is ${LEVEL_NAMES[level]}`,
+        );
+      const defined = term.kind === "call" ? term.definition.place : place;
+      return { name, place: defined, term: { ...term, place: defined } };
+    });
+  }
+
+  #behaviour(): Behaviour {
+    const [specification] = this.#section("SPECIFICATION", LEVEL.temporal);
+    const [init] = this.#section("INIT", LEVEL.state);
+    const [next] = this.#section("NEXT", LEVEL.action);
+    const { INIT, NEXT, INVARIANT, PROPERTY } = this.#config.names;
+    const [needing] = [...INIT, ...NEXT, ...(specification ? [] : [...INVARIANT, ...PROPERTY])];
+    if (needing !== undefined && (specification !== undefined || init === undefined || next === undefined))
+      throw misconfigured(
+        needing.place,
+        "the configuration needs either SPECIFICATION, or both INIT and NEXT",
+      );
+    if (specification !== undefined) return behaviourOf(specification);
+    return { init: init?.term ?? null, next: next?.term ?? null, subscript: null, temporal: [] };
+  }
+}
+
+type Behaviour = Pick<Program, "init" | "next" | "subscript" | "temporal">;
+
+function behaviourOf({ name, place, term: whole }: Named): Behaviour {
+  const initial: Term[] = [];
+  const steps: (readonly Term[])[] = [];
+  const temporal: Term[] = [];
+  const sort = (written: Term): void => {
+    const term = unfolded(written);
+    const always = isOperation(term, "[]") ? unfolded(term.args[0]!) : null;
+    if (levelOf(term) <= LEVEL.state) initial.push(written);
+    else if (isOperation(term, "and")) term.args.forEach(sort);
+    else if (always !== null && isOperation(always, "[A]_v")) steps.push(always.args);
+    else if (levelOf(always ?? term) < LEVEL.temporal)
+      throw unsupported(
+        term.place,
+        "a conjunct of a SPECIFICATION that is neither Init, [][Next]_v nor fairness",
+      );
+    else temporal.push(written);
+  };
+  sort(whole);
+  if (initial.length === 0 || steps.length !== 1)
+    throw unsupported(
+      place,
+      `the form of the SPECIFICATION ${name}`,
+      "write it as Init /\\ [][Next]_v, and fairness",
+    );
+  const [next, subscript] = steps[0] as [Term, Term];
+  return { init: operation("and", initial, initial[0]!.place), next, subscript, temporal };
+}
+
+function withValues(constants: readonly ConfigConstant[], input: ProgramInput): ConfigConstant[] {
+  const all = [...constants];
+  for (const [name, text] of Object.entries(input.constants ?? {})) {
+    const at = all.findLastIndex((one) => one.name === name && one.module === null);
+    if (all[at]?.text === text) continue;
+    const place = all[at]?.place ?? { file: input.config.file, line: 1, column: 1 };
+    const value = parseConfigValue({ file: place.file, text });
+    all[at < 0 ? all.length : at] = { name, place, module: null, args: [], text, value, replacement: null };
+  }
+  return all;
+}

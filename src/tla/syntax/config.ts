@@ -1,0 +1,128 @@
+/** Parses the configuration of a model, TLC's `.cfg` file. */
+import { didYouMean } from "../../spec/did-you-mean.ts";
+import { TlaError, unsupported } from "../errors.ts";
+import { Cursor } from "./cursor.ts";
+import { isOperator } from "./expressions.ts";
+import { type SourceText, tokensOf } from "./lexer.ts";
+import type { Name } from "./tree.ts";
+
+/** A list is a set. */
+export type ConfigValue =
+  | boolean
+  | number
+  | { readonly text: string; readonly isModelValue: boolean }
+  | ConfigValue[];
+
+/** `name = value`, `name(args) = value` or `name <- replacement`; `[module]` may stand before the right side. */
+export interface ConfigConstant extends Name {
+  readonly module: Name | null;
+  readonly args: readonly ConfigValue[];
+  /** The right side as a text. */
+  readonly text: string;
+  readonly value: ConfigValue | null;
+  readonly replacement: Name | null;
+}
+
+const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS"] as const;
+const SEVERAL = ["INVARIANT", "PROPERTY", "CONSTRAINT", "ACTION_CONSTRAINT", "POSTCONDITION"] as const;
+const UNSUPPORTED = ["_PERIODIC", "_RL_REWARD", "_POSSIBLE"];
+
+export type Section = (typeof SINGLE)[number] | (typeof SEVERAL)[number];
+
+export interface Config {
+  readonly constants: readonly ConfigConstant[];
+  /** The names that each section lists. */
+  readonly names: Readonly<Record<Section, readonly Name[]>>;
+  readonly checksDeadlock: boolean;
+}
+
+const SECTIONS = new Map<string, Section>([
+  ...[...SINGLE, ...SEVERAL].map((section) => [section, section] as const),
+  ...SEVERAL.map((section) => [`${section.replace(/Y$/, "IE")}S`, section] as const),
+]);
+const KEYWORDS = [...SECTIONS.keys(), "CONSTANT", "CONSTANTS", "CHECK_DEADLOCK", ...UNSUPPORTED];
+
+const INTEGER_MAX = 2 ** 31 - 1;
+
+export function parseConfig(source: SourceText): Config {
+  const cursor = new Cursor(tokensOf(source));
+  const constants: ConfigConstant[] = [];
+  const names = {} as Record<Section, Name[]>;
+  for (const section of SECTIONS.values()) names[section] = [];
+  let checksDeadlock = true;
+  const isInSection = (): boolean => cursor.peek().kind !== "end" && !KEYWORDS.includes(cursor.peek().text);
+  while (cursor.peek().kind !== "end") {
+    const { text, place } = cursor.peek();
+    if (isInSection()) {
+      const { message } = cursor.unexpected("a keyword such as CONSTANT, SPECIFICATION or INVARIANT");
+      throw new TlaError("syntax", place, `${message}${didYouMean(text, KEYWORDS)}`);
+    }
+    if (UNSUPPORTED.includes(text)) throw unsupported(place, text);
+    cursor.next();
+    const section = SECTIONS.get(text);
+    if (text === "CHECK_DEADLOCK") {
+      if (!["TRUE", "FALSE"].includes(cursor.peek().text)) throw cursor.unexpected("TRUE or FALSE");
+      checksDeadlock = cursor.next().text === "TRUE";
+    } else if (section === undefined) while (isInSection()) constants.push(constant(cursor));
+    else if (SEVERAL.some((one) => one === section)) while (isInSection()) names[section].push(path(cursor));
+    else if (!isInSection()) throw cursor.unexpected(`a name after ${text}`);
+    else if (names[section].push(path(cursor)) > 1)
+      throw new TlaError("config", place, `${text} is given twice; keep one`);
+  }
+  return { constants, names, checksDeadlock };
+}
+
+/** Parses a value alone, as it stands after `=`. */
+export function parseConfigValue(source: SourceText): ConfigValue {
+  const cursor = new Cursor(tokensOf(source));
+  const read = value(cursor);
+  if (cursor.peek().kind !== "end") throw cursor.unexpected("the end of the value");
+  return read;
+}
+
+/** Reads `Name` or `M!Name`. */
+function path(cursor: Cursor): Name {
+  let { name, place } = isOperator(cursor.symbol()) ? cursor.nextAsName() : cursor.name();
+  while (cursor.take("!")) name += `!${cursor.name().name}`;
+  return { name, place };
+}
+
+function constant(cursor: Cursor): ConfigConstant {
+  const name = path(cursor);
+  const args = cursor.take("(") ? cursor.list(() => value(cursor)) : [];
+  if (args.length > 0) cursor.expect(")");
+  const isReplaced = args.length === 0 && cursor.take("<-");
+  if (!isReplaced && !cursor.take("=")) throw cursor.unexpected(`= or <- after ${name.name}`);
+  const module = cursor.take("[") ? cursor.name("the name of a module") : null;
+  if (module !== null) cursor.expect("]");
+  if (isReplaced) {
+    const replacement = path(cursor);
+    return { ...name, module, args, text: replacement.name, value: null, replacement };
+  }
+  const given = value(cursor);
+  return { ...name, module, args, text: written(given), value: given, replacement: null };
+}
+
+function value(cursor: Cursor): ConfigValue {
+  const opening = cursor.peek();
+  if (cursor.take("{")) {
+    const members = cursor.symbol() === "}" ? [] : cursor.list(() => value(cursor));
+    cursor.expect("}", opening);
+    return members;
+  }
+  const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
+  const { kind, text } = cursor.peek();
+  if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`at most ${INTEGER_MAX}`);
+  if (kind !== "string" && (!/^\w+$/.test(text) || KEYWORDS.includes(text)))
+    throw cursor.unexpected("a number, a string, a model value or a set of these");
+  cursor.next();
+  if (kind === "number") return isNegative ? 0 - Number(text) : Number(text);
+  if (kind === "name" && (text === "TRUE" || text === "FALSE")) return text === "TRUE";
+  return { text, isModelValue: kind !== "string" };
+}
+
+function written(given: ConfigValue): string {
+  if (Array.isArray(given)) return `{${given.map(written).join(", ")}}`;
+  if (typeof given !== "object") return String(given).toUpperCase();
+  return given.isModelValue ? given.text : JSON.stringify(given.text);
+}

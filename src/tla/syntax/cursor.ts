@@ -1,0 +1,66 @@
+/** A position in a list of tokens, and the errors that say what was expected there. */
+import { TlaError } from "../errors.ts";
+import type { Token } from "./lexer.ts";
+import type { Name } from "./tree.ts";
+
+export class Cursor {
+  readonly #tokens: readonly Token[];
+  #at = 0;
+
+  /** The last token is of the kind "end". */
+  constructor(tokens: readonly Token[]) {
+    this.#tokens = tokens;
+  }
+
+  peek(ahead = 0): Token {
+    return this.#tokens[this.#at + ahead] ?? this.#tokens.at(-1)!;
+  }
+
+  next(): Token {
+    const token = this.peek();
+    this.#at++;
+    return token;
+  }
+
+  /** Returns the symbol or keyword at a position, or "" if something else stands there. */
+  symbol(ahead = 0): string {
+    const { kind, text } = this.peek(ahead);
+    return kind === "symbol" ? text : "";
+  }
+
+  take(...symbols: readonly string[]): boolean {
+    if (!symbols.includes(this.symbol())) return false;
+    this.#at++;
+    return true;
+  }
+
+  /** `opening`: the token that needs this one, as IF needs THEN. */
+  expect(symbol: string, opening?: Token): void {
+    if (this.take(symbol)) return;
+    const reason = opening && ` for the ${opening.text} at ${opening.place.line}:${opening.place.column}`;
+    throw this.unexpected(`${symbol}${reason ?? ""}`);
+  }
+
+  name(expected = "a name"): Name {
+    if (this.peek().kind !== "name") throw this.unexpected(expected);
+    return this.nextAsName();
+  }
+
+  nextAsName(): Name {
+    const { text, place } = this.next();
+    return { name: text, place };
+  }
+
+  /** Reads one item or more, with commas between them. */
+  list<T>(item: () => T): T[] {
+    const items = [item()];
+    while (this.take(",")) items.push(item());
+    return items;
+  }
+
+  unexpected(expected: string): TlaError {
+    const { kind, text, place } = this.peek();
+    const found = kind === "end" ? "the end of the file" : kind === "string" ? JSON.stringify(text) : text;
+    return new TlaError("syntax", place, `expected ${expected}, found ${found}`);
+  }
+}

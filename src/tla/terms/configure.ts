@@ -1,0 +1,122 @@
+/** Puts the constants and replacements of a configuration into the definitions of the modules. */
+import { type Place, TlaError } from "../errors.ts";
+import type { ConfigConstant, ConfigValue } from "../syntax/config.ts";
+import type { Name } from "../syntax/tree.ts";
+import type { Names } from "../values/names.ts";
+import type { Modules } from "./modules.ts";
+import { counted } from "./resolve.ts";
+import type { DefinitionMeaning, Scope } from "./scope.ts";
+import { type Definition, literal, operation, type Term, use } from "./term.ts";
+
+export function misconfigured(place: Place, message: string): TlaError {
+  return new TlaError("config", place, message);
+}
+
+export function configure(modules: Modules, constants: readonly ConfigConstant[]): void {
+  const missing = new Set(modules.constants);
+  // As in TLC, a replacement wins over a value for the same name.
+  for (const constant of constants.toSorted((a, b) => Number(a.value === null) - Number(b.value === null))) {
+    const { name, place, module, value } = constant;
+    const scope = module === null ? modules.root : modules.scopes.get(module.name);
+    if (scope === undefined)
+      throw misconfigured(module!.place, `the specification has no module ${module!.name}`);
+    // TLC takes a value for a name that does not exist, and published models have such lines.
+    if (value !== null && scope.find(name.split("!")[0]!) === undefined) continue;
+    const { definition, origin } = definitionNamed(scope, constant);
+    const arity = definition.parameters.length;
+    const bodyOf =
+      value === null
+        ? replacing(modules, constant, definition, constants)
+        : assigning(modules.names, constant, arity, constants);
+    const withAliases = (one: Definition): Definition[] => [
+      one,
+      ...(modules.aliases.get(one) ?? []).flatMap(withAliases),
+    ];
+    const copies = modules.copies.get(origin)!;
+    const replaced = name.includes("!")
+      ? withAliases(definition).slice(1)
+      : module === null
+        ? copies
+        : copies.flatMap(withAliases);
+    for (const one of replaced) {
+      one.body = bodyOf(
+        one.parameters.slice(one.parameters.length - arity).map((local) => use(local, place)),
+      );
+      missing.delete(one);
+    }
+  }
+  for (const { name, place } of missing)
+    throw misconfigured(
+      place,
+      `the constant ${name} has no value; add CONSTANT ${name} = ... to the configuration`,
+    );
+}
+
+/** Finds `Name` or `M!Name`. */
+function definitionNamed(scope: Scope, { name, place }: Name): DefinitionMeaning {
+  const [first, ...others] = /\w!/.test(name) ? name.split("!") : [name];
+  const meaning = scope.get({ name: first!, place });
+  if (meaning.kind === "instance" && meaning.parameters.length === 0 && others.length > 0)
+    return definitionNamed(meaning.scope, { name: others.join("!"), place });
+  if (meaning.kind === "definition" && others.length === 0) return meaning;
+  throw misconfigured(place, `${name} is neither a constant nor a definition`);
+}
+
+type BodyOf = (args: readonly Term[]) => Term;
+
+function replacing(
+  modules: Modules,
+  constant: ConfigConstant,
+  old: Definition,
+  all: readonly ConfigConstant[],
+): BodyOf {
+  const { name, place } = constant.replacement!;
+  const { definition } = definitionNamed(modules.root, { name, place });
+  if (
+    all.some(
+      (one) => one.name === name && one.replacement !== null && one.module?.name === constant.module?.name,
+    )
+  )
+    throw misconfigured(
+      place,
+      `${name} replaces ${constant.name} and is replaced itself; name the final definition`,
+    );
+  const [needed, found] = [old, definition].map(({ parameters }) =>
+    parameters.map(({ arity }) => arity).join(),
+  );
+  if (needed !== found)
+    throw misconfigured(
+      place,
+      `${name} must have the same parameters as ${constant.name}, which takes ${counted(old.parameters.length)}`,
+    );
+  return (args) => ({ kind: "call", definition, args, place: definition.place });
+}
+
+function assigning(
+  names: Names,
+  constant: ConfigConstant,
+  arity: number,
+  all: readonly ConfigConstant[],
+): BodyOf {
+  const { name, place } = constant;
+  const termOf = (value: ConfigValue): Term => {
+    if (Array.isArray(value)) return operation("set", value.map(termOf), place);
+    if (typeof value !== "object") return literal(value, place);
+    return literal(value.isModelValue ? names.modelValue(value.text) : names.string(value.text), place);
+  };
+  if (constant.args.length === 0) return () => termOf(constant.value!);
+  if (constant.args.length !== arity) throw misconfigured(place, `${name} takes ${counted(arity)}`);
+  const rows = all.filter((one) => one.name === name && one.args.length === arity);
+  const matches = (row: ConfigConstant, args: readonly Term[]): Term =>
+    operation(
+      "and",
+      row.args.map((arg, at) => operation("=", [args[at]!, termOf(arg)], place)),
+      place,
+    );
+  return (args) =>
+    operation(
+      "case",
+      rows.flatMap((row) => [matches(row, args), termOf(row.value!)]),
+      place,
+    );
+}

@@ -1,0 +1,157 @@
+/** The level of a term and the locals that it uses. Ask only when the specification is loaded: answers are kept. */
+import { childrenOf, type Definition, type Local, localsOf, type Operator, type Term } from "./term.ts";
+
+export const LEVEL = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
+
+export interface Facts {
+  /** Free parameters count as constants. */
+  readonly level: number;
+  /** Includes the locals that called definitions and the meanings of other locals use. */
+  readonly free: ReadonlySet<Local>;
+  /** The free parameters whose level would raise that of the term. */
+  readonly carried: ReadonlySet<Local>;
+  readonly hasEnabled: boolean;
+}
+
+const NONE: ReadonlySet<Local> = new Set();
+const CONSTANT: Facts = { level: LEVEL.constant, free: NONE, carried: NONE, hasEnabled: false };
+const OF_ACTIONS: readonly Operator[] = ["'", "UNCHANGED", "[A]_v", "<<A>>_v", "\\cdot"];
+const TEMPORAL: readonly string[] = ["[]", "<>", "~>", "-+->", "WF", "SF", "\\AA", "\\EE"];
+
+const known = new WeakMap<Term, Facts>();
+const ofBodies = new WeakMap<Definition, Facts>();
+const calledBy = new WeakMap<Definition, ReadonlySet<Definition>>();
+
+export function levelOf(term: Term): number {
+  return factsOf(term).level;
+}
+
+/** Whether a term has one value, wherever it stands. */
+export function isFixed(term: Term): boolean {
+  const { level, free } = factsOf(term);
+  return level === LEVEL.constant && free.size === 0;
+}
+
+export function factsOf(term: Term, cache = known): Facts {
+  let facts = cache.get(term);
+  if (facts === undefined) {
+    facts = derive(term, cache);
+    cache.set(term, facts);
+  }
+  return facts;
+}
+
+/** Returns the locals around a definition that its body uses. */
+export function capturedBy(definition: Definition): Local[] {
+  return [...without(ofBody(definition).free, definition.parameters)];
+}
+
+export function isRecursive(definition: Definition): boolean {
+  return reachedFrom(definition).has(definition);
+}
+
+function reachedFrom(definition: Definition): ReadonlySet<Definition> {
+  const before = calledBy.get(definition);
+  if (before !== undefined) return before;
+  const reached = new Set<Definition>();
+  const visit = (term: Term): void => {
+    if (term.kind === "call" && !reached.has(term.definition)) {
+      reached.add(term.definition);
+      const further = calledBy.get(term.definition);
+      if (further === undefined) visit(term.definition.body);
+      else for (const one of further) reached.add(one);
+    }
+    for (const child of childrenOf(term)) visit(child);
+  };
+  visit(definition.body);
+  calledBy.set(definition, reached);
+  return reached;
+}
+
+function ofBody(definition: Definition): Facts {
+  if (!ofBodies.has(definition)) {
+    if (isRecursive(definition)) settle([...reachedFrom(definition)].filter((one) => !ofBodies.has(one)));
+    else ofBodies.set(definition, factsOf(definition.body));
+  }
+  return ofBodies.get(definition)!;
+}
+
+/** Finds the least facts that fit definitions which call each other. */
+function settle(definitions: readonly Definition[]): void {
+  const amountOf = (facts: Facts): number =>
+    facts.level + facts.free.size + facts.carried.size + Number(facts.hasEnabled);
+  for (const one of definitions) ofBodies.set(one, CONSTANT);
+  for (let hasGrown = true; hasGrown; ) {
+    hasGrown = false;
+    for (const one of definitions.toReversed()) {
+      const facts = factsOf(one.body, new WeakMap());
+      hasGrown ||= amountOf(facts) > amountOf(ofBodies.get(one)!);
+      ofBodies.set(one, facts);
+    }
+  }
+}
+
+function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
+  const children = childrenOf(term).map((child) => factsOf(child, cache));
+  if (term.kind === "call") {
+    const { parameters } = term.definition;
+    const body = ofBody(term.definition);
+    const args = children.map((arg, at) => (body.carried.has(parameters[at]!) ? arg : levelless(arg)));
+    return args.reduce(joined, outside(body, parameters));
+  }
+  // A definition of a LET has a level where it is used.
+  if (term.kind === "let") children[0] = levelless(children[0]!);
+  const facts = outside(children.reduce(joined, CONSTANT), localsOf(term));
+  const atLeast = (level: number): Facts => ({ ...facts, level: Math.max(level, facts.level) });
+  switch (term.kind) {
+    case "variable":
+    case "mapped":
+      return atLeast(LEVEL.state);
+    case "local": {
+      const { role, meaning } = term.local;
+      const free = new Set([term.local]);
+      const own = joined(facts, { ...CONSTANT, free, carried: role === "parameter" ? free : NONE });
+      return meaning === null ? own : joined(own, factsOf(meaning, cache));
+    }
+    case "binder":
+      return TEMPORAL.includes(term.binder) ? atLeast(LEVEL.temporal) : facts;
+    case "operator":
+      if (term.operator === "ENABLED")
+        return { ...facts, level: LEVEL.state, carried: NONE, hasEnabled: true };
+      if (TEMPORAL.includes(term.operator)) return atLeast(LEVEL.temporal);
+      return OF_ACTIONS.includes(term.operator) ? atLeast(LEVEL.action) : facts;
+    default:
+      return facts;
+  }
+}
+
+function levelless(facts: Facts): Facts {
+  return { ...facts, level: LEVEL.constant, carried: NONE };
+}
+
+function outside(facts: Facts, locals: readonly Local[]): Facts {
+  if (locals.length === 0) return facts;
+  return { ...facts, free: without(facts.free, locals), carried: without(facts.carried, locals) };
+}
+
+function joined(a: Facts, b: Facts): Facts {
+  if (a === CONSTANT || b === CONSTANT) return a === CONSTANT ? b : a;
+  return {
+    level: Math.max(a.level, b.level),
+    free: both(a.free, b.free),
+    carried: both(a.carried, b.carried),
+    hasEnabled: a.hasEnabled || b.hasEnabled,
+  };
+}
+
+function both(a: ReadonlySet<Local>, b: ReadonlySet<Local>): ReadonlySet<Local> {
+  if (a.size < b.size) return both(b, a);
+  for (const local of b) if (!a.has(local)) return new Set([...a, ...b]);
+  return a;
+}
+
+function without(all: ReadonlySet<Local>, some: readonly Local[]): ReadonlySet<Local> {
+  return some.some((local) => all.has(local))
+    ? new Set([...all].filter((local) => !some.includes(local)))
+    : all;
+}

@@ -1,0 +1,311 @@
+/**
+ * Gives meaning to modules: declarations, definitions, EXTENDS and INSTANCE. A module is read once for each instance of it,
+ * with its constants and variables standing for what the instance substitutes.
+ */
+import { type Place, TlaError } from "../errors.ts";
+import { definitionsOf, LIBRARY, overrideOf } from "../library/index.ts";
+import type {
+  Declared,
+  DefinitionSyntax,
+  Expression,
+  InstanceSyntax,
+  ModuleSyntax,
+  Name,
+  StatementSyntax,
+  Unit,
+} from "../syntax/tree.ts";
+import type { Names } from "../values/names.ts";
+import { counted, declareLocal, isBuiltInName, Resolver, type Surroundings } from "./resolve.ts";
+import { type DefinitionMeaning, isDeclared, type Meaning, Scope, wrong } from "./scope.ts";
+import { type Definition, type Local, newLocal, type Term, type Variable } from "./term.ts";
+
+export interface Named {
+  readonly name: string;
+  readonly place: Place;
+  readonly term: Term;
+}
+
+/** All modules of one specification. */
+export class Modules {
+  readonly names: Names;
+  readonly files: ReadonlyMap<string, ModuleSyntax>;
+  readonly variables: Variable[] = [];
+  readonly mapped: { name: string; index: number; place: Place }[] = [];
+  readonly constants: Definition[] = [];
+  readonly assumptions: Named[] = [];
+  /** By the name of a module: its scope in some instance. */
+  readonly scopes = new Map<string, Scope>();
+  /** By origin. */
+  readonly copies = new Map<object, Definition[]>();
+  readonly aliases = new Map<Definition, Definition[]>();
+  /** The definitions of modules that have constants or variables. */
+  readonly dependent = new Set<Meaning>();
+  /** The modules that are being read. */
+  readonly open: ModuleSyntax[] = [];
+  readonly root: Scope;
+  readonly #resolver: Resolver;
+
+  constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names) {
+    this.names = names;
+    this.files = files;
+    const instance = new Instance(this, null, []);
+    this.root = instance.read(root, null);
+    this.#resolver = instance.resolver;
+    for (const [at, variable] of this.mapped.entries()) variable.index = this.variables.length + at;
+  }
+
+  /** Resolves an expression as if it stood at the end of the root module. */
+  term(expression: Expression): Term {
+    return this.#resolver.term(expression, this.root);
+  }
+
+  meaningOf(definition: Definition, origin: object, role: DefinitionMeaning["role"]): DefinitionMeaning {
+    append(this.copies, origin, definition);
+    return { kind: "definition", definition, origin, role };
+  }
+
+  library({ name, place }: Name): Scope {
+    const known = this.scopes.get(name);
+    if (known !== undefined && !this.files.has(name)) return known;
+    const module = LIBRARY.get(name);
+    if (module === undefined)
+      throw wrong(place, `the module ${name} is not found; put ${name}.tla beside the specification`);
+    const scope = new Scope();
+    for (const base of module.extended ?? [])
+      for (const [one, meaning] of this.library({ name: base, place }).exported) {
+        const passed: Meaning =
+          module.isStandard || meaning.kind !== "definition" ? meaning : { ...meaning, role: "optional" };
+        scope.adopt({ name: one, place }, passed, false);
+      }
+    for (const one of definitionsOf(name, place))
+      scope.add(one, this.meaningOf(one, one, module.isStandard ? "standard" : "optional"));
+    if (!this.files.has(name)) this.scopes.set(name, scope);
+    return scope;
+  }
+}
+
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
+}
+
+function undefinedYet({ name, place, arity }: Declared): Definition {
+  const parameters = Array.from({ length: arity }, () => newLocal("_", "parameter"));
+  return { name, place, parameters, body: { kind: "unsupported", construct: name, remedy: "", place } };
+}
+
+/** The root module or an INSTANCE, with the modules that it extends. */
+class Instance implements Surroundings {
+  readonly names: Names;
+  readonly own: Variable[];
+  readonly resolver = new Resolver(this);
+  readonly #all: Modules;
+  /** Returns what stands for a constant or variable. Null for the root. */
+  readonly #substitute: ((declared: Declared) => Term) | null;
+  readonly #scopes = new Map<ModuleSyntax, Scope>();
+  /** The variables outside that stand for one of this instance. */
+  readonly #taken = new Set<Variable>();
+
+  constructor(all: Modules, substitute: ((declared: Declared) => Term) | null, own: readonly Variable[]) {
+    this.#all = all;
+    this.names = all.names;
+    this.#substitute = substitute;
+    this.own = [...own];
+  }
+
+  read(module: ModuleSyntax, outer: Scope | null): Scope {
+    const scope = new Scope(outer, outer !== null);
+    this.#all.open.push(module);
+    for (const base of module.extended) {
+      const { exported, modules } = this.#import(base, scope);
+      for (const [name, meaning] of exported) scope.adopt({ name, place: base.place }, meaning, false);
+      for (const [name, inner] of modules) scope.modules.set(name, inner);
+    }
+    const inherited = new Set(scope.exported.values());
+    this.defineAll(module.units, scope, module.name);
+    this.#all.open.pop();
+    const meanings = [...scope.exported.values()];
+    if (meanings.some(isDeclared))
+      for (const one of meanings) if (!inherited.has(one)) this.#all.dependent.add(one);
+    this.#scopes.set(module, scope);
+    this.#all.scopes.set(module.name, scope);
+    return scope;
+  }
+
+  #import(name: Name, from: Scope): Scope {
+    const inner = from.findModule(name.name);
+    const module = inner?.syntax ?? this.#all.files.get(name.name);
+    if (module === undefined) return this.#all.library(name);
+    if (this.#all.open.includes(module)) throw wrong(name.place, `the module ${name.name} depends on itself`);
+    return this.#scopes.get(module) ?? this.read(module, inner?.scope ?? null);
+  }
+
+  /** `module`: its name; null in a LET. */
+  defineAll(units: readonly Unit[], scope: Scope, module: string | null = null): Local[] {
+    const locals: Local[] = [];
+    const announced = new Map<string, Definition>();
+    for (const unit of units)
+      switch (unit.kind) {
+        case "constants":
+          for (const one of unit.names) scope.add(one, this.#constant(one));
+          break;
+        case "variables":
+          for (const one of unit.names) scope.add(one, { kind: "variable", term: this.#variable(one) });
+          break;
+        case "recursive":
+          for (const one of unit.names) {
+            announced.set(one.name, undefinedYet(one));
+            scope.add(one, this.#all.meaningOf(announced.get(one.name)!, one, "defined"));
+          }
+          break;
+        case "definition":
+          locals.push(...this.#define(unit, scope, announced, module));
+          break;
+        case "instance":
+          this.#instantiate(unit, scope);
+          break;
+        case "module":
+          scope.modules.set(unit.name, { syntax: unit, scope });
+          break;
+        default:
+          this.#statement(unit, scope);
+      }
+    for (const { name, place } of announced.values())
+      throw wrong(place, `${name} is declared RECURSIVE and never defined`);
+    return locals;
+  }
+
+  alias(definition: Definition, parameters: readonly Local[]): Definition {
+    const all = [...parameters, ...definition.parameters];
+    const isAlike = (one: Definition): boolean => one.parameters.length === all.length;
+    const known = this.#all.aliases.get(definition)?.find(isAlike);
+    if (known !== undefined) return known;
+    const alias = { ...definition, parameters: all };
+    append(this.#all.aliases, definition, alias);
+    return alias;
+  }
+
+  #constant(declared: Declared): Meaning {
+    const definition = undefinedYet(declared);
+    const by = this.#substitute?.(declared);
+    if (by === undefined) this.#all.constants.push(definition);
+    else
+      Object.assign(
+        definition,
+        by.kind === "lambda" ? { parameters: by.parameters, body: by.body } : { body: by },
+      );
+    return this.#all.meaningOf(definition, definition, "constant");
+  }
+
+  #variable(declared: Declared): Term {
+    const { name, place } = declared;
+    const variable = { name, place, index: this.#all.variables.length };
+    const body = this.#substitute?.(declared);
+    if (body === undefined) {
+      this.#all.variables.push(variable);
+      return { kind: "variable", variable, place };
+    }
+    if ((body.kind === "variable" || body.kind === "mapped") && !this.#taken.has(body.variable)) {
+      this.#taken.add(body.variable);
+      return body;
+    }
+    this.#all.mapped.push(variable);
+    this.own.push(variable);
+    const definition = { name, place, parameters: [], body };
+    return { kind: "mapped", variable, args: [{ kind: "call", definition, args: [], place }], place };
+  }
+
+  /** Returns the local, if the definition became one. */
+  #define(
+    unit: DefinitionSyntax,
+    scope: Scope,
+    announced: Map<string, Definition>,
+    module: string | null,
+  ): Local[] {
+    const { name, place } = unit;
+    if (isBuiltInName(name)) throw wrong(place, `${name} is part of TLA+; choose another name`);
+    const recursive = announced.get(name);
+    const inner = new Scope(scope);
+    const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
+    const body =
+      (module === null ? null : overrideOf(module, name, parameters, place)) ??
+      (unit.isFunction && unit.body.kind === "binder"
+        ? this.resolver.binder(unit.body, inner, recursive ? null : unit)
+        : this.resolver.term(unit.body, inner));
+    if (recursive !== undefined) {
+      if (recursive.parameters.length !== parameters.length)
+        throw wrong(place, `${name} is declared RECURSIVE with ${counted(recursive.parameters.length)}`);
+      if (parameters.some(({ arity }) => arity > 0))
+        throw wrong(place, `${name} is RECURSIVE, so it cannot take an operator`);
+      Object.assign(recursive, { parameters, body, place });
+      announced.delete(name);
+      if (unit.isLocal) scope.exported.delete(name);
+    } else if (module === null && parameters.length === 0 && announced.size === 0) {
+      const local: Local = { name, role: "let", arity: 0, meaning: body };
+      scope.add(unit, { kind: "local", local });
+      return [local];
+    } else {
+      const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
+      scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);
+    }
+    return [];
+  }
+
+  #statement(unit: StatementSyntax, scope: Scope): void {
+    const { kind, name, place } = unit;
+    if (kind === "theorem" && name === null) return;
+    let body: Term;
+    try {
+      body = this.resolver.term(unit.body, scope);
+    } catch (error) {
+      // A theorem may use the modules of the proof system, which are empty here.
+      if (kind === "assumption" || !(error instanceof TlaError)) throw error;
+      body = { kind: "unsupported", construct: `the theorem ${name!.name}`, remedy: error.message, place };
+    }
+    if (kind === "assumption" && this.#substitute === null)
+      this.#all.assumptions.push({ name: name?.name ?? "", place, term: body });
+    if (name === null) return;
+    const meaning = this.#all.meaningOf({ ...name, parameters: [], body }, unit, "defined");
+    scope.add(name, { ...meaning, source: { body: unit.body, scope } });
+  }
+
+  #instantiate(unit: InstanceSyntax, scope: Scope): void {
+    const { module, substitutions, isLocal } = unit;
+    const { place } = module;
+    const inner = new Scope(scope);
+    const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
+    const unused = new Set(substitutions);
+    const substitute = ({ name, arity }: Declared): Term => {
+      const given = substitutions.find((one) => one.name === name);
+      if (given !== undefined) unused.delete(given);
+      else if (inner.find(name) === undefined)
+        throw wrong(
+          place,
+          `nothing stands for ${name} of ${module.name}; define it above, or add WITH ${name} <- ...`,
+        );
+      return this.resolver.argument(
+        given?.by ?? { kind: "name", parts: [{ name, place, args: [] }], place },
+        arity,
+        inner,
+      );
+    };
+    const { exported } = new Instance(this.#all, substitute, this.own).#import(module, scope);
+    for (const one of unused)
+      throw wrong(
+        one.place,
+        `${one.name} is no constant or variable of ${module.name}, or is replaced twice`,
+      );
+    const target = unit.name === null ? scope : new Scope();
+    for (const [name, meaning] of exported)
+      if (!isDeclared(meaning))
+        target.adopt({ name, place }, unit.name === null ? this.#renewed(meaning) : meaning, isLocal);
+    if (unit.name !== null) scope.add(unit.name, { kind: "instance", parameters, scope: target }, isLocal);
+  }
+
+  /** An INSTANCE without a name defines operators anew: to replace one of them leaves its uses within the module. */
+  #renewed(meaning: Meaning): Meaning {
+    if (meaning.kind !== "definition" || meaning.role !== "defined" || !this.#all.dependent.has(meaning))
+      return meaning;
+    const alias = this.alias(meaning.definition, []);
+    return { ...meaning, ...this.#all.meaningOf(alias, alias, "defined") };
+  }
+}

@@ -1,0 +1,235 @@
+/** Turns expressions into terms: finds what each name means, and checks the number and arity of arguments. */
+import type { Place } from "../errors.ts";
+import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
+import type { Names } from "../values/names.ts";
+import { FiniteSet, type Value } from "../values/value.ts";
+import { type DefinitionMeaning, Scope, wrong } from "./scope.ts";
+import { subexpression } from "./subexpression.ts";
+import {
+  type Definition,
+  type Local,
+  lambda,
+  literal,
+  newLocal,
+  type Operator,
+  type Term,
+  type Variable,
+} from "./term.ts";
+
+/** What the module around an expression contributes. */
+export interface Surroundings {
+  readonly names: Names;
+  /** See `own` of a Term. */
+  readonly own: readonly Variable[];
+  /** Adds the definitions of a LET to a scope, and returns those that became locals. */
+  defineAll(units: readonly Unit[], scope: Scope): Local[];
+  /** Returns a definition as it is seen from outside instances with these parameters. */
+  alias(definition: Definition, parameters: readonly Local[]): Definition;
+}
+
+/** A name that waits for its last arguments. */
+interface Callee {
+  readonly arities: readonly number[];
+  readonly call: (args: readonly Term[]) => Term;
+}
+
+const VALUES = new Map<string, Value>(
+  Object.entries({ TRUE: true, FALSE: false, BOOLEAN: new FiniteSet([false, true]) }),
+);
+
+/** The operators of the language that are written as a symbol, by their arity. */
+const SYMBOLS: readonly (readonly Operator[])[] = [
+  ["STRING"],
+  ["~", "'", "[]", "<>", "ENABLED", "UNCHANGED", "SUBSET", "UNION", "DOMAIN"],
+  ["=>", "<=>", "=", "#", "\\in", "\\notin", "\\subseteq", "\\cup", "\\cap", "\\", "\\cdot", "~>", "-+->"],
+];
+const BUILT_IN = new Map<string, readonly [Operator, number]>([
+  ...SYMBOLS.flatMap((all, arity) => all.map((operator) => [operator, [operator, arity]] as const)),
+  ["/\\", ["and", 2]],
+  ["\\/", ["or", 2]],
+]);
+
+export function isBuiltInName(name: string): boolean {
+  return VALUES.has(name) || BUILT_IN.has(name);
+}
+
+export function declareLocal(scope: Scope, name: Name | Declared, role: "bound" | "parameter"): Local {
+  const local = newLocal(name.name, role, "arity" in name ? name.arity : 0);
+  scope.add(name, { kind: "local", local });
+  return local;
+}
+
+export class Resolver {
+  readonly #around: Surroundings;
+
+  constructor(around: Surroundings) {
+    this.#around = around;
+  }
+
+  term(expression: Expression, scope: Scope): Term {
+    const { place } = expression;
+    switch (expression.kind) {
+      case "number":
+        if (expression.value < 2 ** 31) return literal(expression.value, place);
+        return {
+          kind: "unsupported",
+          construct: `the number ${expression.value}`,
+          remedy: "as in TLC, integers have 32 bits",
+          place,
+        };
+      case "string":
+        return literal(this.#around.names.string(expression.text), place);
+      case "group":
+        return this.term(expression.body, scope);
+      case "unsupported":
+        return { ...expression, remedy: "" };
+      case "name": {
+        const { arities, call } = this.#callee(expression, scope);
+        return call(this.#arguments(expression.parts.at(-1)!, arities, scope));
+      }
+      case "form":
+        if (expression.operator === "record" || expression.operator === "records")
+          checkFields(expression.args);
+        return this.#operation(
+          expression.operator,
+          expression.args.map((arg) => this.term(arg, scope)),
+          place,
+        );
+      case "binder":
+        return this.binder(expression, scope, null);
+      case "let": {
+        const inner = new Scope(scope);
+        return this.#around
+          .defineAll(expression.units, inner)
+          .reduceRight<Term>(
+            (body, local) => ({ kind: "let", local, body, place }),
+            this.term(expression.body, inner),
+          );
+      }
+      case "except": {
+        const inner = new Scope(scope);
+        const old = declareLocal(inner, { name: "@", place }, "bound");
+        const [base, ...path] = [expression.base, ...expression.path].map((one) => this.term(one, scope));
+        return { kind: "except", base: base!, path, old, body: this.term(expression.body, inner), place };
+      }
+      case "lambda":
+        throw wrong(
+          place,
+          "a LAMBDA stands where a value is expected; it can only be the argument for an operator",
+        );
+    }
+  }
+
+  /** `name`: of the function that is being defined, or null. */
+  binder(
+    { binder, bounds: written, body, place }: ExpressionOf<"binder">,
+    scope: Scope,
+    name: Name | null,
+  ): Term {
+    const inner = new Scope(scope);
+    const bounds = written.map(({ names, isTuple, set }) => ({
+      set: set && this.term(set, scope),
+      locals: names.map((one) => declareLocal(inner, one, "bound")),
+      isTuple,
+    }));
+    const self = name && declareLocal(inner, { name: name.name, place }, "bound");
+    return { kind: "binder", binder, bounds, self, body: this.term(body, inner), place };
+  }
+
+  /** Returns a term for arity 0, and else a lambda. */
+  argument(expression: Expression, arity: number, scope: Scope): Term {
+    if (arity === 0) return this.term(expression, scope);
+    const { place } = expression;
+    if (expression.kind === "lambda" && expression.parameters.length === arity) {
+      const inner = new Scope(scope);
+      const parameters = expression.parameters.map((one) => declareLocal(inner, one, "parameter"));
+      return { kind: "lambda", parameters, body: this.term(expression.body, inner), place };
+    }
+    if (expression.kind === "name" && expression.parts.at(-1)!.args.length === 0) {
+      const { arities, call } = this.#callee(expression, scope);
+      if (arities.length === arity && arities.every((one) => one === 0)) return lambda(arity, call, place);
+    }
+    throw wrong(place, `expected an operator that takes ${counted(arity)}`);
+  }
+
+  #operation(operator: Operator, args: readonly Term[], place: Place): Term {
+    const term = { kind: "operator", operator, args, place } as const;
+    return ["ENABLED", "WF", "SF"].includes(operator) ? { ...term, own: this.#around.own } : term;
+  }
+
+  #arguments({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
+    if (args.length !== arities.length)
+      throw wrong(place, `${name} takes ${counted(arities.length)}, not ${args.length}`);
+    return args.map((arg, at) => this.argument(arg, arities[at]!, scope));
+  }
+
+  #callee({ parts, place }: ExpressionOf<"name">, scope: Scope): Callee {
+    const first = parts[0]!;
+    const value = VALUES.get(first.name);
+    if (value !== undefined) return { arities: [], call: () => literal(value, place) };
+    const [operator, arity = 0] = BUILT_IN.get(first.name) ?? [];
+    if (operator !== undefined)
+      return {
+        arities: Array<number>(arity).fill(0),
+        call: (args) => this.#operation(operator, args, place),
+      };
+    const parameters: Local[] = [];
+    const given: Term[] = [];
+    let meaning = scope.get(first);
+    let at = 0;
+    while (meaning.kind === "instance") {
+      const { name } = parts[at]!;
+      parameters.push(...meaning.parameters);
+      given.push(...this.#arguments(parts[at]!, aritiesOf(meaning.parameters), scope));
+      if (++at === parts.length) throw wrong(place, `${name} is an instance of a module; write ${name}!Name`);
+      meaning = meaning.scope.get(parts[at]!);
+    }
+    const selectors = parts.slice(at + 1);
+    let definition = meaning.kind === "definition" ? meaning.definition : null;
+    if (selectors.length > 0) {
+      definition = meaning.kind === "definition" ? this.#selected(meaning, selectors) : null;
+      const construct = `the name of a subexpression ${parts.map(({ name }) => name).join("!")}`;
+      if (definition === null)
+        return {
+          arities: parts.at(-1)!.args.map(() => 0),
+          call: () => ({ kind: "unsupported", construct, remedy: "give it a definition of its own", place }),
+        };
+      given.push(...this.#arguments(parts[at]!, aritiesOf(definition.parameters), scope));
+    }
+    if (meaning.kind === "variable") return { arities: [], call: () => ({ ...meaning.term, place }) };
+    if (meaning.kind === "local") {
+      const { local } = meaning;
+      return {
+        arities: Array<number>(local.arity).fill(0),
+        call: (args) => ({ kind: "local", local, args, place }),
+      };
+    }
+    const called = at === 0 ? definition! : this.#around.alias(definition!, parameters);
+    return {
+      arities: aritiesOf(called.parameters.slice(given.length)),
+      call: (args) => ({ kind: "call", definition: called, args: [...given, ...args], place }),
+    };
+  }
+
+  #selected({ definition, source }: DefinitionMeaning, selectors: readonly Applied[]): Definition | null {
+    const part = source && subexpression(source.body, selectors);
+    return part ? { ...definition, body: this.term(part, new Scope(source.scope, true)) } : null;
+  }
+}
+
+function aritiesOf(parameters: readonly Local[]): number[] {
+  return parameters.map(({ arity }) => arity);
+}
+
+export function counted(count: number): string {
+  return count === 1 ? "1 argument" : `${count} arguments`;
+}
+
+function checkFields(pairs: readonly Expression[]): void {
+  const seen = new Set<string>();
+  for (const [at, field] of pairs.entries()) {
+    if (at % 2 === 1 || field.kind !== "string") continue;
+    if (seen.has(field.text)) throw wrong(field.place, `the field ${field.text} is given twice`);
+    seen.add(field.text);
+  }
+}

@@ -1,0 +1,90 @@
+/** The names that are known at a place in a module. As in SANY, a name cannot be given a second meaning. */
+import { didYouMean } from "../../spec/did-you-mean.ts";
+import { type Place, TlaError } from "../errors.ts";
+import { moduleThatDefines } from "../library/index.ts";
+import type { Expression, ModuleSyntax, Name } from "../syntax/tree.ts";
+import type { Definition, Local, Term } from "./term.ts";
+
+export interface DefinitionMeaning {
+  readonly kind: "definition";
+  readonly definition: Definition;
+  /** The same for all copies that instances of a module have of one definition. */
+  readonly origin: object;
+  /** `optional`: of a community module. Versions differ in the names that these pass on, so a spec may define them too. */
+  readonly role: "defined" | "constant" | "standard" | "optional";
+  /** Its text, for the names of subexpressions. */
+  readonly source?: { readonly body: Expression; readonly scope: Scope };
+}
+
+export type Meaning =
+  | DefinitionMeaning
+  | { readonly kind: "variable"; readonly term: Term }
+  | { readonly kind: "local"; readonly local: Local }
+  | { readonly kind: "instance"; readonly parameters: readonly Local[]; readonly scope: Scope };
+
+export function wrong(place: Place, message: string): TlaError {
+  return new TlaError("meaning", place, message);
+}
+
+export function isDeclared(meaning: Meaning): boolean {
+  return meaning.kind === "variable" || (meaning.kind === "definition" && meaning.role === "constant");
+}
+
+export class Scope {
+  readonly #outer: Scope | null;
+  readonly #meanings = new Map<string, Meaning>();
+  readonly #mayHide: boolean;
+  /** The names that are not LOCAL. */
+  readonly exported = new Map<string, Meaning>();
+  readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: Scope }>();
+
+  /** `mayHide`: the text is read after names were added to `outer` that stand below it in the module. */
+  constructor(outer: Scope | null = null, mayHide = false) {
+    this.#outer = outer;
+    this.#mayHide = outer === null ? mayHide : mayHide || outer.#mayHide;
+  }
+
+  find(name: string): Meaning | undefined {
+    return this.#meanings.get(name) ?? this.#outer?.find(name);
+  }
+
+  findModule(name: string): { readonly syntax: ModuleSyntax; readonly scope: Scope } | undefined {
+    return this.modules.get(name) ?? this.#outer?.findModule(name);
+  }
+
+  get(name: Name): Meaning {
+    const meaning = this.find(name.name);
+    if (meaning !== undefined) return meaning;
+    if (name.name === "@") throw wrong(name.place, "@ stands outside an EXCEPT");
+    const module = moduleThatDefines(name.name);
+    const near = didYouMean(name.name, this.#names());
+    const remedy = module !== null ? `; add ${module} to EXTENDS` : near.includes("did you mean") ? near : "";
+    throw wrong(name.place, `${name.name === "-." ? "unary -" : name.name} is not defined${remedy}`);
+  }
+
+  add({ name, place }: Name, meaning: Meaning, isLocal = false): void {
+    const before = this.#mayHide || name === "@" ? undefined : this.find(name);
+    if (before !== undefined && !isOptional(before))
+      throw wrong(place, `${name} has a meaning here already; choose another name`);
+    this.#meanings.set(name, meaning);
+    if (!isLocal) this.exported.set(name, meaning);
+  }
+
+  /** Adds a name of another module. Of two definitions the first one stays. */
+  adopt({ name, place }: Name, meaning: Meaning, isLocal: boolean): void {
+    const before = this.find(name);
+    const kept = before === undefined || (isOptional(before) && !isOptional(meaning)) ? meaning : before;
+    if (kept !== meaning && !isOptional(meaning) && isDeclared(kept) !== isDeclared(meaning))
+      throw wrong(place, `${name} of this module has a meaning here already; rename one of them`);
+    this.#meanings.set(name, kept);
+    if (!isLocal) this.exported.set(name, kept);
+  }
+
+  #names(): string[] {
+    return [...this.#meanings.keys(), ...(this.#outer === null ? [] : this.#outer.#names())];
+  }
+}
+
+function isOptional(meaning: Meaning): boolean {
+  return meaning.kind === "definition" && meaning.role === "optional";
+}

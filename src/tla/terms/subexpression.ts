@@ -1,0 +1,28 @@
+/** Finds the part of a definition that `Def!2`, `Def!label` or `Def!:` names. Parts below a bound name are not found. */
+import type { Applied, Expression } from "../syntax/tree.ts";
+
+export function subexpression(whole: Expression, [first, ...others]: readonly Applied[]): Expression | null {
+  if (first === undefined) return whole;
+  if (first.args.length > 0) return null;
+  const { name } = first;
+  const part =
+    name === ":" ? whole : /^\d+$/.test(name) ? operandsOf(whole)[Number(name) - 1] : labelled(whole, name);
+  return part === undefined ? null : subexpression(part, others);
+}
+
+function operandsOf(expression: Expression): readonly Expression[] {
+  if (expression.kind === "group") return operandsOf(expression.body);
+  if (expression.kind === "name") return expression.parts.length === 1 ? expression.parts[0]!.args : [];
+  if (expression.kind !== "form" || ["record", "records", "case"].includes(expression.operator)) return [];
+  const { operator, args, place } = expression;
+  // Without bullets, a /\ b /\ c is (a /\ b) /\ c. It then begins where its first operand does.
+  const isChain = (operator === "and" || operator === "or") && args.length > 2 && place === args[0]!.place;
+  return isChain ? [{ ...expression, args: args.slice(0, -1) }, args.at(-1)!] : args;
+}
+
+function labelled(expression: Expression, label: string): Expression | undefined {
+  if (expression.kind !== "group")
+    return operandsOf(expression).flatMap((one) => labelled(one, label) ?? [])[0];
+  if (expression.label === null) return labelled(expression.body, label);
+  return expression.label === label ? expression.body : undefined;
+}

@@ -1,0 +1,150 @@
+/** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
+import { capturedBy, factsOf, isFixed, isRecursive } from "./level.ts";
+import { type Definition, isOperation, type Local, type Term, type TermOf, use } from "./term.ts";
+
+/** Replaces free locals. The replacement of an operator is a lambda. */
+export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): Term {
+  return new Substitution(replacements).of(term);
+}
+
+/** Returns what a call, a LET or a name stands for, with all arguments put in; null for other terms, and for recursion. */
+export function unfold(term: Term): Term | null {
+  switch (term.kind) {
+    case "call":
+      return isRecursive(term.definition) ? null : applied(term.definition, term.args);
+    case "let":
+      return substitute(term.body, new Map([[term.local, term.local.meaning!]]));
+    case "local":
+      return term.local.meaning;
+    case "mapped":
+      return term.args[0]!;
+    default:
+      return null;
+  }
+}
+
+export function unfolded(term: Term): Term {
+  const next = unfold(term);
+  return next === null ? term : unfolded(next);
+}
+
+/** Returns the conjuncts of a formula, through definitions. Each is as it was written. */
+export function conjunctsOf(term: Term): Term[] {
+  const plain = unfolded(term);
+  return isOperation(plain, "and") ? plain.args.flatMap(conjunctsOf) : [term];
+}
+
+const expansions = new WeakMap<Term, Term>();
+
+/** Returns the body of a call. Unlike `unfold` it names the arguments, so that each is computed once. */
+export function expand(call: TermOf<"call">): Term {
+  const known = expansions.get(call);
+  if (known !== undefined) return known;
+  const named: Local[] = [];
+  const args = call.args.map((meaning, at) => {
+    const isName = meaning.kind === "variable" || (meaning.kind === "local" && meaning.args.length === 0);
+    if (isName || meaning.kind === "lambda" || isFixed(meaning)) return meaning;
+    named.push({ name: call.definition.parameters[at]!.name, role: "argument", arity: 0, meaning });
+    return use(named.at(-1)!, meaning.place);
+  });
+  const made = named.reduce<Term>(
+    (body, local) => ({ kind: "let", local, body, place: body.place }),
+    applied(call.definition, args),
+  );
+  expansions.set(call, made);
+  return made;
+}
+
+function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, args: readonly Term[]): Term {
+  return args.length === 0 ? body : substitute(body, new Map(parameters.map((one, at) => [one, args[at]!])));
+}
+
+class Substitution {
+  readonly #replacements: ReadonlyMap<Local, Term>;
+  /** Copies of definitions, each with the replacements of its captured locals. Shared with inner substitutions. */
+  readonly #copies: {
+    readonly of: Definition;
+    readonly under: readonly unknown[];
+    readonly copy: Definition;
+  }[];
+
+  constructor(replacements: ReadonlyMap<Local, Term>, outer?: Substitution) {
+    this.#replacements = replacements;
+    this.#copies = outer === undefined ? [] : outer.#copies;
+  }
+
+  of(term: Term): Term {
+    if (!this.#concerns(term)) return term;
+    const all = (terms: readonly Term[]): Term[] => terms.map((one) => this.of(one));
+    switch (term.kind) {
+      case "local": {
+        const { local, args } = term;
+        const by = this.#replacements.get(local);
+        if (by === undefined)
+          return local.meaning === null ? { ...term, args: all(args) } : this.of(local.meaning);
+        if (by.kind !== "lambda") return by;
+        // A call, as the arguments may use copies of definitions that are not complete yet.
+        const definition = { name: local.name, place: by.place, parameters: by.parameters, body: by.body };
+        return { kind: "call", definition, args: all(args), place: term.place };
+      }
+      case "call":
+        return { ...term, definition: this.#definition(term.definition), args: all(term.args) };
+      case "operator":
+      case "native":
+      case "mapped":
+        return { ...term, args: all(term.args) };
+      case "binder": {
+        const [inner, rename] = this.#within(term);
+        const bounds = term.bounds.map(({ locals, isTuple, set }) => ({
+          locals: locals.map(rename),
+          isTuple,
+          set: set && this.of(set),
+        }));
+        return { ...term, bounds, self: term.self && rename(term.self), body: inner.of(term.body) };
+      }
+      case "let": {
+        const [inner, rename] = this.#within(term);
+        return { ...term, local: rename(term.local), body: inner.of(term.body) };
+      }
+      case "lambda": {
+        const [inner, rename] = this.#within(term);
+        return { ...term, parameters: term.parameters.map(rename), body: inner.of(term.body) };
+      }
+      case "except": {
+        const [inner, rename] = this.#within(term);
+        const [base, ...path] = all([term.base, ...term.path]);
+        return { ...term, base: base!, path, old: rename(term.old), body: inner.of(term.body) };
+      }
+      default:
+        return term;
+    }
+  }
+
+  #concerns(term: Term): boolean {
+    for (const local of factsOf(term).free) if (this.#replacements.has(local)) return true;
+    return false;
+  }
+
+  /** Returns the substitution for an inner scope, and the function that gives it a new local for an old one. */
+  #within({ place }: Term | Definition): [Substitution, (local: Local) => Local] {
+    const replacements = new Map(this.#replacements);
+    const rename = (local: Local): Local => {
+      const copy = { ...local, meaning: local.meaning && this.of(local.meaning) };
+      replacements.set(local, use(copy, place));
+      return copy;
+    };
+    return [new Substitution(replacements, this), rename];
+  }
+
+  #definition(of: Definition): Definition {
+    const under = capturedBy(of).map((local) => this.#replacements.get(local));
+    if (under.every((by) => by === undefined)) return of;
+    const known = this.#copies.find((one) => one.of === of && one.under.every((by, at) => by === under[at]));
+    if (known !== undefined) return known.copy;
+    const [inner, rename] = this.#within(of);
+    const copy = { ...of, parameters: of.parameters.map(rename) };
+    this.#copies.push({ of, under, copy });
+    copy.body = inner.of(of.body);
+    return copy;
+  }
+}

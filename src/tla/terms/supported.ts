@@ -1,0 +1,26 @@
+/** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
+import { type Place, unsupported } from "../errors.ts";
+import { LEVEL, levelOf } from "./level.ts";
+import { wrong } from "./scope.ts";
+import { childrenOf, isOperation, type Term } from "./term.ts";
+
+const accepted = new WeakSet<Term>();
+
+export function expectSupported(formula: Term): void {
+  const seen = new Set<Term>();
+  const enter = (term: Term, place: Place): void => {
+    if (seen.has(term) || accepted.has(term)) return;
+    seen.add(term);
+    visit(term, place);
+  };
+  const visit = (term: Term, place = term.place): void => {
+    if (term.kind === "unsupported") throw unsupported(place, term.construct, term.remedy);
+    if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]!) > LEVEL.state)
+      throw wrong(term.place, "an expression that has a prime is primed again");
+    if (term.kind === "call") enter(term.definition.body, term.place);
+    if (term.kind === "local" && term.local.meaning !== null) enter(term.local.meaning, term.place);
+    for (const child of term.kind === "let" ? [term.body] : childrenOf(term)) visit(child);
+  };
+  enter(formula, formula.place);
+  for (const term of seen) accepted.add(term);
+}

@@ -1,0 +1,165 @@
+/** The operators on functions, which tuples, sequences and records are too. */
+import { fail } from "../errors.ts";
+import { expected, force, LazyFunction, type Result } from "./lazy.ts";
+import { compare, search } from "./order.ts";
+import { Interval, isIn, isListable, members } from "./sets.ts";
+import { brief, textOf } from "./text.ts";
+import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value.ts";
+
+/** Among up to so many keys a string or model value is found faster by identity than by order. */
+const SCANNED_MAX = 16;
+
+/** Returns the position of a key in a function, or a number below 0. */
+export function positionOf({ keys, values }: Mapping, key: Value): number {
+  if (keys === null) return typeof key === "number" && key <= values.length ? key - 1 : -1;
+  if (keys.length > SCANNED_MAX || !(key instanceof Atom)) return search(keys, key);
+  for (let at = 0; at < keys.length; at++) if (keys[at] === key) return at;
+  return -1;
+}
+
+/** Returns the value of a function for a key; undefined outside its domain. */
+export function lookUp(f: Result, key: Value): Result | undefined {
+  if (!(f instanceof Mapping)) return f instanceof LazyFunction ? f.at(key) : expected("a function", f);
+  const at = positionOf(f, key);
+  return at < 0 ? undefined : f.values[at];
+}
+
+export function apply(f: Result, key: Value): Result {
+  return lookUp(f, key) ?? outside(key, f instanceof DefinedFunction ? null : force(f));
+}
+
+export function outside(key: Value, f: Value | null): never {
+  return fail(`${brief(key)} is not in the domain of ${f === null ? "the function" : brief(f)}`);
+}
+
+export function domain(f: Result): Result {
+  if (f instanceof Mapping) return f.keys === null ? new Interval(1, f.values.length) : new FiniteSet(f.keys);
+  return f instanceof LazyFunction ? f.domain() : expected("a function", f);
+}
+
+export function asMapping(f: Result): Mapping {
+  return f instanceof Mapping ? f : f instanceof LazyFunction ? f.force() : expected("a function", f);
+}
+
+export function itemsOf(sequence: Result): readonly Value[] {
+  const f = sequence instanceof LazyFunction ? sequence.force() : sequence;
+  return f instanceof Mapping && f.keys === null ? f.values : expected("a sequence", f);
+}
+
+/** Returns `[x \in set |-> rule(x)]`. */
+export function functionOn(set: Result, rule: (key: Value) => Result): Result {
+  return isListable(set) ? tabulate(set, rule) : new DefinedFunction(set, rule);
+}
+
+export function tabulate(set: Result, rule: (key: Value) => Result): Mapping {
+  const keys = members(set);
+  const values: Value[] = [];
+  for (const key of keys) values.push(force(rule(key)));
+  return mappingOf(keys, values);
+}
+
+/** Returns the function with these pairs of key and value, whose keys differ. It sorts the array. */
+export function fromEntries(entries: (readonly [Value, Value])[]): Mapping {
+  entries.sort((a, b) => compare(a[0], b[0]));
+  return mappingOf(
+    entries.map((entry) => entry[0]),
+    entries.map((entry) => entry[1]),
+  );
+}
+
+export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
+  return keysOf(f).map((key, at) => [key, f.values[at]!]);
+}
+
+/**
+ * Returns `[f EXCEPT !path = change(@)]`. A `change` without a parameter does not need the old value, which is then not
+ * read. Outside the domain nothing changes.
+ */
+export function except(f: Result, path: readonly Value[], change: (old: Result) => Result, from = 0): Result {
+  const key = path[from]!;
+  const isLast = from === path.length - 1;
+  if (f instanceof Mapping) {
+    if (f.keys === null && f.values.length > 0 && typeof key !== "number") expected("an index", key);
+    const at = positionOf(f, key);
+    if (at < 0) return f;
+    const values = f.values.slice();
+    values[at] = force(isLast ? change(values[at]!) : except(values[at]!, path, change, from + 1));
+    return new Mapping(f.keys, values);
+  }
+  if (!(f instanceof LazyFunction)) return expected("a function", f);
+  if (!f.hasKey(key)) return f instanceof DefinedFunction ? f : except(f.force(), path, change, from);
+  if (isLast) return f.with(key, change(change.length === 0 ? false : f.at(key)!));
+  return f.with(key, except(f.at(key)!, path, change, from + 1));
+}
+
+/** Returns a function with a key added, replaced or (for undefined) removed. */
+export function put(f: Result, key: Value, value: Value | undefined): Result {
+  const lazy = f instanceof LazyFunction ? f.changed(key, value) : null;
+  if (lazy !== null) return lazy;
+  const whole = asMapping(f);
+  const keys = keysOf(whole);
+  const { values } = whole;
+  const at = search(keys, key);
+  if (value === undefined) return at < 0 ? whole : mappingOf(keys.toSpliced(at, 1), values.toSpliced(at, 1));
+  if (at >= 0) return new Mapping(whole.keys, values.with(at, value));
+  return mappingOf(keys.toSpliced(~at, 0, key), values.toSpliced(~at, 0, value));
+}
+
+/** Returns `f @@ g`. */
+export function merge(f: Result, g: Result): Result {
+  if (f instanceof Mapping && (!(g instanceof Mapping) || g.values.length > f.values.length))
+    return entriesOf(f).reduce<Result>((all, [key, value]) => put(all, key, value), g);
+  const added = entriesOf(asMapping(g)).filter(([key]) => lookUp(f, key) === undefined);
+  return added.reduce<Result>((all, [key, value]) => put(all, key, value), f);
+}
+
+/** A defined function forgets its values when it has so many. */
+const REMEMBERED_MAX = 2 ** 18;
+
+/** A function whose values are computed when they are asked for: it is recursive, or its domain may be large. */
+export class DefinedFunction extends LazyFunction {
+  readonly #domain: Result;
+  readonly #rule: (key: Value) => Result;
+  readonly #known = new Map<unknown, Result>();
+  #written: Mapping | null = null;
+
+  constructor(set: Result, rule: (key: Value) => Result) {
+    super();
+    this.#domain = set;
+    this.#rule = rule;
+  }
+
+  domain(): Result {
+    return this.#domain;
+  }
+
+  hasKey(key: Value): boolean {
+    return isIn(key, this.#domain);
+  }
+
+  at(key: Value): Result | undefined {
+    if (this.#written !== null) return lookUp(this.#written, key);
+    const name = typeof key !== "object" || key instanceof Atom ? key : textOf(key);
+    let value = this.#known.get(name);
+    if (value === undefined && this.hasKey(key)) {
+      value = this.#rule(key);
+      if (this.#known.size === REMEMBERED_MAX) this.#known.clear();
+      this.#known.set(name, value);
+    }
+    return value;
+  }
+
+  with(key: Value, value: Result): Result {
+    if (isListable(this.#domain)) return put(this.force(), key, force(value));
+    return new DefinedFunction(this.#domain, (other) =>
+      compare(other, key) === 0 ? value : this.at(other)!,
+    );
+  }
+
+  force(): Mapping {
+    this.#written ??= tabulate(this.#domain, (key) =>
+      this.#known.size === 0 ? this.#rule(key) : this.at(key)!,
+    );
+    return this.#written;
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * Sets and functions that are not written out: infinite or large ones, recursive ones, and variables of which only some
+ * parts have been read. An expression may give one; a state, a set or a function never holds one.
+ */
+import { fail } from "../errors.ts";
+import { compare, isUntyped } from "./order.ts";
+import { brief } from "./text.ts";
+import { FiniteSet, Mapping, type Value } from "./value.ts";
+
+export type Result = Value | LazySet | LazyFunction;
+
+export abstract class Lazy {
+  /** Returns the value written out. */
+  abstract force(): Value;
+
+  /** Whether it stands for parts of a stored state, so that it means the same whenever it is forced. */
+  get isView(): boolean {
+    return false;
+  }
+}
+
+export abstract class LazySet extends Lazy {
+  declare written: FiniteSet | null;
+
+  constructor() {
+    super();
+    this.written = null;
+  }
+
+  abstract has(member: Result): boolean;
+
+  /** Whether the members can be listed. */
+  abstract get isListable(): boolean;
+
+  protected abstract list(): FiniteSet;
+
+  force(): FiniteSet {
+    this.written ??= this.list();
+    return this.written;
+  }
+
+  get size(): number {
+    return this.force().members.length;
+  }
+
+  /**
+   * Returns a subset with all members that matter. `mayMatter` is asked about a function that has some of the keys of
+   * some members, with their values.
+   */
+  sifted(_mayMatter: (known: Mapping) => boolean): Result {
+    return this;
+  }
+
+  /** Returns the same set with more or fewer members, if that needs no listing; else null. */
+  changed(_members: FiniteSet, _areAdded: boolean): Result | null {
+    return null;
+  }
+}
+
+export abstract class LazyFunction extends Lazy {
+  abstract override force(): Mapping;
+
+  abstract domain(): Result;
+
+  /** Whether all its values are known to be integers above 0. */
+  get isBag(): boolean {
+    return false;
+  }
+
+  /** Returns undefined outside the domain. */
+  abstract at(key: Value): Result | undefined;
+
+  abstract hasKey(key: Value): boolean;
+
+  /** Returns the function with another value for a key of its domain. */
+  abstract with(key: Value, value: Result): Result;
+
+  /** Returns the function with a key added, replaced or (for undefined) removed, if that needs no listing; else null. */
+  changed(_key: Value, _value: Value | undefined): Result | null {
+    return null;
+  }
+}
+
+export function force(result: Result): Value {
+  return result instanceof Lazy ? result.force() : result;
+}
+
+export function equals(a: Result, b: Result): boolean {
+  if (a === b) return true;
+  if (typeof a === "number" && typeof b === "number") return false;
+  if (a instanceof Lazy ? isUntyped(b) : b instanceof Lazy && isUntyped(a)) return false;
+  return compare(force(a), force(b)) === 0;
+}
+
+export function isSet(result: Result): result is FiniteSet | LazySet {
+  return result instanceof FiniteSet || result instanceof LazySet;
+}
+
+export function isFunction(result: Result): result is Mapping | LazyFunction {
+  return result instanceof Mapping || result instanceof LazyFunction;
+}
+
+/** Fails because a value is not of the kind that an operator needs. */
+export function expected(kind: string, found: Result): never {
+  const text = found instanceof LazySet && !found.isListable ? "an infinite set" : brief(force(found));
+  return fail(`expected ${kind}, found ${text}`);
+}
+
+export function truth(result: Result): boolean {
+  return typeof result === "boolean" ? result : expected("TRUE or FALSE", result);
+}
+
+export function integer(result: Result): number {
+  return typeof result === "number" ? result : expected("an integer", result);
+}

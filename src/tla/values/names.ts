@@ -1,0 +1,45 @@
+/**
+ * The strings and model values of one specification. TLC orders them by when it first read their text, and CHOOSE takes the
+ * first in that order. Strings that are computed come after all others, by their text: in TLC their order depends on the run.
+ */
+import { textOf } from "./text.ts";
+import { Atom, type Value } from "./value.ts";
+
+const COMPUTED = 2 ** 29;
+
+export class Names {
+  readonly #ranks = new Map<string, number>();
+  readonly #strings = new Map<string, Atom>();
+  readonly #modelValues = new Map<string, Atom>();
+  readonly #fieldLists = new Map<string, readonly Value[]>();
+
+  /** `texts`: in the order in which TLC reads them. */
+  constructor(texts: Iterable<string>) {
+    for (const text of texts) if (!this.#ranks.has(text)) this.#ranks.set(text, this.#ranks.size);
+  }
+
+  string(text: string): Atom {
+    return this.#strings.get(text) ?? this.#add(this.#strings, text, false);
+  }
+
+  modelValue(text: string): Atom {
+    return this.#modelValues.get(text) ?? this.#add(this.#modelValues, text, true);
+  }
+
+  get modelValues(): string[] {
+    return [...this.#modelValues.keys()];
+  }
+
+  /** Returns one array for all equal lists of fields, so that records compare fast. */
+  shared(fields: readonly Value[]): readonly Value[] {
+    const key = fields.map(textOf).join();
+    if (!this.#fieldLists.has(key)) this.#fieldLists.set(key, fields);
+    return this.#fieldLists.get(key)!;
+  }
+
+  #add(atoms: Map<string, Atom>, text: string, isModelValue: boolean): Atom {
+    const atom = new Atom(text, isModelValue, this.#ranks.get(text) ?? COMPUTED);
+    atoms.set(text, atom);
+    return atom;
+  }
+}

@@ -1,0 +1,98 @@
+/**
+ * TLC's order of values, and equality. TLA+ does not say whether 1 equals "a", so to compare them is an error, as in TLC.
+ * A model value can be compared with anything, unless it has a type: a letter and `_` before its name.
+ */
+import { fail } from "../errors.ts";
+import { brief } from "./text.ts";
+import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
+
+/** Returns a number below, at or above 0. Smaller sets and functions come first. */
+export function compare(a: Value, b: Value): number {
+  if (a === b) return 0;
+  if (typeof a === "number") {
+    if (typeof b === "number") return a - b;
+  } else if (a instanceof Atom) {
+    if (b instanceof Atom && a.isModelValue === b.isModelValue && a.type === b.type)
+      return a.rank - b.rank || (a.text < b.text ? -1 : 1);
+  } else if (a instanceof Mapping) {
+    if (b instanceof Mapping)
+      return (
+        a.values.length - b.values.length ||
+        (a.keys === b.keys ? 0 : compareAll(keysOf(a), keysOf(b))) ||
+        compareAll(a.values, b.values)
+      );
+  } else if (a instanceof FiniteSet) {
+    if (b instanceof FiniteSet)
+      return a.members.length - b.members.length || compareAll(a.members, b.members);
+  } else if (typeof b === "boolean") return a ? 1 : -1;
+  return compareUnlike(a, b);
+}
+
+function compareAll(some: readonly Value[], others: readonly Value[]): number {
+  for (let at = 0; at < some.length; at++) {
+    if (some[at] === others[at]) continue;
+    const order = compare(some[at]!, others[at]!);
+    if (order !== 0) return order;
+  }
+  return 0;
+}
+
+function compareUnlike(a: Value, b: Value): number {
+  if (!isUntyped(a) && !isUntyped(b)) fail(`cannot compare ${brief(a)} with ${brief(b)}`);
+  if (isModelValue(a) && isModelValue(b)) return a.rank - b.rank || (a.text < b.text ? -1 : 1);
+  return isModelValue(a) ? -1 : 1;
+}
+
+export function isUntyped(value: unknown): boolean {
+  return isModelValue(value) && value.type === 0;
+}
+
+/** Whether two values are the same one. Values that cannot be compared are not. */
+export function same(a: Value, b: Value): boolean {
+  if (a === b) return true;
+  if (a instanceof FiniteSet) return b instanceof FiniteSet && areSame(a.members, b.members);
+  return (
+    a instanceof Mapping && b instanceof Mapping && areSame(a.values, b.values) && areSame(a.keys, b.keys)
+  );
+}
+
+export function areSame(some: readonly Value[] | null, others: readonly Value[] | null): boolean {
+  if (some === others) return true;
+  if (some === null || others === null || some.length !== others.length) return false;
+  for (let at = 0; at < some.length; at++) if (!same(some[at]!, others[at]!)) return false;
+  return true;
+}
+
+/** Returns the position of a value in a sorted list; if it is not there, the complement (`~`) of where it belongs. */
+export function search(sorted: readonly Value[], value: Value): number {
+  let low = 0;
+  for (let high = sorted.length; low < high; ) {
+    const middle = (low + high) >>> 1;
+    const order = compare(value, sorted[middle]!);
+    if (order === 0) return middle;
+    if (order < 0) high = middle;
+    else low = middle + 1;
+  }
+  return ~low;
+}
+
+/** Up to this length, sorting by insertion is faster than `Array.sort`. */
+const SHORT = 12;
+
+/** Returns the set of some values. It takes the array for its own. */
+export function setOf(values: Value[]): FiniteSet {
+  if (values.length > SHORT) values.sort(compare);
+  let count = 0;
+  for (const value of values) {
+    let at = count;
+    let order = 1;
+    for (; at > 0; at--) {
+      order = compare(value, values[at - 1]!);
+      if (order >= 0) break;
+    }
+    if (order === 0) continue;
+    for (let to = count++; to > at; to--) values[to] = values[to - 1]!;
+    values[at] = value;
+  }
+  return new FiniteSet(count === values.length ? values : values.slice(0, count));
+}

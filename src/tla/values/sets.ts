@@ -1,0 +1,162 @@
+/** The operators on sets. A result stays lazy where an operand may be too large to list. */
+import { fail } from "../errors.ts";
+import { expected, force, isSet, LazySet, type Result } from "./lazy.ts";
+import { compare, isUntyped, search, setOf } from "./order.ts";
+import { FiniteSet, type Value } from "./value.ts";
+
+/** A larger set would fill the memory of a thread. */
+const LISTED_MAX = 10_000_000;
+
+export function expectListable(count: number): void {
+  if (count > LISTED_MAX) fail(`cannot list a set of ${count} members; the most is ${LISTED_MAX}`);
+}
+
+/** A set that is given by a test for membership and, unless it is infinite, by a way to list it. */
+export class DescribedSet extends LazySet {
+  declare readonly test: (member: Result) => boolean;
+  /** The name of the set, if it cannot be listed. */
+  declare readonly listing: (() => FiniteSet) | string;
+
+  constructor(test: (member: Result) => boolean, listing: (() => FiniteSet) | string) {
+    super();
+    this.test = test;
+    this.listing = listing;
+  }
+
+  has(member: Result): boolean {
+    return this.test(member);
+  }
+
+  get isListable(): boolean {
+    return typeof this.listing !== "string";
+  }
+
+  protected list(): FiniteSet {
+    return typeof this.listing === "string"
+      ? fail(`cannot list the members of ${this.listing}`)
+      : this.listing();
+  }
+}
+
+export class Interval extends LazySet {
+  declare readonly low: number;
+  declare readonly high: number;
+
+  constructor(low: number, high: number) {
+    super();
+    this.low = low;
+    this.high = high;
+  }
+
+  has(member: Result): boolean {
+    if (typeof member === "number") return this.low <= member && member <= this.high;
+    return this.low <= this.high && noMember("an integer", member);
+  }
+
+  get isListable(): boolean {
+    return true;
+  }
+
+  override get size(): number {
+    return Math.max(0, this.high - this.low + 1);
+  }
+
+  protected list(): FiniteSet {
+    expectListable(this.size);
+    const all: Value[] = [];
+    for (let member = this.low; member <= this.high; member++) all.push(member);
+    return new FiniteSet(all);
+  }
+}
+
+/** Answers for a value of another kind than the members of a set: only a model value is certainly none of them. */
+export function noMember(kind: string, found: Result): false {
+  return isUntyped(found) ? false : expected(kind, found);
+}
+
+export function asSet(set: Result): FiniteSet | LazySet {
+  return isSet(set) ? set : expected("a set", set);
+}
+
+export function members(set: Result): readonly Value[] {
+  if (set instanceof FiniteSet) return set.members;
+  return set instanceof LazySet ? set.force().members : expected("a set", set);
+}
+
+export function isIn(member: Result, set: Result): boolean {
+  if (set instanceof FiniteSet) return search(set.members, force(member)) >= 0;
+  return set instanceof LazySet ? set.has(member) : expected("a set", set);
+}
+
+export function sizeOf(set: Result): number {
+  return set instanceof LazySet ? set.size : members(set).length;
+}
+
+export function isListable(set: Result): boolean {
+  return !(set instanceof LazySet) || set.isListable;
+}
+
+/** Intervals up to this size are listed at once. */
+const SMALL = 1024;
+
+function isSmall(set: Result): boolean {
+  return set instanceof FiniteSet || (set instanceof Interval && set.size <= SMALL);
+}
+
+export function isSubset(some: Result, all: Result): boolean {
+  for (const member of members(some)) if (!isIn(member, all)) return false;
+  return true;
+}
+
+export function union(a: Result, b: Result): Result {
+  if (isSmall(a) && isSmall(b)) return merged(members(a), members(b));
+  return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b]);
+}
+
+function changed(set: Result, some: Result, areAdded: boolean): Result | null {
+  return set instanceof LazySet && some instanceof FiniteSet ? set.changed(some, areAdded) : null;
+}
+
+function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
+  const all: Value[] = [];
+  let atA = 0;
+  let atB = 0;
+  while (atA < a.length && atB < b.length) {
+    const order = compare(a[atA]!, b[atB]!);
+    all.push(order <= 0 ? a[atA++]! : b[atB]!);
+    if (order >= 0) atB++;
+  }
+  while (atA < a.length) all.push(a[atA++]!);
+  while (atB < b.length) all.push(b[atB++]!);
+  return new FiniteSet(all);
+}
+
+export function unionOf(sets: readonly Result[]): Result {
+  const list = (): FiniteSet => {
+    const all: Value[] = [];
+    for (const set of sets) for (const member of members(set)) all.push(member);
+    return setOf(all);
+  };
+  if (sets.every(isSmall)) return list();
+  return new DescribedSet(
+    (member) => sets.some((set) => isIn(member, set)),
+    sets.map(asSet).every(isListable) ? list : "a union with an infinite set",
+  );
+}
+
+export function intersection(a: Result, b: Result): Result {
+  const [listed, asked] = isSmall(a) || (!isSmall(b) && isListable(a)) ? [a, asSet(b)] : [b, asSet(a)];
+  return filter(listed, (member) => isIn(member, asked));
+}
+
+export function difference(a: Result, b: Result): Result {
+  return changed(a, asSet(b), false) ?? filter(a, (member) => !isIn(member, b));
+}
+
+export function filter(set: Result, test: (member: Value) => boolean): Result {
+  if (isSmall(set)) return new FiniteSet(members(set).filter(test));
+  return new DescribedSet(
+    (member) => isIn(member, set) && test(force(member)),
+    isListable(asSet(set)) ? () => new FiniteSet(members(set).filter(test)) : "a subset of an infinite set",
+  );
+}

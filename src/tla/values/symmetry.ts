@@ -1,0 +1,97 @@
+/** The sets of model values that SYMMETRY makes interchangeable. */
+import { type Place, TlaError, unsupported } from "../errors.ts";
+import { entriesOf, fromEntries } from "./functions.ts";
+import { areSame, compare, same, setOf } from "./order.ts";
+import { brief } from "./text.ts";
+import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
+
+type Permutation = ReadonlyMap<Atom, Atom>;
+
+/** The most elements of a group that are listed to find out which group it is. */
+const LISTED_MAX = 100_000;
+
+export class Symmetry {
+  readonly orbits: readonly (readonly Atom[])[];
+  /** The exchanges of neighbours, which generate all renamings. */
+  readonly #swaps: readonly Permutation[];
+
+  /** Marks the model values as symmetric. Throws unless the permutations generate all renamings within some sets. */
+  constructor(given: Value, place: Place) {
+    const permutations = (given instanceof FiniteSet ? given.members : [false]).map((one) => {
+      const isPermutation =
+        one instanceof Mapping &&
+        one.values.every(isModelValue) &&
+        areSame(keysOf(one), one.values.toSorted(compare));
+      if (isPermutation) return new Map(entriesOf(one).filter(([from, to]) => from !== to) as [Atom, Atom][]);
+      throw new TlaError(
+        "config",
+        place,
+        `SYMMETRY needs a set of permutations of model values, found ${brief(given)}`,
+      );
+    });
+    this.orbits = orbitsOf(permutations);
+    if (!generatesAll(permutations, this.orbits))
+      throw unsupported(
+        place,
+        "a SYMMETRY that has only some permutations of its sets",
+        "use a union of Permutations(S), or remove it",
+      );
+    for (const [at, orbit] of this.orbits.entries()) for (const atom of orbit) atom.orbit = at;
+    this.#swaps = this.orbits.flatMap((orbit) =>
+      orbit.slice(1).map(
+        (atom, at) =>
+          new Map([
+            [atom, orbit[at]!],
+            [orbit[at]!, atom],
+          ]),
+      ),
+    );
+  }
+
+  /** Returns the value under each of some renamings that generate all. */
+  neighbours(value: Value): Value[] {
+    return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
+  }
+
+  preserves(value: Value): boolean {
+    return this.neighbours(value).every((other) => same(other, value));
+  }
+}
+
+function renamed(value: Value, by: Permutation): Value {
+  if (typeof value !== "object") return value;
+  if (value instanceof Atom) return by.get(value) ?? value;
+  if (value instanceof FiniteSet) return setOf(value.members.map((member) => renamed(member, by)));
+  return fromEntries(entriesOf(value).map(([key, item]) => [renamed(key, by), renamed(item, by)]));
+}
+
+function orbitsOf(permutations: readonly Permutation[]): Atom[][] {
+  const left = new Set(permutations.flatMap((one) => [...one.keys()]));
+  const orbits: Atom[][] = [];
+  for (const first of left) {
+    const orbit = new Set([first]);
+    for (const atom of orbit) {
+      left.delete(atom);
+      for (const one of permutations) orbit.add(one.get(atom) ?? atom);
+    }
+    orbits.push([...orbit].sort(compare));
+  }
+  return orbits;
+}
+
+function generatesAll(permutations: readonly Permutation[], orbits: readonly (readonly Atom[])[]): boolean {
+  const atoms = orbits.flat();
+  // Exchanges that connect a set generate all its permutations.
+  const exchanged = orbitsOf(permutations.filter(({ size }) => size === 2));
+  if (exchanged.length === orbits.length && exchanged.flat().length === atoms.length) return true;
+  const order = orbits.flatMap((orbit) => orbit.map((_, at) => at + 1)).reduce((a, b) => a * b, 1);
+  if (order > LISTED_MAX) return false;
+  const keyOf = (images: readonly Atom[]): string => images.map(({ text }) => text).join();
+  const group = new Map([[keyOf(atoms), atoms]]);
+  for (const images of group.values())
+    for (const one of permutations) {
+      const next = images.map((atom) => one.get(atom) ?? atom);
+      group.set(keyOf(next), next);
+    }
+  return group.size === order;
+}
