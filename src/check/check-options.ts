@@ -2,6 +2,12 @@
 import type { Progress } from "../search/result.ts";
 
 export interface CheckOptions {
+  /** For a spec in TLA+: its configuration; the `.cfg` of the same name unless given. */
+  readonly config?: string;
+  /** For a spec in TLA+: directories with the modules that are not beside it. */
+  readonly library?: readonly string[];
+  /** For a spec in TLA+: apply its VIEW as TLC does, even if that may hide a violation. */
+  readonly trustView?: boolean;
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;
   /** Parameter values by name; the others have their defaults. */

@@ -2,6 +2,9 @@
 import type { Place } from "../walk/trace.ts";
 import { EXIT, InternalError, oneLine, UserError } from "./errors.ts";
 import { exitCodeOfError } from "./exit-code.ts";
+import { ownPlaceOf } from "../spec/call-site.ts";
+import { SpecError, messageOf } from "../spec/errors.ts";
+import { displayPath } from "./load/bundle.ts";
 
 export interface ErrorData {
   /** The exit code. */
@@ -12,7 +15,8 @@ export interface ErrorData {
   readonly stack: string | null;
 }
 
-export function errorData(error: unknown): ErrorData {
+export function errorData(thrown: unknown): ErrorData {
+  const error = placedError(thrown) ?? thrown;
   const code = exitCodeOfError(error);
   const message = oneLine(error instanceof Error ? error.message : String(error));
   const stack = (error instanceof Error ? error.stack : null) ?? message;
@@ -22,6 +26,18 @@ export function errorData(error: unknown): ErrorData {
     place: error instanceof UserError ? error.place : null,
     stack: code === EXIT.internal ? stack : null,
   };
+}
+
+/** Returns an error that begins with file, line and column, if the one that was thrown knows its place; else null. */
+export function placedError(thrown: unknown): UserError | null {
+  const at = ownPlaceOf(thrown);
+  if (at === null) return null;
+  const place = { ...at, file: displayPath(at.file) };
+  return new UserError(
+    thrown instanceof SpecError ? exitCodeOfError(thrown) : EXIT.actionThrew,
+    `${place.file}:${place.line}:${place.column}: ${messageOf(thrown)}`,
+    place,
+  );
 }
 
 export function thrownFrom({ code, message, place, stack }: ErrorData): Error {

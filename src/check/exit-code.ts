@@ -31,10 +31,10 @@ export function codeOfKind(kind: ViolationKind): number {
   return CODE_OF_VIOLATION[kind];
 }
 
-/** Returns the exit code of a violation. An error in a temporal property has a code of its own. */
+/** Returns the exit code of a violation. An error in a temporal property has a code of its own; one in a formula of TLA+ has not. */
 function codeOf({ kind, property }: Violation, { properties }: SearchResult): number {
   const declared = properties.find(({ name }) => name === property);
-  return kind === "property-error" && declared !== undefined && isTemporal(declared.kind)
+  return kind === "property-error" && declared !== undefined && isTemporal(declared.kind) && declared.kind !== "temporal"
     ? EXIT.temporalThrew
     : CODE_OF_VIOLATION[kind];
 }

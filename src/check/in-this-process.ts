@@ -22,7 +22,7 @@ import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { type Bundle, bundle, displayPath, sourcePlace } from "./load/bundle.ts";
+import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -30,6 +30,8 @@ import type { CheckAsk } from "./prepare.ts";
 import { searchedSpec } from "./same-spec.ts";
 import { simulate } from "./simulate.ts";
 import { packageVersion } from "./version.ts";
+import { withTlaAdvice } from "./load/tla-advice.ts";
+import { isTla } from "./load/tla-files.ts";
 
 export interface FinishedRun {
   readonly run: RunInfo;
@@ -60,7 +62,7 @@ export async function checkHere(
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const { checkpoint } = options.search;
-  const bundling = bundle(path);
+  const bundling = bundleSpec(path, options.files);
   try {
     const kept = checkpoint === undefined ? null : await keeping(path, bundling, options, checkpoint);
     const search = (given: CheckedOptions, told: SearchHooks) =>
@@ -204,9 +206,12 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const { failure } = result;
+  const advised = <T extends { readonly message: string }>(told: T | null): T | null =>
+    told === null || !isTla(run.file) ? told : { ...told, message: withTlaAdvice(told.message) };
+  const failure = advised(result.failure);
   return {
     ...result,
+    stopped: advised(result.stopped),
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
     specWarnings: result.specWarnings.map((warning) => ({

@@ -11,6 +11,9 @@ import { type Bundle, sourcePlace } from "./load/bundle.ts";
 import type { LoadedFile } from "./load/load-spec.ts";
 import type { CheckedOptions } from "./options.ts";
 import { packageVersion } from "./version.ts";
+import { appliedView, type Remark, type View } from "../spec/dialect.ts";
+import { storedFiles } from "./load/tla-files.ts";
+import { type PropertyDefinition } from "../spec/definitions.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,
@@ -35,19 +38,55 @@ export function runInfo(
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
-    deadlockChecked: search.deadlock,
+    deadlockChecked: search.deadlock && model.dialect?.checksDeadlock !== false,
     audited: search.audit !== false,
+    ...dialectInfo(file, model, parameters, options),
   };
 }
 
+/** Returns what a run of a spec in TLA+ has besides, or instead. */
+export function dialectInfo(
+  file: string,
+  { dialect }: Model,
+  parameters: RunInfo["parameters"],
+  { files, search }: Pick<CheckedOptions, "files" | "search">,
+): Partial<RunInfo> {
+  if (dialect === null) return {};
+  const applied = appliedView(dialect, search.trustsView);
+  return {
+    files: storedFiles(file, files),
+    // A model value that stands for itself tells a reader nothing.
+    parameters: Object.fromEntries(Object.entries(parameters).filter(([name, value]) => name !== value)),
+    remarks: [...viewRemarks(dialect.view, applied !== null), ...dialect.unused].map((remark) => ({
+      ...remark,
+      location: sourcePlace(remark.location, { locate: (location) => location }),
+    })),
+    ...(applied === null ? {} : { view: applied.name }),
+  };
+}
+
+function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
+  if (view === null || view.doubt === null) return [];
+  const { name, doubt, location } = view;
+  const message = isApplied
+    ? `VIEW ${name} is applied on trust, and may hide a violation: ${doubt}`
+    : `VIEW ${name} is not applied, because it may hide a violation: ${doubt}. The search tells all states apart, and may count more than TLC; --trust-view applies it`;
+  return [{ name: "VIEW", message, location }];
+}
+
+/** Returns the last property of each name: the kinds of a formula's parts come in the order invariant, step, temporal. */
+export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
+  return [...new Map(properties.map((property) => [property.name, property])).values()];
+}
+
 function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selected"] {
-  const checked = model.checkedProperties(selected);
+  const checked = byName(model.checkedProperties(selected));
   const added = checked
     .filter(({ name }) => !selected.includes(name))
     .map(({ name }) => ({ property: name, reductions: reductionsOn(model, name) }));
   return {
     checked: checked.length,
-    declared: model.properties.length,
+    declared: byName(model.properties).length,
     ...(added.length === 0 ? {} : { added }),
   };
 }
@@ -71,6 +110,7 @@ export function meaningsOf(model: Model): RunInfo["meanings"] {
 }
 
 export function declaredBy(model: Model): Declared {
+  const { dialect } = model;
   return {
     idSets: model.idSets.map((set) => ({
       name: set.name,
@@ -88,12 +128,21 @@ export function declaredBy(model: Model): Declared {
       ...(meaning === "" ? {} : { meaning }),
       location,
     })),
-    properties: model.properties.map(({ name, kind, meaning, location }) => ({
+    properties: byName(model.properties).map(({ name, kind, meaning, location }) => ({
       name,
       kind,
       meaning,
       location,
     })),
+    ...(dialect && {
+      notation: { modelValues: dialect.modelValues },
+      idSets: dialect.idSets,
+      variables: dialect.variables.map(({ name, owners }) => ({
+        name,
+        role: owners.length === 0 ? "cell" : "perNode",
+        owners,
+      })),
+    }),
   };
 }
 

@@ -67,6 +67,8 @@ const SPEC_COMMANDS: readonly Command[] = [
   "conform",
 ];
 
+const TLA_COMMANDS: readonly Command[] = ["check", "describe", "replay", "explore", "repl"];
+
 /** The rows are in the order of help and of printed commands. */
 export const OPTION_TABLE = {
   nodes: {
@@ -92,6 +94,37 @@ export const OPTION_TABLE = {
       help: "fault budgets of the spec, such as restart=1,loss=2",
     },
     decides: "search",
+  },
+  config: {
+    on: {
+      name: "config",
+      of: [...TLA_COMMANDS, "ci"],
+      value: "FILE",
+      help: "TLA+: the configuration (default: the .cfg of the spec's name)",
+      helpOf: { ci: "the configuration (default: dscheck.config.ts)" },
+    },
+    decides: "search",
+    inConfig: true,
+  },
+  library: {
+    on: {
+      name: "library",
+      of: TLA_COMMANDS,
+      value: "DIRECTORY",
+      repeatable: true,
+      help: "TLA+: where modules are that are not beside the spec (repeatable)",
+    },
+    decides: "search",
+    inConfig: true,
+  },
+  trustView: {
+    on: {
+      name: "trust-view",
+      of: ["check"],
+      help: "TLA+: apply the VIEW as TLC does, even if it may hide a violation",
+    },
+    decides: "search",
+    inConfig: true,
   },
   properties: {
     on: {

@@ -17,6 +17,9 @@ import { type Expectation, OUTCOMES } from "./exit-code.ts";
 import { DEFAULT_SHARE, memoryLimitBytes, parseMemory } from "./memory.ts";
 import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 import { processorCount } from "./processors.ts";
+import { type TlaFiles } from "../report/run-info.ts";
+import { appliedView } from "../spec/dialect.ts";
+import { UnsupportedError } from "../spec/errors.ts";
 
 /** Defaults for a simulation, which may have no end of its own. */
 const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
@@ -35,6 +38,7 @@ export interface CheckedOptions {
   readonly caller: Caller;
   readonly search: SearchOptions;
   readonly parameters: readonly GivenParameter[];
+  readonly files: TlaFiles;
   /** The other options as they were given, but for those that are functions or signals. */
   readonly given: GivenOptions;
   readonly fullStates: boolean;
@@ -81,9 +85,11 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
       memoryBytesMax: reader.memory("maxMemory"),
       keepGoing: reader.flag("continue", false),
       audit: reader.audit(),
+      ...(reader.flag("trustView", false) ? { trustsView: true } : {}),
       ...(checkpoint === null ? {} : { checkpoint }),
     },
     parameters: reader.parameters(),
+    files: reader.files(),
     given: isSimulated ? { ...given, seed: seed ?? SIMULATED.seed } : given,
     fullStates: reader.flag("fullStates", false),
     expect: reader.expectation("expect"),
@@ -134,14 +140,14 @@ export function givenParameters(
 /** Checks that the options name parts of the model that exist, and that every option has an effect on it. */
 export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
-  const names = model.properties.map((property) => property.name);
+  const names = [...new Set(model.properties.map((property) => property.name))];
   for (const name of options.search.properties ?? [])
     if (!names.includes(name))
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
   if (!options.search.symmetry && model.idSets.every((set) => set.ordered))
-    throw wrongOption(`${label("symmetry")} has no effect: ${spec.name} declares no scalarset`);
+    throw wrongOption(`${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`);
   const temporal = model.properties.filter(
     ({ name, kind }) => isTemporal(kind) && (options.search.properties?.includes(name) ?? true),
   );
@@ -149,7 +155,29 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
     );
+  checkDialect(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
+}
+
+/** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
+function checkDialect(spec: Spec, model: Model, { search, caller, expect }: CheckedOptions): void {
+  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  const { dialect } = model;
+  if (search.trustsView === true && dialect?.view == null)
+    throw wrongOption(`${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`);
+  const view = appliedView(dialect, search.trustsView);
+  if (view !== null && search.checkpoint?.isDisk === true)
+    throw wrongOption(
+      `${label("disk")}: VIEW ${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
+    );
+  if (expect?.outcome === "deadlock" && dialect?.checksDeadlock === false)
+    throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
+  for (const { name, refusal } of model.checkedProperties(search.properties))
+    if (refusal !== undefined)
+      throw new UnsupportedError(
+        `${refusal.message}, so ${name} cannot be decided; name the other properties with ${label("properties")}`,
+        refusal.at,
+      );
 }
 
 function checkExpectation(spec: Spec, model: Model, { expect, search }: CheckedOptions, label: string): void {
@@ -289,6 +317,14 @@ class Reader {
     const repeated = names.find((name, at) => names.indexOf(name) !== at);
     if (repeated !== undefined) throw wrongOption(`${this.label(key)} ${repeated} is given twice`);
     return names;
+  }
+
+  files(): TlaFiles {
+    const { config } = this.#raw;
+    if (config !== undefined && (typeof config !== "string" || config === ""))
+      throw wrongOption(`${this.label("config")}: ${show(config)} is not the name of a file`);
+    const library = this.names("library");
+    return { ...(config === undefined ? {} : { config }), ...(library === null ? {} : { library }) };
   }
 
   parameters(): CheckedOptions["parameters"] {

@@ -13,6 +13,7 @@ import { type BundleFile, displayPath, isOpen } from "./load/bundle.ts";
 import type { CheckedOptions } from "./options.ts";
 import { shellCommand } from "./shell.ts";
 import { packageVersion } from "./version.ts";
+import { isTla, storedFiles } from "./load/tla-files.ts";
 
 /** The search that a stored result or checkpoint belongs to. */
 export interface SearchedSpec {
@@ -46,7 +47,7 @@ export async function searchedSpec(
   bundled: BundleFile,
   options: CheckedOptions,
 ): Promise<SearchedSpec> {
-  const words = wordsFor(options, false);
+  const words = wordsFor({ ...options, given: { ...options.given, ...storedFiles(path, options.files) } }, false);
   if (options.expect !== null) words.push("--expect", options.expect.text);
   const directory = dirname(path);
   return {
@@ -73,7 +74,7 @@ function nameFrom(directory: string, file: string): string {
   return inPackage < 0 ? name : name.slice(inPackage);
 }
 
-const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json"];
+const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg"];
 
 /** Git may change how lines end. In code and JSON that means nothing; other files are data. */
 function contentOf(file: string): string | Uint8Array {
@@ -101,7 +102,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
     for (const [, base] of bases.matchAll(/"(\.[^"]+)"/g))
       add(join(dirname(file), extname(base!) === ".json" ? base! : `${base}.json`));
   };
-  for (const input of inputs) {
+  for (const input of inputs.some(isTla) ? [] : inputs) {
     if (/[\\/]node_modules[\\/]/.test(input)) continue;
     let directory = dirname(input);
     while (!existsSync(join(directory, "tsconfig.json")) && directory !== dirname(directory))

@@ -49,7 +49,6 @@ const OPTIONS: Readonly<Record<string, Flag>> = {
     value: "TIME",
     help: "with --merge: the most by which two clocks differ (default: any amount)",
   },
-  config: { of: ["ci"], value: "FILE", help: "the configuration (default: dscheck.config.ts)" },
   cache: {
     of: ["ci"],
     value: "DIRECTORY",
@@ -159,6 +158,7 @@ const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["check", "specs/raft.ts --property LogMatching", "one property"],
   ["check", "my.ts --set bug=none --expect holds", "0 if it holds, else 1"],
   ["check", "specs/raft.ts --nodes 7 --simulate", "too large to search"],
+  ["check", "Raft.tla --config Small.cfg --set N=4", "a spec in TLA+"],
   ["check", "my.ts --format json > report.json", "the report as JSON"],
   ["check", "my.ts --checkpoint kept", "takes days? keep it"],
   ["resume", "resume kept --max-memory 90%", "and go on with it"],
@@ -359,7 +359,7 @@ const WIDTH = 80;
 const EXAMPLE_COLUMNS = 50;
 
 const PURPOSE =
-  "Explores every reachable state of a protocol that is written in TypeScript, and prints a shortest " +
+  "Explores every reachable state of a protocol that is written in TypeScript or TLA+, and prints a shortest " +
   "counterexample when a property fails.";
 
 type Codes = readonly (readonly [code: string, meaning: string])[];

@@ -18,6 +18,7 @@ import type { RawOptions } from "../check/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
+import { type CiCheck } from "./ci/ci-check.ts";
 
 /** The options that a check in a configuration can have, by the names that `check()` has for them. */
 const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "faults" | "counts" | "allow">[] =
@@ -33,9 +34,9 @@ export const CHECK_FIELDS: readonly string[] = [
 ];
 
 /** Returns the options of a check as `check()` takes them. */
-export function optionsOf(check: { readonly [K in keyof CheckConfig]?: unknown }): RawOptions {
+export function optionsOf(check: { readonly [K in keyof CheckConfig]?: unknown } & Pick<CiCheck, "files">): RawOptions {
   const { parameters = {}, faults } = check;
-  return { expect: "holds", ...given(check), set: parameters, ...(faults === undefined ? {} : { faults }) };
+  return { expect: "holds", ...given(check), ...check.files, set: parameters, ...(faults === undefined ? {} : { faults }) };
 }
 
 /** Returns the options of a check that decide its result and its exit code. */

@@ -188,7 +188,7 @@ export class Checks {
         instances,
         renamed: new RenamedInstances(of.name, instances, parts),
         except: new Set(property?.except.map((action) => actionOrdinal.get(action)!)),
-        active: kind !== "reachable" || property!.expected,
+        active: kind === "reachable" ? property!.expected : property?.isInitial !== true,
       });
     };
     for (const of of model.constraints) add({ kind: "constraint", of });

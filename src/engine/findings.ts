@@ -171,7 +171,7 @@ export class Findings {
         if (found === 0) continue;
         inside = false;
         this.noteConstraint(check, found);
-      } else if (check.active) this.checkState(check, ids, null);
+      } else if (check.active || check.property?.isInitial === true) this.checkState(check, ids, null);
     }
     return inside;
   }

@@ -14,7 +14,7 @@ import type { StateView } from "../spec/state.ts";
 import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
-import { argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";
+import { actionName, argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";
 import type { Parts, Successor } from "../walk/stepper.ts";
 import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../walk/trace.ts";
 import { messagesOf, traceStep } from "../walk/trace-step.ts";
@@ -353,7 +353,7 @@ export class Session {
       const messages = messagesOf(made);
       offer = {
         action: text,
-        actionName: instance.action.name,
+        actionName: actionName(instance, argument),
         arguments: argumentsOf(instance, argument),
         fault: fault !== null,
         detail: detailOf(stepChoice(this.#stepper, made)),

@@ -1,13 +1,13 @@
 /**
  * Finds what a step changed: the smallest parts of two states that differ, by path. It looks inside maps, lists,
- * records and sets: `server[n1].log[2]` became `{term: 1}`. List positions count from 0, as in the spec.
+ * records and sets: `server[n1].log[2]` became `{term: 1}`. List positions count as in the spec.
  *
  * If a list lost its first item, there is another item at every position. Texts for people therefore say which items a
  * list lost and gained, and where. Documents have what is at each position (`changesByPosition`), because recorded
  * traces are compared by that.
  */
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
-import {
+import { fieldText,
   commonItems,
   format,
   listItems,
@@ -18,6 +18,7 @@ import {
   same,
   setMembers,
 } from "./itf.ts";
+import { notation, position } from "./notation.ts";
 
 /** A changed value. `before` or `after` is undefined if there is none. */
 export interface ValueChange {
@@ -45,7 +46,7 @@ export function isSetChange(change: Change): change is SetChange {
 export function itemTexts(change: SetChange, which: "added" | "removed"): string[] {
   const positions = change.positions?.[which];
   return change[which].map(
-    (item, n) => format(item) + (positions === undefined ? "" : ` at ${positions[n]}`),
+    (item, n) => format(item) + (positions === undefined ? "" : ` at ${position(positions[n]!)}`),
   );
 }
 
@@ -209,7 +210,7 @@ function compare(
     return;
   }
   if (same(before, after)) return;
-  const [oldMap, newMap] = [mapEntries(before), mapEntries(after)];
+  const [oldMap, newMap] = [entriesBeside(before, after), entriesBeside(after, before)];
   if (oldMap !== null && newMap !== null) {
     compareMaps(path, oldMap, newMap, changes, lists);
     return;
@@ -229,13 +230,19 @@ function compare(
   const [oldRecord, newRecord] = [recordFields(before), recordFields(after)];
   if (oldRecord !== null && newRecord !== null && sameKeys(oldRecord, newRecord)) {
     for (const field of Object.keys(oldRecord))
-      compare(`${path}.${format(field)}`, oldRecord[field], newRecord[field], changes, lists);
+      compare(`${path}.${fieldText(field)}`, oldRecord[field], newRecord[field], changes, lists);
     return;
   }
   changes.push({ path, before, after });
 }
 
 type Entries = readonly (readonly [Itf, Itf])[];
+
+/** Returns the entries of a map, or null. In TLA+ the empty sequence is a map, too, if the other value is one. */
+function entriesBeside(value: Itf, other: Itf): Entries | null {
+  const isEmpty = notation() !== undefined && listItems(value)?.length === 0 && mapEntries(other) !== null;
+  return isEmpty ? [] : mapEntries(value);
+}
 
 function compareMaps(
   path: string,
@@ -263,7 +270,7 @@ function comparePositions(
   after: readonly Itf[],
   changes: Change[],
 ): void {
-  const at = (index: number): string => `${path}[${index}]`;
+  const at = (index: number): string => `${path}[${position(index)}]`;
   const taken = itemsTaken(before, after);
   if (taken > 0) {
     for (let i = 0; i < taken; i++) changes.push({ path: at(i), before: before[i], after: undefined });
@@ -309,7 +316,7 @@ function compareItems(path: string, before: readonly Itf[], after: readonly Itf[
   const isShorter =
     before.length !== after.length || removed.length + added.length + replaced.length < differing;
   if (!moves || !isShorter) return comparePositions(path, before, after, changes);
-  for (const at of replaced) compare(`${path}[${at}]`, before[at], after[at], changes, compareItems);
+  for (const at of replaced) compare(`${path}[${position(at)}]`, before[at], after[at], changes, compareItems);
   changes.push({
     path,
     added: added.map((at) => after[at]!),

@@ -1,5 +1,6 @@
 /** Values in ITF's encoding: telling the kinds apart, comparing, and printing them for people. */
 import type { Itf } from "../walk/trace.ts";
+import { type Notation, notation } from "./notation.ts";
 
 export type ItfFields = { readonly [field: string]: Itf };
 
@@ -95,9 +96,11 @@ const LOOKS_OTHERWISE = new Set(["true", "false", "null", "undefined", "none"]);
 
 /**
  * A value in one line: `{field: value}` for records, `[a, b]` for lists, `{a, b}` for sets, `{k => v}` for
- * maps, `(a, b)` for tuples. Words need no quotes.
+ * maps, `(a, b)` for tuples. Words need no quotes. For a spec in TLA+, see notation.ts.
  */
 export function format(value: Itf): string {
+  const tla = notation();
+  if (tla !== undefined) return formatTla(value, tla);
   if (typeof value === "string")
     return PLAIN_WORD.test(value) && !LOOKS_OTHERWISE.has(value) ? value : JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
@@ -115,6 +118,26 @@ export function format(value: Itf): string {
   if (scalar !== null) return Object.hasOwn(value, "#bigint") ? `${scalar}n` : scalar;
   const fields = Object.entries(value).map(([field, member]) => `${format(field)}: ${format(member as Itf)}`);
   return `{${fields.join(", ")}}`;
+}
+
+function formatTla(value: Itf, tla: Notation): string {
+  if (typeof value === "string") return tla.modelValues.includes(value) ? value : JSON.stringify(value);
+  if (typeof value !== "object" || value === null) return String(value).toUpperCase();
+  const text = (inner: Itf): string => formatTla(inner, tla);
+  const map = mapEntries(value);
+  if (map !== null)
+    return map.length === 0 ? "<<>>" : `(${map.map(([key, item]) => `${text(key)} :> ${text(item)}`).join(" @@ ")})`;
+  const set = setMembers(value);
+  if (set !== null) return `{${set.map(text).join(", ")}}`;
+  const items = listItems(value) ?? tupleItems(value);
+  if (items !== null) return `<<${items.map(text).join(", ")}>>`;
+  const fields = Object.entries(value as ItfFields);
+  return scalarText(value as ItfFields) ?? `[${fields.map(([field, item]) => `${field} |-> ${text(item)}`).join(", ")}]`;
+}
+
+/** Returns the name of a field as it stands in a path. */
+export function fieldText(field: Itf): string {
+  return notation() === undefined ? format(field) : String(field);
 }
 
 /** A message: its type, if it has one, before the other fields; sender and receiver are told elsewhere. */

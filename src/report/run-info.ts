@@ -2,9 +2,12 @@
 import type { PropertyResult, SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
+import { type Notation } from "./notation.ts";
 
 /** What a model declares, for reports that list it or draw it. */
 export interface Declared {
+  /** Set for a spec in TLA+. */
+  readonly notation?: Notation;
   readonly idSets: readonly {
     readonly name: string;
     readonly ordered: boolean;
@@ -61,6 +64,12 @@ export interface FaultScope {
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
+/** The further files of a spec in TLA+, where they are given. */
+export interface TlaFiles {
+  readonly config?: string;
+  readonly library?: readonly string[];
+}
+
 export interface RunInfo {
   /** dscheck's version. */
   readonly version: string;
@@ -68,6 +77,12 @@ export interface RunInfo {
   readonly spec: string;
   /** Its file as a user reads it. */
   readonly file: string;
+  /** Set for a spec in TLA+; relative to its directory. */
+  readonly files?: TlaFiles;
+  /** Set for a spec in TLA+: warnings about its configuration. */
+  readonly remarks?: readonly { readonly name: string; readonly message: string; readonly location: Place | null }[];
+  /** The name of the VIEW, if one was applied. */
+  readonly view?: string;
   /** All parameter values, in the order of their declaration. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The command that gives the same verdict and trace again. */

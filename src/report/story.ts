@@ -8,6 +8,7 @@ import { undone } from "./endless.ts";
 import { format, formatMessage } from "./itf.ts";
 import { listed, plural } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
+import { inNotation } from "./notation.ts";
 
 /** Values that are told, and characters of one. */
 const VALUES_MAX = 4;
@@ -30,7 +31,7 @@ export function storyOf(
   const causes = violation.causes ?? [];
   const meanings = new Map(run.declared?.actions.map(({ name, meaning }) => [name, meaning ?? ""]));
   const faultAt = (step: number): string => faultText(violation, step, run.budgets);
-  return [decidingValues(causes, faultAt), ...faults(violation, causes, faultAt, meanings)].filter(
+  return inNotation(run, () => [decidingValues(causes, faultAt), ...faults(violation, causes, faultAt, meanings)]).filter(
     (text) => text !== "",
   );
 }

@@ -4,6 +4,7 @@ import { untoldChanges } from "./changes.ts";
 import { format, formatMessage } from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 import { changeText } from "./text/trace-text.ts";
+import { inNotation } from "./notation.ts";
 
 export interface ToldChange {
   /** `server[n1].role` */
@@ -15,10 +16,10 @@ export interface ToldChange {
 /** What a step changed besides the messages that it sent and received. */
 export function toldChanges(step: TraceStep, before: TraceStep | undefined, run: RunInfo): ToldChange[] {
   if (before === undefined) return [];
-  return untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
+  return inNotation(run, () => untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
     path: change.path,
     text: changeText(change),
-  }));
+  })));
 }
 
 /** `n1->n2 RequestVote {term: 1}`, with the network's name where there are several. */
@@ -39,12 +40,12 @@ export interface ToldRead {
   readonly writtenAt: number;
 }
 
-export function toldReads({ reads }: Violation): ToldRead[] {
+export function toldReads({ reads }: Violation, run: RunInfo): ToldRead[] {
   return [...new Set(reads.map(({ what }) => what))].map((what) => {
     const side = (wanted: ReadValue["side"]): ReadValue | undefined =>
       reads.find((read) => read.what === what && read.side === wanted);
     const [before, after] = [side("before"), side("after")];
-    const values = [before, after].filter((read) => read !== undefined).map(({ value }) => format(value));
+    const values = [before, after].filter((read) => read !== undefined).map(({ value }) => inNotation(run, () => format(value)));
     return {
       what,
       value: [...new Set(values)].join(" -> "),

@@ -8,7 +8,7 @@ import { isTemporal } from "./endless.ts";
 import { plural } from "./layout.ts";
 import { type RunInfo, sawAll } from "./run-info.ts";
 
-export type WarningKind = "never-enabled" | "vacuous" | "slip" | "stuck";
+export type WarningKind = "never-enabled" | "vacuous" | "slip" | "stuck" | "configuration";
 
 export interface Warning {
   readonly kind: WarningKind;
@@ -19,10 +19,11 @@ export interface Warning {
   readonly location: Place | null;
 }
 
-export function warningsOf({ declared }: RunInfo, result: SearchResult): Warning[] {
+export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchResult): Warning[] {
   const specWarnings = result.specWarnings
     .filter(({ kind }) => kind !== "unsent")
     .map(({ name, message, location }): Warning => ({ kind: "slip", name, message, location }));
+  specWarnings.push(...remarks.map((remark): Warning => ({ kind: "configuration", ...remark })));
   // A search that has not seen all states may still find what is missing.
   if (!sawAll(result)) return specWarnings;
   const placeOf = (name: string, of: Declared): Place | null =>
@@ -67,9 +68,23 @@ export function warningsOf({ declared }: RunInfo, result: SearchResult): Warning
     ...specWarnings,
     ...neverEnabled,
     ...vacuous,
+    ...unjudgedRuns(result, declared.properties),
     ...(waitingForFaults === 0 ? [] : [stuck]),
     ...(idle === 0 ? [] : [still]),
   ];
+}
+
+/** A formula of TLA+ is decided on the runs that stay within the constraints, as TLC does. */
+function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared): Warning[] {
+  const cutting = bounds.filter(({ name, hit }) => hit && !name.startsWith("VIEW ")).map(({ name }) => name);
+  return properties
+    .filter(({ kind, verdict }) => kind === "temporal" && verdict === "holds" && cutting.length > 0)
+    .map(({ name }) => ({
+      kind: "configuration",
+      name,
+      message: `Temporal property ${name} holds of the fair runs that stay within ${cutting.join(", ")}; other runs may violate it`,
+      location: declared.find((one) => one.name === name)?.location ?? null,
+    }));
 }
 
 type Declared = readonly { readonly name: string; readonly location: Place | null }[];

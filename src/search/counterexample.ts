@@ -216,7 +216,7 @@ function argumentBytes(
 }
 
 /** Orders states by the encodings of their parts. */
-function compareByContent({ parts }: TraceContext, a: Int32Array, b: Int32Array): number {
+export function compareByContent({ parts }: Pick<TraceContext, "parts">, a: Int32Array, b: Int32Array): number {
   for (let at = 0; at < a.length; at++) {
     if (a[at] === b[at]) continue;
     const kind = parts.kindAt[at]!;
@@ -415,7 +415,7 @@ function why(
     return {
       read: reads,
       by: stepped ? "step" : "state",
-      instance: boundText(bound),
+      instance: boundText(bound, check.property),
       error: answer instanceof Error ? answer : null,
       failure: { question: check.question, bound },
     };

@@ -21,4 +21,6 @@ export const PHASE = {
   merge: 13,
   take: 14,
   join: 15,
+  /** One worker removes the new states whose view is known; see view-filter.ts. */
+  view: 16,
 } as const;

@@ -9,6 +9,7 @@ import type { AuditedShare } from "./audit/audit-plan.ts";
 import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 import { CONSTRAINT_BIT } from "./temporal/fair-steps.ts";
+import { appliedView } from "../spec/dialect.ts";
 
 /** A cell or history makes a search slow if it has at least so many values, and one for so many states. */
 const SLOW_VALUES_MIN = 20_000;
@@ -56,6 +57,20 @@ export interface Outcomes {
   readonly unshown: readonly string[];
 }
 
+/** The verdicts that a part of a formula passes on to the whole, the strongest first. */
+const PASSED_ON: readonly PropertyResult["verdict"][] = ["violated", "undecided", "vacuous"];
+
+/** Returns one result for the parts of a formula of TLA+, which have its name. It has the kind of the last part. */
+function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
+  const joined = new Map<string, PropertyResult>();
+  for (const result of results) {
+    const both = [result, joined.get(result.name) ?? result];
+    const [worst = result] = PASSED_ON.flatMap((verdict) => both.filter((one) => one.verdict === verdict));
+    joined.set(result.name, { ...worst, kind: result.kind });
+  }
+  return [...joined.values()];
+}
+
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
@@ -90,10 +105,11 @@ export class ResultData {
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
       faultTerminal: this.total(STATS.faultTerminal),
-      idle: memory.control[CONTROL.returnedSame] === 0 ? 0 : this.total(STATS.idle),
+      // In TLA+ a step that changes nothing is the usual way to say that an end is meant.
+      idle: memory.control[CONTROL.returnedSame] === 0 || model.dialect !== null ? 0 : this.total(STATS.idle),
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]!),
-      properties: this.#properties(),
+      properties: joinedByName(this.#properties()),
       bounds: this.#bounds(),
       undecided: this.#undecided(),
       reached: checks.all
@@ -101,16 +117,17 @@ export class ResultData {
         .map((check) => ({ property: check.name, steps: findings.seenAt(check) })),
       actions: this.#coverage(),
       symmetry: parts.names.sets.map((set) => set.name),
-      specWarnings: specWarningsIn(
+      specWarnings: model.dialect !== null ? [] : specWarningsIn(
         model,
         (kind) => parts.valuesOf(kind.ordinal, VALUES_MAX),
         (kind) => transitions.groups.isRead(kind),
         (action) => transitions.refused.everMissedMessage(action),
       ),
-      whyNever: this.#whyNever(),
+      whyNever: model.dialect === null ? this.#whyNever() : {},
       slowVariables: model.kinds
         .filter(
           ({ owners, ordinal }) =>
+            model.dialect === null &&
             owners.length === 0 &&
             parts.countOf(ordinal) >= Math.max(SLOW_VALUES_MIN, distinct / STATES_PER_SLOW_VALUE),
         )
@@ -201,6 +218,7 @@ export class ResultData {
 
   /** Returns why a property could not be false, whatever its function says; null if it could. */
   #neverAsked(check: Check): string | null {
+    if (check.kind === "temporal") return "no run that the search allows satisfies the fairness of the specification";
     const empty = check.property!.bindings.find(({ values }) => values.length === 0);
     if (empty !== undefined) return `its range ${empty.name} has no members`;
     if (check.kind !== "step") return null;
@@ -217,7 +235,10 @@ export class ResultData {
   #bounds(): BoundResult[] {
     const hit = this.#engine.memory.control[CONTROL.boundsHit]!;
     const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
+    const view = appliedView(this.#engine.model.dialect, this.#options.trustsView);
     return [
+      // A view that is applied on trust may leave out states that matter.
+      ...(view?.doubt == null ? [] : [{ name: `VIEW ${view.name}`, kind: "constraint" as const, limit: null, hit: true }]),
       ...this.#engine.model.bounds.map(({ name, limit }) => ({
         name,
         kind: "bound" as const,

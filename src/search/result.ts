@@ -24,6 +24,8 @@ export interface SearchOptions {
   readonly keepGoing: boolean;
   /** Whether the spec is shown to be pure and symmetric; "full": by every run that is remembered. */
   readonly audit: boolean | "full";
+  /** Whether the view of a spec in TLA+ applies even if it may hide a violation. */
+  readonly trustsView?: boolean;
   /** False for tests that show what one of two ways finds alone. */
   readonly secondOpinion?: boolean;
   /** Go on from some states of each level only, chosen at random; absent for all. */

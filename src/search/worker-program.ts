@@ -65,6 +65,9 @@ import { mute } from "./spec-console.ts";
 import { Nodes } from "./temporal/nodes.ts";
 import { TemporalSearch } from "./temporal/temporal-search.ts";
 import { growing } from "./unbounded.ts";
+import { FormulaSearch } from "./temporal/formula-search.ts";
+import { ViewFilter } from "./view-filter.ts";
+import { appliedView } from "../spec/dialect.ts";
 
 export type { Outcomes };
 
@@ -177,7 +180,9 @@ export class WorkerProgram {
   readonly #table: StateTable;
   readonly #breadthFirst: BreadthFirst;
   readonly #marking: Marking;
-  readonly #temporal: TemporalSearch;
+  readonly #temporal: TemporalSearch | FormulaSearch;
+  /** Null unless the VIEW of a spec in TLA+ applies. */
+  readonly #viewFilter: ViewFilter | null;
   readonly #barrier: Barrier;
   readonly #brokenRules: BrokenRules;
   /** Null where no checkpoint is written. */
@@ -221,7 +226,9 @@ export class WorkerProgram {
     this.#space = engine.space;
     this.#table = engine.space.table;
     this.#resultData = new ResultData(engine, options);
-    this.#temporal = new TemporalSearch(model, memory, this.#space, engine);
+    const view = appliedView(model.dialect, options.trustsView);
+    this.#viewFilter = view && new ViewFilter(engine, view);
+    this.#temporal = model.dialect === null ? new TemporalSearch(model, memory, this.#space, engine) : new FormulaSearch(engine, view);
     this.#marking = new Marking(this.#space, memory, this.#transitions, this.#checks, this.#findings);
     const together = options.others === "together" ? options.workers : 1;
     this.#barrier = new Barrier(memory.control, together, worker);
@@ -305,14 +312,22 @@ export class WorkerProgram {
     if (phase === PHASE.explore) return this.#space.run(this.#breadthFirst);
     if (phase === PHASE.mark) return this.#space.run(this.#marking);
     if (ON_DISK.has(phase)) return this.#workOnDisk(phase);
+    const { rank } = this.#barrier;
+    if (phase === PHASE.view) return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]!) : undefined;
     const target = this.#target;
+    if (this.#temporal instanceof FormulaSearch)
+      return this.#show(this.#temporal.work(phase, rank, target, () => this.#traceContext()));
     const pass = this.#temporal.passOf(phase, target);
     if (pass !== null) return this.#space.run(pass);
-    const { rank } = this.#barrier;
     if (phase === PHASE.judge) this.#temporal.judge(rank);
     else if (phase === PHASE.aim) this.#temporal.aim(rank, target!);
     else if (phase === PHASE.begin) this.#temporal.begin(rank, target!);
-    else this.#show(rank, target!);
+    else this.#show(this.#temporal.show(rank, target!, this.#traceContext()));
+  }
+
+  /** `first`: the first state of the level that is complete now. */
+  #applyView(first: number): void {
+    this.#stats(this.#worker)[STATS.distinct]! -= this.#viewFilter?.thin(first) ?? 0;
   }
 
   #workOnDisk(phase: number): void {
@@ -330,8 +345,7 @@ export class WorkerProgram {
     return this.#findings.violations()[this.#memory.control[CONTROL.targetIndex]!] ?? null;
   }
 
-  #show(rank: number, target: Finding): void {
-    const violation = this.#temporal.show(rank, target, this.#traceContext());
+  #show(violation: Violation | null): void {
     if (violation !== null) this.#tell.violation(this.#memory.control[CONTROL.targetIndex]!, violation);
   }
 
@@ -345,6 +359,7 @@ export class WorkerProgram {
 
   /** It needs all states of a level in memory. */
   get #hasSecondOpinion(): boolean {
+    if (this.#viewFilter !== null) return false;
     return this.#options.secondOpinion !== false && !this.#isOnDisk && !this.#resultData.isSampled;
   }
 
@@ -444,6 +459,7 @@ export class WorkerProgram {
     }
     refuseAllOutside(this.#engine, insideCount);
     this.#space.release();
+    this.#applyView(0);
     control[CONTROL.depth] = 0;
     this.#beginLevel(0, 0);
     if (this.#brokenRules.any) control[CONTROL.phase] = PHASE.end;
@@ -570,7 +586,11 @@ export class WorkerProgram {
         control[CONTROL.phase] = PHASE.end;
       else if (this.#mustWrite(levelDone)) control[CONTROL.phase] = PHASE.write;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
+      else if (levelDone && this.#viewFilter !== null) control[CONTROL.phase] = PHASE.view;
       else if (levelDone) this.#nextLevel();
+    } else if (phase === PHASE.view) {
+      control[CONTROL.phase] = PHASE.explore;
+      this.#nextLevel();
     } else if (control[CONTROL.explored] === 0) {
       if (this.#brokenRules.any && levelDone) control[CONTROL.phase] = PHASE.end;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
@@ -652,6 +672,8 @@ export class WorkerProgram {
   #saveWithin(): void {
     const { control } = this.#memory;
     const reason = control[CONTROL.interrupt]!;
+    // A view removes states when their level is complete, and a checkpoint is only ever added to.
+    if (this.#viewFilter !== null) return;
     // With states on disk there is one whenever all of them are there.
     if (this.#isOnDisk || control[CONTROL.isTorn] === 1) return;
     if (reason === STOP.none && control[CONTROL.savepointWanted] === 0) return;

@@ -3,6 +3,8 @@ import type { SourceLocation } from "./call-site.ts";
 import type { FaultKind } from "./faults/kinds.ts";
 import type { PartKind } from "./part-kind.ts";
 import type { Outcome, State, StateView } from "./state.ts";
+import { type Call, type Decide } from "./dialect.ts";
+import { type UnsupportedError } from "./errors.ts";
 
 export type { SourceLocation };
 
@@ -64,11 +66,16 @@ export interface ActionDefinition {
   readonly run: (state: State, argument: unknown) => Outcome;
   /** The same without the question whether a fault keeps it from happening, where one can; else left out. */
   readonly unhindered?: ActionDefinition["run"];
+  /** How a step is printed, if not by the name and the bindings as they are. */
+  readonly call?: (bound: Readonly<Record<string, unknown>>) => Call;
   readonly location: SourceLocation | null;
 }
 
-/** Of what happens in the end, if whoever is declared fair goes on: see Model.eventually and the methods after it. */
-export const TEMPORAL_KINDS = ["eventually", "leadsTo", "infinitelyOften", "eventuallyAlways"] as const;
+/**
+ * Of what happens in the end, if whoever is declared fair goes on: see Model.eventually and the methods after it.
+ * `temporal` is any formula of TLA+.
+ */
+export const TEMPORAL_KINDS = ["eventually", "leadsTo", "infinitelyOften", "eventuallyAlways", "temporal"] as const;
 export type TemporalKind = (typeof TEMPORAL_KINDS)[number];
 
 export type PropertyKind = "invariant" | "step" | "reachable" | TemporalKind;
@@ -90,6 +97,7 @@ export interface FairnessDefinition {
   readonly location: SourceLocation | null;
 }
 
+/** A formula of TLA+ may be several of these, of different kinds, under one name. */
 export interface PropertyDefinition {
   readonly name: string;
   readonly kind: PropertyKind;
@@ -109,6 +117,14 @@ export interface PropertyDefinition {
   readonly feature: string | null;
   /** Reachability: false when these parameters are too small for it; then it is listed as not checked. */
   readonly expected: boolean;
+  /** See ActionDefinition. */
+  readonly call?: ActionDefinition["call"];
+  /** Set for an invariant that speaks of initial states alone. */
+  readonly isInitial?: true;
+  /** Decides a property of the kind `temporal`. */
+  readonly decide?: Decide;
+  /** Why the property cannot be decided. A check that selects it is refused. */
+  readonly refusal?: UnsupportedError;
   readonly meaning: string;
   readonly location: SourceLocation | null;
 }

@@ -54,6 +54,7 @@ import type {
   PerNode,
   PerPair,
 } from "./variables.ts";
+import { type Dialect } from "./dialect.ts";
 
 export type { OneOfEach, Range, Ranges };
 
@@ -177,6 +178,8 @@ export class Model {
   readonly givenSteps: string[] = [];
   /** The sets that initial states have arranged, once those are made. @internal */
   readonly arrangedSets = new Set<IdSet>();
+  /** Null unless the spec is written in TLA+. @internal */
+  dialect: Dialect | null = null;
   #locationCount = 0;
   #picksByOrder = false;
   /** Set when the spec's model function has returned. */
@@ -467,6 +470,10 @@ export class Model {
 
   /** What whoever checks the model adds to its faults, when all else is declared. Throws a ParameterError. @internal */
   addFaults(spec: string, budgets: Readonly<Partial<Record<StandardFaultName, number>>>): void {
+    if (this.dialect !== null)
+      throw new ParameterError(
+        `${spec} cannot have the fault ${Object.keys(budgets)[0]}: a spec in TLA+ has its faults as actions; write one, and bound it with a constant`,
+      );
     const nodes = this.#nodes();
     for (const name of Object.keys(budgets) as StandardFaultName[]) {
       const lack =
@@ -481,7 +488,7 @@ export class Model {
   /** The faults that can be added to the model. @internal */
   possibleFaults(): StandardFaultName[] {
     const nodes = this.#nodes();
-    if (nodes === null) return [];
+    if (nodes === null || this.dialect !== null) return [];
     const surroundings = this.#surroundings(nodes);
     return STANDARD_FAULT_NAMES.filter((name) => STANDARD_FAULTS[name].lacks(surroundings) === null);
   }
@@ -967,7 +974,7 @@ export class Model {
       if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
       fair.add(name);
     }
-    const temporal = this.properties.find(({ kind }) => isTemporal(kind));
+    const temporal = this.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal !== undefined && fair.size === 0)
       throw new SpecError(
         `${temporal.name} says what happens in the end, but nothing has to happen; say with m.fair() which actions go on`,

@@ -28,7 +28,12 @@ export interface ChoiceParameter<T extends string = string> extends Common<T> {
   readonly choices: readonly T[];
 }
 
-export type Parameter = IntegerParameter | FlagParameter | ChoiceParameter;
+/** A constant of a spec in TLA+. Its value is a number, or a text as in a configuration of TLC. */
+interface ConstantParameter extends Common<number | string> {
+  readonly type: "constant";
+}
+
+export type Parameter = IntegerParameter | FlagParameter | ChoiceParameter | ConstantParameter;
 export type ParameterValue = number | boolean | string;
 export type Parameters = Readonly<Record<string, Parameter>>;
 
@@ -67,7 +72,7 @@ export function choice<const T extends string>(
 
 /** Checks a declaration: that it is one, and that its default is among its values. Throws SpecError. */
 export function checkParameter(name: string, parameter: Parameter): void {
-  if (!["integer", "flag", "choice"].includes(parameter?.type))
+  if (!["integer", "flag", "choice", "constant"].includes(parameter?.type))
     throw new SpecError(
       `parameter ${name} is no parameter; make it with integer, faultBudget, flag or choice`,
     );
@@ -97,6 +102,10 @@ export function readParameter(name: string, parameter: Parameter, given: Paramet
       if (answer === "true") return true;
       if (answer === "false") return false;
       throw new ParameterError(`parameter ${name}: ${JSON.stringify(given)} is neither true nor false`);
+    }
+    case "constant": {
+      const text = typeof given === "boolean" ? String(given).toUpperCase() : String(given).trim();
+      return /^-?\d{1,15}$/.test(text) ? Number(text) : text;
     }
     case "choice": {
       for (const text of typeof given === "string" ? [given, given.trim()] : [])

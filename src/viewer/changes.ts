@@ -2,7 +2,7 @@
  * Two states as one tree in which what differs is marked: each node is a value before and after a step, and its
  * children are made when asked for. Lists are aligned, so that an item taken off the front does not mark the rest.
  */
-import {
+import { fieldText,
   commonItems,
   format,
   listItems,
@@ -13,6 +13,7 @@ import {
   tupleItems,
 } from "../report/itf.ts";
 import type { Itf, ItfState } from "../walk/trace.ts";
+import { position } from "../report/notation.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 
@@ -73,7 +74,7 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
         Object.entries(recordFields(old) ?? {}),
         Object.entries(recordFields(now) ?? {}),
         (name) => String(name),
-        (name) => `.${format(name)}`,
+        (name) => `.${fieldText(name)}`,
       );
     case "set":
       return members(path, setMembers(old) ?? [], setMembers(now) ?? []);
@@ -165,8 +166,8 @@ function members(path: string, before: readonly Itf[], after: readonly Itf[]): D
 /** Items in order; what was removed and added at one place is a change. Positions are those after the step. */
 function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): Difference[] {
   const made: Difference[] = [];
-  const add = (position: number, old: Itf | undefined, now: Itf | undefined): void => {
-    made.push(difference(`[${position}]`, `${path}[${position}]`, old, now));
+  const add = (at: number, old: Itf | undefined, now: Itf | undefined): void => {
+    made.push(difference(`[${position(at)}]`, `${path}[${position(at)}]`, old, now));
   };
   let [i, j] = [0, 0];
   for (const [oldKept, nowKept] of [...commonItems(before, after), [before.length, after.length] as const]) {

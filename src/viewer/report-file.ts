@@ -7,6 +7,7 @@ import { format, listItems, mapEntries, ownerText, recordFields, setMembers } fr
 import { grouped, plural } from "../report/layout.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
+import { inNotation } from "../report/notation.ts";
 
 /** Says in one line what is wrong with a file, and what to do. */
 export class ReportFileError extends Error {}
@@ -22,7 +23,7 @@ export function snapshotOfReport(text: string): Snapshot {
   const namesOf = (...roles: readonly string[]): string[] =>
     model.variables.filter(({ role }) => roles.includes(role)).map(({ name }) => name);
   const { states, violations } = report;
-  const traces = violations.map((violation) => traceOf(violation));
+  const traces = inNotation(null, () => violations.map((violation) => traceOf(violation)));
   return {
     subject: {
       version: report.dscheck,

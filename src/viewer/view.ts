@@ -9,6 +9,7 @@ import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram.
 import { linesOf } from "./lines.ts";
 import { addressOf, carriedIn, type LinkTarget, targetOf } from "./link.ts";
 import { LINK, type ShownTrace, type TraceSource } from "./source.ts";
+import { useNotation } from "../report/notation.ts";
 
 export type Theme = "light" | "dark" | "system";
 
@@ -18,7 +19,12 @@ const LONG = 20;
 export type View = ReturnType<typeof createView>;
 
 export function createView(source: TraceSource, start: LinkTarget) {
-  const snapshot = signal(source.current());
+  const current = (): ReturnType<TraceSource["current"]> => {
+    const now = source.current();
+    useNotation(now.subject.declared.notation);
+    return now;
+  };
+  const snapshot = signal(current());
   const traceAt = signal(Math.min(start.trace, snapshot.value.traces.length - 1));
   const hiddenLanes = signal<ReadonlySet<string>>(new Set());
   /** What was chosen; null until then, when it depends on the trace. */
@@ -64,7 +70,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
   source.subscribe(() => {
     const was = steps.peek().length;
     const shown = snapshot.peek().traces;
-    snapshot.value = source.current();
+    snapshot.value = current();
     if (source.commands === null && snapshot.peek().traces !== shown) selectTrace(0);
     // A path that grew or shrank is looked at where it ends.
     if (source.commands !== null && steps.peek().length !== was) wanted.value = steps.peek().length - 1;

@@ -12,12 +12,11 @@
  */
 import { isList } from "immutable";
 import { type Instance, messagesFor } from "../engine/instances.ts";
-import { toItf } from "../engine/itf.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../engine/observe.ts";
 import { ask, type Question, runAction, supposing } from "../engine/run-spec.ts";
 import type { Channel, Mailbox } from "../spec/part-kind.ts";
 import { isValueObject, value } from "../spec/value.ts";
-import { isEqual, valueAt } from "./evaluate.ts";
+import { shownAt, isEqual, valueAt } from "./evaluate.ts";
 import { messageToItf } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { Cause, Effect } from "./trace.ts";
@@ -174,11 +173,12 @@ class Causes {
     }
     for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
       this.#needed[writer]!.push({ location: item.location, field: item.field });
+      const { what, value: after } = this.#shown(item, writer);
       this.#causes.push({
         step: writer,
-        what: this.#nameOf(item),
-        before: toItf(valueAt(this.#states[writer - 1]!, item.location, item.field)),
-        after: toItf(valueAt(this.#states[writer]!, item.location, item.field)),
+        what,
+        before: this.#shown(item, writer - 1).value,
+        after,
         by,
         missing,
       });
@@ -186,9 +186,9 @@ class Causes {
   }
 
   #effectOf(item: Item, step: number): Effect {
-    const { location, field, message } = item;
+    const { location, message } = item;
     if (message !== undefined) return { message: messageToItf(this.#stepper.kindAt(location), message) };
-    return { what: this.#nameOf(item), value: toItf(valueAt(this.#states[step]!, location, field)) };
+    return this.#shown(item, step);
   }
 
   /** The last step up to a state that changed something; 0 if it is as it was at first. */
@@ -221,9 +221,8 @@ class Causes {
     return isList(link) ? link.includes(message) : link.has(message);
   }
 
-  #nameOf({ location, field }: Item): string {
-    const kind = this.#stepper.kindAt(location);
-    return kind.describe(location) + (field === null ? "" : `.${field}`);
+  #shown({ location, field }: Item, step: number): ReturnType<typeof shownAt> {
+    return shownAt(this.#stepper, this.#states[step]!, location, field);
   }
 }
 

@@ -46,6 +46,7 @@ function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const moved = before !== undefined && stepper.keyOf(before) !== stepper.keyOf(after);
   const asked = model.properties.flatMap((of): Question[] => {
     const { kind, expected, except, premise } = of;
+    if (of.isInitial === true && before !== undefined) return [];
     const isAsked =
       kind === "step"
         ? moved && last !== undefined && !except.includes(last)
@@ -78,7 +79,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         kind: kind === "other" || answer instanceof Error ? "property-error" : kind,
         name,
         ...(question.kind === "constraint" || question.kind === "premise" ? { question: question.kind } : {}),
-        instance: boundText(bound),
+        instance: boundText(bound, question.of),
         message: answer instanceof Error ? answer.message : "",
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),
         location: (answer instanceof Error ? callSite(answer) : null) ?? location,
@@ -157,7 +158,7 @@ export function readValues(
   by: ReadBy,
 ): ReadValue[] {
   const last = states.length - 1;
-  return reads
+  return (stepper.model.dialect === null ? reads : wholeParts(reads))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
     .map(({ side, location, field }) => {
       const isBeforeStep = by === "step" && side === 0;
@@ -166,13 +167,35 @@ export function readValues(
       let writtenAt = at;
       while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1]!, location, field), value))
         writtenAt--;
+      const shown = shownAt(stepper, states[at]!, location, field);
       return {
-        what: stepper.kindAt(location).describe(location) + (field === null ? "" : `.${field}`),
+        what: shown.what,
         side: isBeforeStep || by === "action" ? "before" : "after",
-        value: toItf(value),
+        value: shown.value,
         writtenAt,
       };
     });
+}
+
+/** Returns a read of each part of which something was read. */
+function wholeParts(reads: readonly Read[]): Read[] {
+  return [...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values()];
+}
+
+/** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */
+export function shownAt(
+  stepper: Stepper,
+  parts: Parts,
+  location: number,
+  field: string | null,
+): Pick<ReadValue, "what" | "value"> {
+  const { dialect } = stepper.model;
+  return (
+    dialect?.partOf(at(parts), location) ?? {
+      what: stepper.kindAt(location).describe(location) + (field === null ? "" : `.${field}`),
+      value: toItf(valueAt(parts, location, field)),
+    }
+  );
 }
 
 /** What is at a location, or a field of it. */

@@ -9,7 +9,7 @@ import { differentInitialStates, differentStates, initialChoice, stepChoice } fr
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
 import { matches } from "./pattern.ts";
 import { expectSameFindings, expectSameStep } from "./repeatable.ts";
-import { argumentsOf } from "./step-text.ts";
+import { actionName, argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { Itf, ItfState, StepChoice, TraceStep } from "./trace.ts";
 import { traceStep, withRelevance } from "./trace-step.ts";
@@ -189,7 +189,7 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"]): Parts {
 function successorFor(stepper: Stepper, parts: Parts, wanted: ScenarioStep, step: number): Successor {
   const { successors, errors } = evaluated("a history", () => stepper.expand(parts));
   const named = successors.filter(
-    ({ text, instance }) => (wanted.nameOnly === true ? instance.action.name : text) === wanted.action,
+    ({ text, instance, argument }) => (wanted.nameOnly === true ? actionName(instance, argument) : text) === wanted.action,
   );
   if (named.length === 0)
     throw new ScenarioError(step, {

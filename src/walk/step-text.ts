@@ -1,7 +1,7 @@
 /** How steps and states are told: an action with its arguments, a message with its ends, a state by variable. */
 import type { Instance } from "../engine/instances.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
-import type { Transport } from "../spec/definitions.ts";
+import type { ActionDefinition, Transport } from "../spec/definitions.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
@@ -11,18 +11,23 @@ import type { Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
 /** `Timeout(n1)`; for a delivery the ends of the link: `Vote(n1->n2)`. */
 export function actionText(instance: Instance, argument: unknown): string {
-  return instance.action.name + callText(instance, argument);
+  return actionName(instance, argument) + callText(instance, argument);
+}
+
+export function actionName({ action }: Instance, argument: unknown): string {
+  return action.call?.(argument as Record<string, unknown>).name ?? action.name;
 }
 
 export function callText(instance: Instance, argument: unknown): string {
-  if (instance.action.receive === null) return boundText(argument as Record<string, unknown>);
+  if (instance.action.receive === null) return boundText(argument as Record<string, unknown>, instance.action);
   const { from, to } = argument as { from?: unknown; to: unknown };
   const ends = [from, to].filter(isId).map(nameOfId);
   return `(${ends.join("->")})`;
 }
 
 /** Values of parameters: `(n1, n2)`, or empty. */
-export function boundText(bound: Readonly<Record<string, unknown>>): string {
+export function boundText(bound: Readonly<Record<string, unknown>>, of: { readonly name: string; readonly call?: ActionDefinition["call"] } | null = null): string {
+  if (of?.call !== undefined) return of.call(bound).text;
   const values = Object.values(bound).map(toItfName);
   return values.length === 0 ? "" : `(${values.join(", ")})`;
 }
@@ -35,6 +40,8 @@ export function faultOf(kind: FaultKind | null): Pick<TraceStep, "fault" | "faul
 /** The bindings by name; of a delivery, the message. */
 export function argumentsOf(instance: Instance, argument: unknown): Record<string, Itf> {
   if (instance.action.receive !== null) return { message: toItf(argument) };
+  const call = instance.action.call?.(argument as Record<string, unknown>);
+  if (call !== undefined) return call.arguments;
   return Object.fromEntries(
     Object.entries(argument as Record<string, unknown>).map(([name, value]) => [name, toItf(value)]),
   );
@@ -52,6 +59,7 @@ export function messageToItf(network: PartKind, message: unknown): TraceMessage 
 
 /** A state as values by variable; a variable with owners is a map from owners, a mailbox has its receiver. */
 export function stateToItf(model: Model, valueAt: (location: number) => unknown): ItfState {
+  if (model.dialect !== null) return model.dialect.stateOf(valueAt);
   const state: Record<string, Itf> = {};
   for (const kind of model.kinds) {
     if (kind.owners.length === 0) {

@@ -29,7 +29,7 @@ import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { Disabled, type PartKind, SENDING } from "../spec/part-kind.ts";
 import type { Operation, StateView } from "../spec/state.ts";
-import { actionText, boundText, callText, messageToItf, stateToItf } from "./step-text.ts";
+import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 
 /** A state: the value of the part at each location. */
@@ -211,7 +211,7 @@ export class Stepper {
     const errors =
       error === null
         ? []
-        : [{ action: name, text: name + callText(instance, last), message: error.message, assertion }];
+        : [{ action: name, text: actionText(instance, last), message: error.message, assertion }];
     return { successors, errors, cut, refused };
   }
 
@@ -275,12 +275,12 @@ export class Stepper {
     const found: PropertyInstance[] = [];
     for (const property of this.model.properties) {
       if (property.kind !== kind || (action !== null && property.except.includes(action))) continue;
-      if (!isAsked(property)) continue;
+      if (!isAsked(property) || property.isInitial === true) continue;
       for (const bound of this.#boundOf(property)) {
         const answer = ask({ kind, of: property }, bound, partsOf(before), partsOf(after));
         if (answer === !wanted) continue;
         const error = answer instanceof Error ? answer.message : null;
-        found.push({ property, instance: boundText(bound), error });
+        found.push({ property, instance: boundText(bound, property), error });
       }
     }
     return found;

@@ -3,6 +3,7 @@ import { applied } from "../engine/run-spec.ts";
 import { SENDING } from "../spec/part-kind.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
 import {
+  actionName,
   argumentsOf,
   faultOf,
   messagesMoved,
@@ -20,7 +21,7 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
   return {
     step,
     action: made?.text ?? null,
-    actionName: made?.instance.action.name ?? null,
+    actionName: made === null ? null : actionName(made.instance, made.argument),
     location: made?.instance.action.location ?? null,
     arguments: made === null ? {} : argumentsOf(made.instance, made.argument),
     ...faultOf(made?.fault ?? null),

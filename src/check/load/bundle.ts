@@ -24,6 +24,7 @@ import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
 import { mistakeIn, ownParts, withResultsAsked } from "./module-mistakes.ts";
 import { statOf } from "./stat.ts";
+import { isTla, type TlaFiles } from "./tla-files.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
 /** Some systems write the names of files in capitals. esbuild knows the other endings. */
@@ -94,10 +95,12 @@ export function specPath(spec: string | URL): string {
   if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
   if (stat.isDirectory())
     throw new UserError(EXIT.spec, `${shown}: is a directory; name the spec file in it`);
-  if (!EXTENSIONS.includes(extname(path).toLowerCase()))
+  if (extname(path) === ".cfg")
+    throw new UserError(EXIT.spec, `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`);
+  if (!EXTENSIONS.includes(extname(path).toLowerCase()) && !isTla(path))
     throw new UserError(
       EXIT.spec,
-      `${shown}: a spec is a TypeScript or JavaScript file (${EXTENSIONS.join(", ")})`,
+      `${shown}: a spec is a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
     );
   return path;
 }
@@ -130,6 +133,14 @@ export function placeInSpec(thrown: unknown): string | null {
     if (place !== null) return `${displayPath(place.file)}:${place.line}`;
   }
   return null;
+}
+
+/** Bundles a spec in either language. */
+export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
+  if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
+  const [option] = Object.keys(files);
+  if (option === undefined) return bundle(path);
+  throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is no spec in TLA+`);
 }
 
 /** Texts that are used instead of those of files, by path. */
@@ -239,7 +250,8 @@ export interface BundledFiles {
  * Returns the files whose change may change the bundle of a spec: those in it, and those that relative imports lead to,
  * also if there is no such file yet. If the spec does not compile, returns the files that it found.
  */
-export async function bundledFiles(path: string): Promise<BundledFiles> {
+export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<BundledFiles> {
+  if (isTla(path)) return (await import("./tla-bundle.ts")).filesOfTla(path, files);
   const { build } = esbuild();
   const found = new Set([path]);
   const relativeImports: Plugin = {

@@ -8,8 +8,10 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { documentPath } from "../documents.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
-import { type Bundle, bundle, displayPath, specPath } from "./bundle.ts";
+import { type Bundle, bundle, bundleSpec, displayPath, specPath } from "./bundle.ts";
 import { withoutChance, withoutChanceNow } from "./chance.ts";
+import { placedError } from "../error-data.ts";
+import { type TlaFiles } from "./tla-files.ts";
 
 export interface LoadedFile {
   readonly spec: Spec;
@@ -25,9 +27,9 @@ export interface LoadedFile {
   dispose(): void;
 }
 
-export async function loadSpec(given: string | URL): Promise<LoadedFile> {
+export async function loadSpec(given: string | URL, files: TlaFiles = {}): Promise<LoadedFile> {
   const path = specPath(given);
-  const bundled = await bundle(path);
+  const bundled = await bundleSpec(path, files);
   try {
     return await openSpec(displayPath(path), bundled);
   } catch (error) {
@@ -130,6 +132,8 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
  */
 function failure(file: string, bundled: Bundle, error: unknown, when: string): Error {
   if (error instanceof UserError) return error;
+  const placed = placedError(error);
+  if (placed !== null) return placed;
   const location = bundled.locateError(error);
   const place = location === null ? null : { ...location, file: displayPath(location.file) };
   const where = place === null ? file : `${place.file}:${place.line}`;

@@ -15,6 +15,10 @@ export interface ReplayStep {
 }
 
 export interface ReplayOptions {
+  /** For a spec in TLA+: its configuration, relative to the spec's directory. */
+  readonly config?: string;
+  /** For a spec in TLA+: directories with further modules, relative to the spec's directory. */
+  readonly library?: readonly string[];
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;
   /** Parameter values by name; the others have their defaults. */

@@ -4,18 +4,19 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf } from "../../walk/trace.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { type RawOptions, wrongOption } from "../options.ts";
+import { checkOptions, type RawOptions, wrongOption } from "../options.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { CLAIM_FORMS, parseClaim } from "./run-replay.ts";
 
-const OPTIONS: readonly (keyof ReplayOptions)[] = ["nodes", "set", "faults", "initial", "steps", "expect"];
+const OPTIONS: readonly (keyof ReplayOptions)[] = ["nodes", "set", "faults", "initial", "steps", "expect", "config", "library"];
 const FIELDS: readonly string[] = ["action", "message", "arguments", "choice"];
 
 export async function replayFor(spec: string | URL, options: ReplayOptions): Promise<Replay> {
   for (const name of Object.keys(options))
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
-  const { initial, steps, expect, nodes, set, faults } = options;
+  const { initial, steps, expect, nodes, set, faults, config, library } = options;
+  const { files } = checkOptions({ config, library }, "program");
   if (!Array.isArray(steps)) throw wrongOption(`steps: ${show(steps)} is not a list of actions`);
   if (typeof initial === "number" ? !isPlace(initial) : initial !== undefined && !isFields(initial))
     throw wrongOption(`initial: ${show(initial)} is neither a place, from 1, nor a part of a state`);
@@ -32,6 +33,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
     "replaySteps",
     {
       spec: String(spec),
+      files,
       parameters: {},
       scenario,
       claim,

@@ -26,20 +26,24 @@ import type { Violation } from "../../walk/trace.ts";
 import { withRelevance } from "../../walk/trace-step.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
-import { placeInSpec, sourcePlace } from "../load/bundle.ts";
+import { specPath, placeInSpec, sourcePlace } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { declaredBy, meaningsOf, placed } from "../model-info.ts";
-import { type GivenParameter, parameterWords } from "../option-table.ts";
-import { type Caller, checkOptions, givenParameters, type RawOptions, wrongOption } from "../options.ts";
+import { dialectInfo, declaredBy, meaningsOf, placed } from "../model-info.ts";
+import { optionWords, parameterWords } from "../option-table.ts";
+import { type CheckedOptions, type Caller, checkOptions, givenParameters, type RawOptions, wrongOption } from "../options.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
+import { useNotation } from "../../report/notation.ts";
+import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 
 /** A part of a scenario that an error may be about: a parameter, the initial state (0) or a step, the claim. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {
   readonly spec: string | URL;
+  /** For a spec in TLA+; relative to its directory. */
+  readonly files?: TlaFiles;
   /** Parameters that the scenario sets. */
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
@@ -70,7 +74,8 @@ export async function runReplay(
   caller: Caller,
 ): Promise<ReplayRun> {
   const options = checkOptions(overrides, caller);
-  const loaded = await loadSpec(request.spec);
+  const files = filesOf(request, options);
+  const loaded = await loadSpec(request.spec, files);
   try {
     const { spec } = loaded;
     checkParameters(spec, request);
@@ -84,13 +89,19 @@ export async function runReplay(
         used: parameters[parameter]!,
       }));
     const model = loaded.instantiate(parameters);
+    useNotation(declaredBy(model).notation);
     checkNames(spec, model, request);
     const replayed = takeSteps(new Stepper(model), request);
-    const run = runInfo(loaded, model, parameters, commandFor(request, options.parameters));
+    const run = { ...runInfo(loaded, model, parameters, commandFor(request, options)), ...dialectInfo(loaded.file, model, parameters, { ...options, files }) };
     return assembled(run, loaded, model, replayed, request, overridden);
   } finally {
     loaded.dispose();
   }
+}
+
+/** Returns the further files of a spec in TLA+: those of the options, else those of the scenario. */
+export function filesOf({ spec, files = {} }: Pick<ReplayRequest, "spec" | "files">, options: CheckedOptions): TlaFiles {
+  return { ...restoredFiles(specPath(spec), files), ...options.files };
 }
 
 /** Replays steps that a program gives. They have no place in a file. */
@@ -270,6 +281,7 @@ function assembled(
       schemaVersion: SCHEMA_VERSION,
       spec: run.spec,
       file: run.file,
+      ...run.files,
       scenario: request.source,
       command: request.source === null ? null : run.command,
       parameters: run.parameters,
@@ -345,6 +357,6 @@ function runInfo(
   };
 }
 
-function commandFor({ source }: ReplayRequest, parameters: readonly GivenParameter[]): string {
-  return shellCommand(["replay", source ?? "", ...parameterWords(parameters)]);
+function commandFor({ source }: ReplayRequest, { parameters, files }: CheckedOptions): string {
+  return shellCommand(["replay", source ?? "", ...parameterWords(parameters), ...optionWords(files)]);
 }

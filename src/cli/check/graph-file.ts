@@ -10,6 +10,8 @@ import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { exploreGraph } from "./graph.ts";
+import { useNotation } from "../../report/notation.ts";
+import { declaredBy } from "../../check/model-info.ts";
 
 /** Largest number of states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;
@@ -21,11 +23,12 @@ const GRAPH_STATES_MAX = 2000;
 export async function writeGraph(given: Arguments, file: string): Promise<void> {
   checkPlace(file, given.spec!);
   const options = checkOptions(rawOptions(given), "command");
-  const loaded = await loadSpec(given.spec!);
+  const loaded = await loadSpec(given.spec!, options.files);
   try {
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
+    useNotation(declaredBy(model).notation);
     const { depthMax, properties, deadlock } = options.search;
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)

@@ -13,6 +13,7 @@ import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { type Budgets, DEADLOCK, minimalFaults } from "./minimal-faults.ts";
 import { minimalFaultsText } from "./minimal-faults-text.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 
 /** Each combination is a search, so their number is limited. */
 const COMBINATIONS_MAX = 1_000;
@@ -40,6 +41,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const tell = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
+  refuseTla(given.spec!, "--minimal-faults", "its faults are actions, so vary their bounds with --set");
   const path = specPath(given.spec!);
   const { secondsMax } = checkOptions(raw, "command").search;
   const started = performance.now();

@@ -6,16 +6,21 @@ import { checkpointIn } from "../../check/checkpoints.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { type Arguments, parseArguments } from "../arguments.ts";
 import { checkCommand } from "./check-command.ts";
+import { restoredFiles } from "../../check/load/tla-files.ts";
+import { checkOptions } from "../../check/options.ts";
+import { rawOptions } from "../raw-options.ts";
 
 export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
   const before = parseArguments(["check", displayPath(about.path), ...about.words]);
+  const files = restoredFiles(about.path, checkOptions(rawOptions(before), "command").files);
   return checkCommand(
     {
       ...before,
       values: new Map([
         ...before.values,
+        ...Object.entries(files).map(([name, paths]): [string, string[]] => [name, [paths].flat()]),
         ...given.values,
         [about.isDisk ? "disk" : "checkpoint", [directory]],
       ]),

@@ -7,6 +7,8 @@ export interface CiCheck extends CheckConfig {
   readonly index: number;
   /** The spec's file, absolute. */
   readonly path: string;
+  /** `config` and `library` as they are named from the working directory; left out if it has neither. */
+  readonly files?: Pick<CheckConfig, "config" | "library">;
   /** `holds` if the configuration names no outcome. */
   readonly expect: string;
   /** `specs/raft.ts nodes=3 no-symmetry`; the same for no two checks of a configuration. */

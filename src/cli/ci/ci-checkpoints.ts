@@ -13,7 +13,7 @@ import { lockCheckpoint } from "../../check/checkpoint-lock.ts";
 import { aboutIn, outdated } from "../../check/checkpoints.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { bundle, displayPath } from "../../check/load/bundle.ts";
+import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/same-spec.ts";
 import { plural } from "../../report/layout.ts";
@@ -86,7 +86,7 @@ export class CiCheckpoints {
     // A check that is expected to stop has come to its end when it stops.
     if (options.expect?.outcome === "stopped") return null;
     // If the spec cannot be bundled, the run of the check reports why.
-    const bundled = await bundle(check.path).catch(() => null);
+    const bundled = await bundleSpec(check.path, options.files).catch(() => null);
     if (bundled === null) return null;
     const about = await searchedSpec(check.path, bundled, options);
     bundled.dispose();
@@ -157,7 +157,7 @@ export class CiCheckpoints {
 
   async #nameOfBase({ name }: CiCheck): Promise<string | null> {
     const then = this.#base?.checks.find((check) => check.name === name);
-    const bundled = then === undefined ? null : await bundle(then.path).catch(() => null);
+    const bundled = then === undefined ? null : await bundleSpec(then.path, then.files ?? {}).catch(() => null);
     if (then === undefined || bundled === null) return null;
     const code = await codeHash(bundled);
     const environment = environmentHashes(bundled);

@@ -20,8 +20,9 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<WrongCheck[]>
   const specs = new Map<string, LoadedFile | null>();
   const wrong: WrongCheck[] = [];
   for (const check of checks) {
-    if (!specs.has(check.path)) specs.set(check.path, await loadSpec(check.path).catch(() => null));
-    const loaded = specs.get(check.path)!;
+    const key = JSON.stringify([check.path, check.files]);
+    if (!specs.has(key)) specs.set(key, await loadSpec(check.path, check.files).catch(() => null));
+    const loaded = specs.get(key)!;
     if (loaded === null) continue;
     try {
       const options = checkOptions(optionsOf(check), "program");

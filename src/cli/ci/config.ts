@@ -17,6 +17,12 @@
 export interface CheckConfig {
   /** The spec's file, relative to the configuration file. */
   readonly spec: string;
+  /** For a spec in TLA+: its `.cfg`, if that has another name. Relative to the configuration file, as is `library`. */
+  readonly config?: string;
+  /** For a spec in TLA+: directories with the modules that are not beside it. */
+  readonly library?: readonly string[];
+  /** For a spec in TLA+: apply its VIEW as TLC does, even if that may hide a violation. */
+  readonly trustView?: boolean;
   /** Parameter values by name; the others have their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the parameters that are fault budgets, by name. They may also stand among the parameters. */

@@ -13,6 +13,7 @@ import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 import { type CheckConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
+import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
@@ -151,7 +152,8 @@ class Reader {
     const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
       readonly expect: string;
     };
-    return { ...valid, index, path, name: nameOf(valid), place: this.#shown(spec), at: this.#place(spec) };
+    const files = mapFiles(foundFiles(path, valid, dirname(this.#file)), displayPath);
+    return { ...valid, ...(Object.keys(files).length === 0 ? {} : { files }), index, path, name: nameOf(valid), place: this.#shown(spec), at: this.#place(spec) };
   }
 
   #object(given: unknown, what: string, fields: readonly string[]): Readonly<Record<string, unknown>> {
@@ -194,6 +196,7 @@ function nameOf(check: CheckConfig & { readonly expect: string }): string {
       const [flag, ...values] = optionWords({ [name]: value });
       if (flag === undefined) return [];
       if (name === "properties" && values.length > 0) return [(value as readonly string[]).join(",")];
+      if (name === "library") return [`library=${(value as readonly string[]).join(",")}`];
       return [[flag.slice(2), ...values].join("=")];
     }),
     ...(expect === "holds" ? [] : [`(${expect})`]),

@@ -19,7 +19,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node
 import { join, relative } from "node:path";
 import { codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { bundle } from "../../check/load/bundle.ts";
+import { bundleSpec } from "../../check/load/bundle.ts";
 import { FORMATS } from "../../formats.ts";
 import type { ReportInput } from "../../report/kinds.ts";
 import { decisiveOptions } from "../recorded-check.ts";
@@ -38,7 +38,7 @@ export interface Key {
  * UserError if the spec cannot be bundled.
  */
 export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
-  const bundled = await bundle(check.path);
+  const bundled = await bundleSpec(check.path, check.files ?? {});
   try {
     if (bundled.readers.length > 0) return null;
     const decides = {

@@ -26,6 +26,7 @@ import { conformText } from "./conform-text.ts";
 import type { Judged } from "./conform-thread.ts";
 import { STANDARD_INPUT } from "./json-lines.ts";
 import type { Setup, SubjectInfo } from "./subject.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 
 /** Time to explain where a search has stopped. */
 const GRACE_MS = 3000;
@@ -103,6 +104,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
     "a number from 0, in the unit of the map's time",
   );
   if (skew !== null && !isMerged) throw wrongOption("--skew has no effect without --merge");
+  refuseTla(given.specs.at(-1)!, "conform", "a map needs the variables of a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
   const specBundle = await bundle(specFile);
   const dataOf = ({ file, inputs, readers, links }: BundleFile): BundleFile => ({

@@ -10,6 +10,7 @@ import { membersOf, nameOfId } from "../../spec/ids.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
+import { byName, declaredBy } from "../../check/model-info.ts";
 
 interface Place {
   readonly file: string;
@@ -85,13 +86,31 @@ export interface Description {
 
 export async function describe(spec: string, raw: RawOptions): Promise<Description> {
   const options = checkOptions(raw, "command");
-  const loaded = await loadSpec(spec);
+  const loaded = await loadSpec(spec, options.files);
   try {
     const values = loaded.resolve(givenParameters(loaded.spec, options));
-    return description(loaded, values, loaded.instantiate(values));
+    const model = loaded.instantiate(values);
+    const described = description(loaded, values, model);
+    return model.dialect === null ? described : inOwnTerms(described, model);
   } finally {
     loaded.dispose();
   }
+}
+
+/** Describes a spec in TLA+ by its own variables and arguments, not by the parts into which they are cut. */
+function inOwnTerms(described: Description, model: Model): Description {
+  const { idSets, variables } = declaredBy(model);
+  return {
+    ...described,
+    parameters: described.parameters.filter(({ name, value }) => name !== value),
+    ids: idSets.map(({ name, members, ordered }) => ({ name, members, interchangeable: !ordered })),
+    variables: variables.map((one) => ({ ...one, network: null, persistent: [], feature: null })),
+    properties: byName(model.properties).map(({ ordinal, refusal }) => ({
+      ...described.properties[ordinal]!,
+      parameters: [],
+      ...(refusal && { meaning: `cannot be decided: ${refusal.message}` }),
+    })),
+  };
 }
 
 function description(

@@ -22,6 +22,7 @@ import { type CheckedVersion, type VersionSource, VersionThread } from "./diff-v
 import type { ExploredVersion, SpecCode } from "./diff-worker.ts";
 import { type Inclusion, inclusionInParts } from "./inclusion.ts";
 import { checkObservation, type Observation, parseObservation } from "./observation.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
@@ -77,6 +78,7 @@ function versionSources(
 }
 
 function fileSource(side: "old" | "new", given: string): VersionSource {
+  refuseTla(given, "diff", "to compare behaviours, check one spec as a PROPERTY of the other");
   const path = specPath(given);
   return { side, path, name: displayPath(path), root: null };
 }

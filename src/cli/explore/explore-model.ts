@@ -4,7 +4,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import { sourcePlace } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { placed, runInfo } from "../../check/model-info.ts";
-import { parameterWords } from "../../check/option-table.ts";
+import { optionWords, parameterWords } from "../../check/option-table.ts";
 import { type CheckedOptions, givenParameters, wrongOption } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import { type Link, type Path, parseLink } from "../../explore/api.ts";
@@ -16,6 +16,7 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { SpecSources } from "./spec-sources.ts";
+import { useNotation } from "../../report/notation.ts";
 
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;
@@ -34,7 +35,7 @@ export async function loadLiveModel(
   command: "explore" | "repl",
   check: (spec: Spec) => void = () => {},
 ): Promise<LoadedModel> {
-  const loaded = await loadSpec(file);
+  const loaded = await loadSpec(file, options.files);
   try {
     const sources = new SpecSources(loaded.bundle.inputs);
     check(loaded.spec);
@@ -46,6 +47,7 @@ export async function loadLiveModel(
     });
     const info = runInfo(loaded, model, parameters, options);
     const declared = placed(info.declared, loaded.bundle);
+    useNotation(declared.notation);
     const run = { ...info, declared, command: commandFor(command, loaded, options) };
     return {
       spec: loaded.spec,
@@ -85,8 +87,8 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
 }
 
 /** Returns the command that explores the same model. */
-function commandFor(command: string, { file }: LoadedFile, { parameters }: CheckedOptions): string {
-  return shellCommand([command, file, ...parameterWords(parameters)]);
+function commandFor(command: string, { file }: LoadedFile, { parameters, files }: CheckedOptions): string {
+  return shellCommand([command, file, ...parameterWords(parameters), ...optionWords(files)]);
 }
 
 /**

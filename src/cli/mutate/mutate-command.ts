@@ -16,9 +16,11 @@ import { mutate } from "./mutate.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { mutationText } from "./mutation-text.ts";
 import { readMutants } from "./read-mutants.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");
+  refuseTla(given.spec!, "mutate", "it changes the text of TypeScript");
   const path = specPath(given.spec!);
   interruptible();
   const started = performance.now();

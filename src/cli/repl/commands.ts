@@ -52,8 +52,14 @@ function helpOf(name: CommandName): CommandHelp {
   return COMMANDS[name];
 }
 
+const TLA_EXPRESSIONS = [
+  ["Len(log[n1])", "any expression of TLA+ without primes"],
+  ["TypeOK", "a definition of the module"],
+  ["(state)", "a variable that is named as a command"],
+];
+
 /** Returns the help. */
-export function helpLines(width: number): string[] {
+export function helpLines(width: number, isTla = false): string[] {
   const rows = COMMAND_NAMES.map((name) => {
     const { short, takes, help } = helpOf(name);
     return [
@@ -75,7 +81,7 @@ export function helpLines(width: number): string[] {
     "",
     "Everything else is an expression about the present state:",
     ...columns(
-      [
+      isTla ? TLA_EXPRESSIONS : [
         ["server[n1].role", "a variable, as traces print it"],
         ["s.get(server, n1)", "the same, as the spec has it"],
         ["net.filter((m) => m.to === n2)", "the messages on their way; net[n2] are those to n2"],

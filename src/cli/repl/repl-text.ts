@@ -13,6 +13,7 @@ import {
   whyLines,
 } from "../../report/text/trace-text.ts";
 import type { Itf, TraceMessage, TraceStep, Violation, ViolationKind } from "../../walk/trace.ts";
+import { useNotation } from "../../report/notation.ts";
 
 type Run = ModelAnswer["run"];
 
@@ -24,6 +25,7 @@ export class ReplText {
   readonly #options: TextOptions;
 
   constructor(run: Run, options: Pick<TextOptions, "paint" | "width">) {
+    useNotation(run.declared.notation);
     this.#run = run;
     this.#options = { ...options, fullStates: false, quiet: false };
   }
@@ -185,7 +187,7 @@ export class ReplText {
     const owned = this.#run.declared.variables.find(
       ({ name, owners }) => name === variable && owners.length > 0,
     );
-    if (owned === undefined) return hang("", format(value), width);
+    if (owned === undefined || this.#run.declared.notation !== undefined) return hang("", format(value), width);
     return stateLines({ [owned.name]: steps.at(-1)!.state[owned.name]! }, this.#run, width, "");
   }
 }

@@ -5,7 +5,7 @@
 import { extname } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options.ts";
-import { checkNames, checkParameters, stepError, takeSteps } from "../../check/replay/run-replay.ts";
+import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
@@ -16,6 +16,7 @@ import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-
 import { requestIn } from "../replay/replay-file.ts";
 import { Expressions, printable } from "./expressions.ts";
 import { namesOf } from "./names.ts";
+import { tlaExpressions } from "./tla-expressions.ts";
 
 /** A session explores a spec, or the path of a scenario or of a recorded trace. */
 export interface Beginning {
@@ -36,7 +37,7 @@ export interface Opened {
 
 let model: LoadedModel | null = null;
 let options: CheckedOptions | null = null;
-let expressions: Expressions | null = null;
+let expressions: Pick<Expressions, "names" | "compile"> | null = null;
 
 export async function open(beginning: Beginning): Promise<Opened> {
   const { file, at } = beginning;
@@ -51,7 +52,7 @@ export async function open(beginning: Beginning): Promise<Opened> {
   const ofScenario = Object.entries(request.parameters)
     .filter(([name]) => !given.some((one) => one.name === name))
     .map(([name, value]) => ({ name, value, by: "set" as const }));
-  options = { ...beginning.options, parameters: [...ofScenario, ...given] };
+  options = { ...beginning.options, files: filesOf(request, beginning.options), parameters: [...ofScenario, ...given] };
   const loaded = await loadLiveModel(String(request.spec), options, "repl", (spec) =>
     checkParameters(spec, request),
   );
@@ -64,7 +65,8 @@ function use(loaded: LoadedModel, path: Path): Opened {
   model?.dispose();
   model = loaded;
   const { run, spec } = loaded;
-  expressions = new Expressions(namesOf(loaded.model, run.parameters));
+  const { dialect } = loaded.model;
+  expressions = dialect === null ? new Expressions(namesOf(loaded.model, run.parameters)) : tlaExpressions(dialect, run);
   return {
     run,
     set: Object.entries(run.parameters)
@@ -106,7 +108,8 @@ export interface Evaluated {
 
 export async function evaluate(path: Path, text: string): Promise<Evaluated> {
   const question = await expressions!.compile(text);
-  const value = asked(() => model!.session.ask(path, (state) => toItf(printable(inCall(question)(state)))));
+  const shown = (answer: unknown): Itf => (model!.model.dialect === null ? toItf(printable(answer)) : (answer as Itf));
+  const value = asked(() => model!.session.ask(path, (state) => shown(inCall(question)(state))));
   return { value, names: expressions!.names };
 }
 

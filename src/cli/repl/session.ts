@@ -133,7 +133,7 @@ export class Session {
       case "reload":
         return this.#reload();
       case "help":
-        return this.#say(helpLines(width()));
+        return this.#say(helpLines(width(), this.#isTla));
     }
   }
 
@@ -200,10 +200,14 @@ export class Session {
         EXIT.different,
         found.ended === "all"
           ? `no state that can be reached from here is so${found.isCut ? ", within the bounds" : ""}; there are ${grouped(found.states)}`
-          : `not found in ${looked}; ${found.ended === "limit" ? "it gave up there; --max-states N looks further, and a check with m.reachable() is faster" : "you stopped it"}`,
+          : `not found in ${looked}; ${found.ended === "limit" ? `it gave up there; --max-states N looks further, and a check with ${this.#isTla ? "its negation as an INVARIANT" : "m.reachable()"} is faster` : "you stopped it"}`,
       );
     if (found.path.length === path.length) await this.#say(["It is so here already."]);
     else await this.#advance(found.path);
+  }
+
+  get #isTla(): boolean {
+    return this.#opened!.run.declared.notation !== undefined;
   }
 
   async #save(file: string): Promise<void> {

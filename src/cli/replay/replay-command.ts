@@ -13,8 +13,8 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const targets = await reportTargets(given);
   await checkTargets(targets);
   const fullStates = given.flags.has("full-states");
-  const { nodes, set, faults } = rawOptions(given);
-  const overrides = Object.entries({ nodes, set, faults }).filter(([, value]) => value !== undefined);
+  const { nodes, set, faults, config, library } = rawOptions(given);
+  const overrides = Object.entries({ nodes, set, faults, config, library }).filter(([, value]) => value !== undefined);
   interruptible();
   const thread = new SpecThread<typeof import("./replay-file.ts")>(
     new URL("./replay-file.js", import.meta.url),

@@ -19,7 +19,7 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
-const FIELDS = ["format", "spec", "parameters", "initial", "steps", "expect"] as const;
+const FIELDS = ["format", "spec", "parameters", "initial", "steps", "expect", "config", "library"] as const;
 const STEP_FIELDS = ["action", "message", "arguments", "choice"] as const;
 
 /** `file` is the path as a user reads it. */
@@ -65,6 +65,7 @@ class Reader {
     const initialNode = fields.get("initial");
     return {
       spec: resolve(dirname(this.#file), spec),
+      files: this.#files(fields),
       parameters: parameters.values,
       scenario: {
         initial: initialNode === undefined ? null : this.#initial(initialNode),
@@ -77,6 +78,19 @@ class Reader {
         if ("parameter" in part) return this.#place(parameters.places.get(part.parameter) ?? null);
         return this.#place(part.step === 0 ? (initialNode ?? stepsNode) : stepNodes[part.step - 1]!);
       },
+    };
+  }
+
+  #files(fields: ReadonlyMap<string, Node | null>): NonNullable<ReplayRequest["files"]> {
+    const pathIn = (name: string, value: Itf): string => {
+      if (typeof value === "string" && value !== "") return value;
+      throw this.#wrong(fields.get(name)!, `${name}: ${JSON.stringify(value)} is not a path; write it relative to the spec`);
+    };
+    const [config, library] = [fields.get("config"), fields.get("library")];
+    const directories = library === undefined ? [] : [this.#value(library)].flat();
+    return {
+      ...(config === undefined ? {} : { config: pathIn("config", this.#value(config)) }),
+      ...(directories.length === 0 ? {} : { library: directories.map((one) => pathIn("library", one)) }),
     };
   }
 

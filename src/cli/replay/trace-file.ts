@@ -107,7 +107,7 @@ class Reader {
     const name = typeof meta.name === "string" ? meta.name : String(property).replace(/\(.*$/s, "");
     const claim = failed ? claimOf(kind, name) : null;
     return {
-      ...this.#common({ file: source, parameters: parametersOf(parameters) }),
+      ...this.#common({ file: source, config: meta.config, library: typeof meta.library === "string" ? meta.library.split("\n") : undefined, parameters: parametersOf(parameters) }),
       scenario: { initial: isState(states[0]), steps },
       claim: claim === null ? null : parseClaim(claim),
     };
@@ -132,8 +132,8 @@ class Reader {
     };
   }
 
-  #common(document: Fields): Pick<ReplayRequest, "spec" | "parameters" | "source" | "placeOf"> {
-    const { file, parameters } = document;
+  #common(document: Fields): Pick<ReplayRequest, "spec" | "files" | "parameters" | "source" | "placeOf"> {
+    const { file, parameters, config, library } = document;
     if (typeof file !== "string") throw this.wrong("file is missing, the path of the spec");
     if (!isFields(parameters)) throw this.wrong("parameters is missing");
     const values: Record<string, ParameterValue> = {};
@@ -142,7 +142,12 @@ class Reader {
         throw this.wrong(`parameters.${name}: ${JSON.stringify(value)} is not a value`);
       values[name] = value;
     }
-    return { spec: file, parameters: values, source: this.#file, placeOf: () => `${this.#file}: ` };
+    if (config !== undefined && typeof config !== "string") throw this.wrong("config is not a path");
+    const files = {
+      ...(config === undefined ? {} : { config }),
+      ...(library === undefined ? {} : { library: this.#list(library, "library").map(String) }),
+    };
+    return { spec: file, files, parameters: values, source: this.#file, placeOf: () => `${this.#file}: ` };
   }
 
   #step(step: unknown, where: string): ScenarioStep {

@@ -16,6 +16,7 @@ import { reportTargets, writeFailedReports, writeReports } from "../check/report
 import { terminalText } from "../check/terminal-text.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 
 /**
  * Memory of a process that expands states, unless --max-memory gives another amount. There is one for each task that
@@ -32,6 +33,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
+  refuseTla(given.spec!, "spark", "check it on one machine, with --disk if memory is short");
   const path = specPath(given.spec!);
   const progress = progressLine(quiet ? null : process.stderr, { estimate: false });
   interruptible();

@@ -86,7 +86,7 @@ class Watch {
     this.#run = run;
     this.#progress = progressLine(this.#quiet ? null : process.stderr, { estimate: this.#estimate });
     // Watch the files before the run reads them, so that no change is missed.
-    const { files, complete } = await bundledFiles(this.#path);
+    const { files, complete } = await bundledFiles(this.#path, this.#options.files);
     if (this.#run !== run) return;
     // A spec that does not compile names only some of its files, so those that were known before stay.
     this.#files.watch(complete ? files : [...new Set([...files, ...this.#files.files])]);

@@ -16,10 +16,11 @@ import type {
   ViolationKind,
 } from "../../walk/trace.ts";
 import { changesByPosition, changesOf, isSetChange, type ListChanges, listChangesIn } from "../changes.ts";
-import type { AddedProperty, Declared, Expected, FaultScope, RunInfo } from "../run-info.ts";
+import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
+import { inNotation } from "../notation.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
 
@@ -92,7 +93,7 @@ export interface ReportedError {
   readonly action: string | null;
 }
 
-export interface CheckReport {
+export interface CheckReport extends TlaFiles {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null when it could not be loaded. */
@@ -104,7 +105,7 @@ export interface CheckReport {
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   /** The ids and variables of the model, by which its states can be read; null when it could not be loaded. */
-  readonly model: Pick<Declared, "idSets" | "variables"> | null;
+  readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
   readonly workers: number;
   readonly verdict: Verdict;
   readonly states: SearchResult["states"];
@@ -153,10 +154,11 @@ export function checkReport(
     schemaVersion: SCHEMA_VERSION,
     spec: run.spec,
     file: run.file,
+    ...run.files,
     command: run.command,
     parameters: run.parameters,
     symmetry: result.symmetry,
-    model: { idSets: run.declared.idSets, variables: run.declared.variables },
+    model: { idSets: run.declared.idSets, variables: run.declared.variables, ...(run.declared.notation && { notation: run.declared.notation }) },
     workers: result.workers,
     verdict: result.verdict,
     states: result.states,
@@ -165,7 +167,7 @@ export function checkReport(
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
-    violations: result.violations.map((violation) => reportedViolation(violation, run, fullStates)),
+    violations: result.violations.map((violation) => inNotation(run, () => reportedViolation(violation, run, fullStates))),
     reached: result.reached,
     coverage: result.coverage,
     audit: result.audit ?? null,
@@ -244,7 +246,7 @@ export function reportedStep(
 ): ReportedStep {
   const state = fullStates || at === 0 || at === trace.length - 1 ? { state: step.state } : {};
   if (at === 0) return { step: step.step, action: step.action, relevant: step.relevant, ...state };
-  const lists = listChangesIn(changesOf(trace[at - 1]!.state, step.state, networks));
+  const lists = listChangesIn(inNotation(null, () => changesOf(trace[at - 1]!.state, step.state, networks)));
   return {
     step: step.step,
     action: step.action,
@@ -269,7 +271,7 @@ export function changedByPath(
   networks: readonly string[],
 ): Record<string, ReportedChange> {
   const changed: Record<string, ReportedChange> = {};
-  for (const change of changesByPosition(before, after, networks))
+  for (const change of inNotation(null, () => changesByPosition(before, after, networks)))
     changed[change.path] = isSetChange(change)
       ? { added: change.added, removed: change.removed }
       : {

@@ -19,6 +19,7 @@ import { toldAction, toldChanges, toldMessage, toldReads } from "../told.ts";
 import { warningsOf } from "../warnings.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
+import { inNotation } from "../notation.ts";
 
 const CELL_MAX = 2_000;
 /** What is said of steps, a diagram and an initial state that are left out. */
@@ -148,7 +149,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
     ...(story.length === 0 ? [] : [escaped(story.join(" ")), ""]),
   ];
   if (trace.length === 0) return lines.join("\n").trimEnd();
-  const why = whyLines(violation, room / 4);
+  const why = whyLines(violation, input.run, room / 4);
   const legend = [
     "Only what changed is shown.",
     ...(trace.some(({ relevant }) => relevant) ? ["**\\*** marks the steps that decided it."] : []),
@@ -199,7 +200,7 @@ function sequenceDiagram(violation: Violation, { run }: ReportInput): string[] {
 }
 
 function initialState({ state }: TraceStep, { run }: ReportInput): string[] {
-  const lines = stateLines(state, run, 100, "").map(cutLine);
+  const lines = inNotation(run, () => stateLines(state, run, 100, "")).map(cutLine);
   const fence = fenceFor(lines.join("\n"));
   return ["<details><summary>Initial state</summary>", "", fence, ...lines, fence, "", "</details>"];
 }
@@ -261,9 +262,9 @@ const WHY: Partial<Record<Violation["kind"], string>> = {
   assertion: "failed when it had read",
 };
 
-function whyLines(violation: Violation, room: number): string[] {
+function whyLines(violation: Violation, run: ReportInput["run"], room: number): string[] {
   if (violation.ending !== undefined) return whyFairLines(violation.ending, room);
-  const reads = toldReads(violation);
+  const reads = toldReads(violation, run);
   if (reads.length === 0) return [];
   const rows = reads.map(({ what, value, writtenAt }) => [
     code(what),

@@ -140,7 +140,7 @@ class Diagram {
         ],
       );
     const { message, ending } = this.#violation;
-    const reads = toldReads(this.#violation).map(
+    const reads = toldReads(this.#violation, this.#run).map(
       ({ what, value, writtenAt }) =>
         `${what}: ${value} (${writtenAt === 0 ? "initial value" : `step ${writtenAt}`})`,
     );

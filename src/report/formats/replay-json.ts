@@ -3,7 +3,7 @@
  * `schemaVersion` is 1.
  */
 import type { Place, ReadValue, TraceStep, ViolationKind } from "../../walk/trace.ts";
-import type { Expected, RunInfo } from "../run-info.ts";
+import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { toldBy } from "../text/trace-text.ts";
 import { type ReportedError, type ReportedStep, reportedStep, type SCHEMA_VERSION } from "./json.ts";
 
@@ -47,7 +47,7 @@ export interface Override {
   readonly used: number | boolean | string;
 }
 
-export interface ReplayReport {
+export interface ReplayReport extends TlaFiles {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   readonly spec: string;

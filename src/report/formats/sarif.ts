@@ -65,6 +65,12 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
     "States that another fault alone leads out of are deadlocks, unless the protocol waits for that.",
     "warning",
   ),
+  configuration: rule(
+    "dscheck/configuration",
+    "TLA+ configuration",
+    "A part of a TLA+ configuration is not applied, or limits what the verdict says.",
+    "warning",
+  ),
   slip: rule(
     "dscheck/slip",
     "Looks like a slip",

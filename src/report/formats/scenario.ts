@@ -24,6 +24,7 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
       `From: ${run.command}`,
     ].map((text) => comment("#", text)),
     `spec: ${scalar(specPath)}`,
+    ...Object.entries(run.files ?? {}).map(([name, paths]) => `${name}: ${flow(paths)}`),
     ...(parameters.length === 0
       ? []
       : ["parameters:", ...parameters.map(([name, value]) => `  ${scalar(name)}: ${flow(value)}`)]),

@@ -17,7 +17,7 @@ type Json = boolean | number | string | readonly Json[] | { readonly [field: str
 
 /** The whole file, with one line for each state and each step. */
 export function tlcTrace(run: RunInfo, { trace, ending }: Violation): string {
-  const names = new Set(run.declared.idSets.flatMap(({ members }) => members));
+  const names = new Set(run.declared.notation?.modelValues ?? run.declared.idSets.flatMap(({ members }) => members));
   const values = new Values(names);
   const last = trace.length - 1;
   const isLoop = ending !== undefined && repeats(ending, last);
@@ -37,7 +37,7 @@ export function tlcTrace(run: RunInfo, { trace, ending }: Violation): string {
 function actionOf(step: TraceStep, run: RunInfo, values: Values): Json {
   const { location } = step;
   const [line, column] = location === null ? [0, 0] : [location.line, location.column];
-  const module = location === null ? "--unknown--" : run.spec;
+  const module = location === null ? "--unknown--" : (/(\w+)\.tla$/.exec(location.file)?.[1] ?? run.spec);
   const parameters = Object.keys(step.arguments);
   return {
     name: step.actionName ?? "",

@@ -8,6 +8,7 @@ import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
 import { toldLines } from "./replay-json.ts";
+import { inNotation } from "../notation.ts";
 
 /** Not written as one word: packing replaces that one by the place of this module. */
 const OWN_URL = ["import", "meta", "url"].join(".");
@@ -40,6 +41,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     "",
     `test(${text(`${run.spec}: ${title}`)}, async () => {`,
     `  const run = await replay(new URL(${text(relativeUrl(specPath))}, ${OWN_URL}), {`,
+    ...Object.entries(run.files ?? {}).map(([name, paths]) => `    ${name}: ${literal(paths)},`),
     ...Object.entries(run.parameters).map(([name, value], at, all) =>
       [
         at === 0 ? "    set: {\n" : "",
@@ -53,7 +55,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
       : ["    steps: [", ...trace.slice(1).map((step) => `      ${stepLiteral(step)},`), "    ],"]),
     ...(claim === null ? [] : [`    expect: ${text(claim)},`]),
     "  });",
-    ...trace.slice(1).flatMap((step, at) => stepLines(step, toldLines(step, trace[at]!, run.networks))),
+    ...trace.slice(1).flatMap((step, at) => stepLines(step, inNotation(run, () => toldLines(step, trace[at]!, run.networks)))),
     ...failing,
     ...(claim === null
       ? []

@@ -159,7 +159,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   const { trace, kind, ending } = violation;
   const meaning = run.meanings[violation.property] ?? "";
   const story = storyOf(violation, run);
-  const reads = toldReads(violation).map(
+  const reads = toldReads(violation, run).map(
     ({ what, value, writtenAt }) =>
       `${what} is ${value} (${writtenAt === 0 ? "initial value" : `since step ${writtenAt}`})`,
   );

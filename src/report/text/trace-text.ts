@@ -23,6 +23,7 @@ import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts"
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import type { Paint } from "./style.ts";
+import { inNotation, notation } from "../notation.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -71,6 +72,10 @@ export function violationLines(
   options: TextOptions,
   origin: Origin = "search",
 ): string[] {
+  return inNotation(run, () => linesOf(violation, run, options, origin));
+}
+
+function linesOf(violation: Violation, run: TracedModel, options: TextOptions, origin: Origin): string[] {
   const { paint, width } = options;
   const meaning = run.meanings[violation.property];
   const lines = hang("", headline(violation), width).map(
@@ -126,7 +131,7 @@ export function headline(violation: Violation): string {
     case "temporal":
       return `Temporal property ${which} is violated${ending === undefined ? "" : `: ${goesOn(ending, steps)}`}${place}`;
     case "deadlock":
-      return `Deadlock${when}: no action is enabled, and the state is not declared final`;
+      return `Deadlock${when}: no action is enabled${notation() === undefined ? ", and the state is not declared final" : ""}`;
     case "assertion":
       return `An assertion in action ${which} failed${when}${place}`;
     case "action-error":
@@ -166,7 +171,7 @@ function legend({ trace, property, causes, ending }: Violation, origin: Origin):
   const faults = trace.filter((step) => step.fault).length;
   const marked = trace.some((step) => step.relevant && step.step > 0);
   return [
-    `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
+    notation() !== undefined ? `${what}; only what changed is shown.` : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
     ...(marked
       ? [
           causes === undefined
@@ -187,7 +192,9 @@ export function stepLines(
   const { paint, width } = options;
   const mark = `${step.relevant && before !== null ? "*" : " "}${step.fault ? "!" : " "}`;
   const start = `${mark} ${String(step.step).padStart(4)}  `;
-  const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state"), width);
+  const at = notation() === undefined ? null : step.location;
+  const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
+  const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state") + place, width);
   const lines = [paint.strong(head), ...more.map(paint.strong)];
   if (before === null) return [...lines, ...stateLines(step.state, run, width)];
   const { messages, changes } = toldBy(step, before, run.networks);
@@ -241,7 +248,8 @@ export function stateLines(state: ItfState, run: TracedModel, width: number, ind
   const budgets: string[] = [];
   for (const [name, value] of Object.entries(state)) {
     const owned = mapEntries(value);
-    if (run.budgets.includes(name)) budgets.push(`${name}: ${format(value)}`);
+    if (notation() !== undefined) rows.push([`/\\ ${name}`, `= ${format(value)}`]);
+    else if (run.budgets.includes(name)) budgets.push(`${name}: ${format(value)}`);
     else if (run.networks.includes(name) && owned !== null) {
       const busy = owned.filter(([, part]) => !isEmpty(part));
       rows.push(...(busy.length === 0 ? [[name, "(empty)"]] : groupedByValue(name, busy)));

@@ -44,7 +44,7 @@ export class Nodes {
 
   /** Words that a model needs for each state. */
   static words({ properties }: Model): number {
-    const temporal = properties.filter(({ kind }) => isTemporal(kind));
+    const temporal = properties.filter(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal.length === 0) return 0;
     const counts = temporal.map(({ bindings }) => productOf(bindings).length);
     const bits = counts.reduce((sum, count, at) => sum + (isPromised(temporal[at]!.kind) ? count : 0), 0);

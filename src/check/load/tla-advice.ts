@@ -1,0 +1,17 @@
+/** The engine's messages advise the author of a TypeScript spec. This file has the same advice for TLA+. */
+
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [
+    /Do not choose by order or position.*orderedIds\(\)/,
+    "CHOOSE among the members of a symmetry set does that; remove SYMMETRY from the configuration",
+  ],
+  [/, or declare them with orderedIds\(\)/, ""],
+  [/range over the whole scalarset/, "quantify over the whole set, or remove SYMMETRY from the configuration"],
+  [/the scalarsets /, "the symmetry sets "],
+  [/what m\.initial\(\) is given must return at least one/, "no state satisfies the initial predicate"],
+  [/\bm\.initial\b/, "the initial predicate"],
+];
+
+export function withTlaAdvice(message: string): string {
+  return ADVICE.reduce((text, [pattern, advice]) => text.replace(pattern, advice), message);
+}

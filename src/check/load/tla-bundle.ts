@@ -1,0 +1,88 @@
+/**
+ * A spec in TLA+ as a module that every worker thread can import. The module holds the texts of all TLA+ modules and of the
+ * configuration, so that its hash is theirs. The paths depend on the machine, and stand in a second module.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { collectModules, type SourceText } from "../../tla/sources.ts";
+import { placedError } from "../error-data.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
+import { type Bundle, type BundledFiles, displayPath, openBundle } from "./bundle.ts";
+import { decoded } from "./encoding.ts";
+import { statOf } from "./stat.ts";
+import { foundFiles, type TlaFiles } from "./tla-files.ts";
+
+const SPEC_URL = new URL("../../../dist/tla/spec.js", import.meta.url).href;
+
+export function bundleTla(path: string, files: TlaFiles): Bundle {
+  const sources = sourcesOf(path, files, new Set());
+  const paths = sources.map(({ file }) => file);
+  const directory = temporaryDirectory("dscheck");
+  const file = join(directory, "spec.mjs");
+  writeFileSync(
+    join(directory, "places.mjs"),
+    `export { specOfTla } from ${JSON.stringify(SPEC_URL)};\nexport const files = ${JSON.stringify(paths)};\n`,
+  );
+  // In Base64, since the words of a bundle are taken for the names of environment variables that it may read.
+  const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));
+  const lines = [
+    'import { files, specOfTla } from "./places.mjs";',
+    `const texts = ${JSON.stringify(texts)};`,
+    'const [config, ...modules] = texts.map((text, at) => ({ file: files[at], text: Buffer.from(text, "base64").toString() }));',
+    "export default specOfTla({ modules, config });",
+  ];
+  writeFileSync(file, lines.join("\n"));
+  writeFileSync(`${file}.map`, JSON.stringify({ version: 3, sources: [], names: [], mappings: "" }));
+  const inputs = [...new Set(paths)].sort();
+  return openBundle({ file, inputs, readers: [], links: [] }, () => removeDirectory(directory));
+}
+
+/** Returns the files that were read or looked for. */
+export function filesOfTla(path: string, files: TlaFiles): BundledFiles {
+  const sought = new Set<string>();
+  try {
+    sourcesOf(path, files, sought);
+    return { files: [...sought], complete: true };
+  } catch {
+    // The error is reported when the spec is bundled to run it.
+    return { files: [...sought], complete: false };
+  }
+}
+
+/** Returns the configuration, the root module, and the other modules. */
+function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceText[] {
+  const { config = path.replace(/\.tla$/i, ".cfg"), library = [] } = foundFiles(path, files);
+  for (const directory of library)
+    if (statOf(directory)?.isDirectory() !== true)
+      throw new UserError(EXIT.option, `--library ${displayPath(directory)}: there is no such directory`);
+  const read = (file: string): SourceText | null => {
+    sought.add(file);
+    if (statOf(file)?.isFile() !== true) return null;
+    try {
+      return { file, text: decoded(readFileSync(file)) };
+    } catch (error) {
+      throw new UserError(EXIT.spec, `${displayPath(file)}: cannot be read (${(error as NodeJS.ErrnoException).code})`);
+    }
+  };
+  const [root, configuration] = [read(path), read(config)];
+  if (root === null) throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);
+  if (configuration === null)
+    throw files.config === undefined
+      ? new UserError(EXIT.spec, `${displayPath(path)}: there is no ${basename(config)} beside it; ${remedyFor(path)}`)
+      : new UserError(EXIT.option, `--config ${files.config}: there is no such file`);
+  const moduleNamed = (name: string): SourceText | null =>
+    [dirname(path), ...library].reduce<SourceText | null>((found, directory) => found ?? read(join(directory, `${name}.tla`)), null);
+  try {
+    return [configuration, ...collectModules(root, moduleNamed)];
+  } catch (error) {
+    throw placedError(error) ?? error;
+  }
+}
+
+/** Models are often in a module of their own, such as MCRaft.tla for Raft.tla. */
+function remedyFor(path: string): string {
+  const model = join(dirname(path), `MC${basename(path)}`);
+  const check = statOf(model) === undefined ? "" : `check ${displayPath(model)}, `;
+  return `${check}name a configuration with --config, or write one that begins "SPECIFICATION Spec"`;
+}

@@ -1,0 +1,45 @@
+/** The options that name further files of a spec in TLA+, and their forms in commands and documents. */
+import { dirname, extname, relative, resolve } from "node:path";
+import type { TlaFiles } from "../../report/run-info.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { statOf } from "./stat.ts";
+
+export type { TlaFiles };
+
+export function isTla(path: string): boolean {
+  return extname(path).toLowerCase() === ".tla";
+}
+
+/** Throws a UserError if a command or an option that needs TypeScript is given a spec in TLA+. */
+export function refuseTla(path: string, what: string, remedy: string): void {
+  if (isTla(path))
+    throw new UserError(EXIT.option, `${what} does not take a spec in TLA+, such as ${path}; ${remedy}`);
+}
+
+export function mapFiles({ config, library }: TlaFiles, change: (path: string) => string): TlaFiles {
+  return {
+    ...(config === undefined ? {} : { config: change(config) }),
+    ...(library === undefined ? {} : { library: library.map(change) }),
+  };
+}
+
+/** Returns absolute paths for those that a user gave: in a directory or, if nothing is there, beside the spec. */
+export function foundFiles(spec: string, files: TlaFiles, directory = "."): TlaFiles {
+  return mapFiles(files, (path) => {
+    const places = [resolve(directory, path), resolve(dirname(spec), path)];
+    return places.find((place) => statOf(place) !== undefined) ?? places[0]!;
+  });
+}
+
+/** Returns the paths as documents and checkpoints store them: relative to the spec's directory. */
+export function storedFiles(spec: string, files: TlaFiles): TlaFiles {
+  return mapFiles(
+    foundFiles(spec, files),
+    (path) => relative(dirname(resolve(spec)), path).replaceAll("\\", "/") || ".",
+  );
+}
+
+/** Returns paths relative to the working directory for stored ones. */
+export function restoredFiles(spec: string, stored: TlaFiles): TlaFiles {
+  return mapFiles(stored, (path) => relative(".", resolve(dirname(spec), path)) || ".");
+}

@@ -1,0 +1,27 @@
+/** Expressions of `dscheck repl` about a spec in TLA+. They are TLA+, too, and can use the definitions of its module. */
+import { EXIT, UserError } from "../../check/errors.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { Dialect } from "../../spec/dialect.ts";
+import { messageOf } from "../../spec/errors.ts";
+import type { Expressions } from "./expressions.ts";
+
+export function tlaExpressions(
+  dialect: Dialect,
+  { declared, parameters }: Pick<RunInfo, "declared" | "parameters">,
+): Pick<Expressions, "names" | "compile"> {
+  return {
+    names: [...[...declared.variables, ...declared.properties].map(({ name }) => name), ...Object.keys(parameters)],
+    compile: async (text) => {
+      const evaluate = asUser(() => dialect.expression(text));
+      return ({ state }) => asUser(() => evaluate(state));
+    },
+  };
+}
+
+function asUser<T>(run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    throw new UserError(EXIT.different, messageOf(error));
+  }
+}

@@ -1,0 +1,50 @@
+/** Finds numbered things by content, for one thread. It keeps their hashes; the caller keeps the things and compares them. */
+import { avalanche } from "../engine/part-store.ts";
+
+export function hashOfIds(ids: Int32Array): number {
+  let hash = 0;
+  for (let at = 0; at < ids.length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ ids[at]!, 0x9e3779b1) + at;
+  return avalanche(hash | 0) | 0;
+}
+
+export class HashIndex {
+  /** Pairs of a number plus 1, or 0 if the slot is free, and a hash. */
+  #slots = new Int32Array(1024);
+  #count = 0;
+  #last = 0;
+
+  /** Returns the number of an equal thing. If there is none, adds `number` and returns it. */
+  add(hash: number, number: number, isEqual: (other: number) => boolean): number {
+    if (3 * this.#count > this.#slots.length) this.#grow();
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    let at = hash & mask;
+    while (slots[at] !== 0 && !(slots[at + 1] === hash && isEqual(slots[at]! - 1))) at = (at + 2) & mask;
+    this.#last = at;
+    if (slots[at] === 0) {
+      slots[at] = number + 1;
+      slots[at + 1] = hash;
+      this.#count++;
+    }
+    return slots[at]! - 1;
+  }
+
+  /** Puts a number in the place of the one that `add` returned last. */
+  replace(number: number): void {
+    this.#slots[this.#last] = number + 1;
+  }
+
+  #grow(): void {
+    const old = this.#slots;
+    const slots = new Int32Array(2 * old.length);
+    const mask = slots.length - 2;
+    for (let from = 0; from < old.length; from += 2) {
+      if (old[from] === 0) continue;
+      let at = old[from + 1]! & mask;
+      while (slots[at] !== 0) at = (at + 2) & mask;
+      slots[at] = old[from]!;
+      slots[at + 1] = old[from + 1]!;
+    }
+    this.#slots = slots;
+  }
+}

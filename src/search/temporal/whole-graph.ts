@@ -1,0 +1,156 @@
+/**
+ * Builds the graph on which temporal formulas of TLA+ are decided, from the remembered runs of actions. One worker does,
+ * while the others wait. The graph has no symmetry: a formula may speak of one member of a symmetry set.
+ */
+import type { Engine } from "../../engine/engine.ts";
+import { ask } from "../../engine/run-spec.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import type { PropertyDefinition } from "../../spec/definitions.ts";
+import type { EndlessPath, StateGraph, View } from "../../spec/dialect.ts";
+import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
+import { IntList } from "../../spec/int-list.ts";
+import type { Step } from "../counterexample.ts";
+import { HashIndex, hashOfIds } from "../hash-index.ts";
+import { initialStates } from "../initial-states.ts";
+import { viewKey } from "../view-filter.ts";
+
+/** A limit or an interrupt has ended the search. */
+export class Ended extends Error {}
+
+export class WholeGraph {
+  readonly #engine: Engine;
+  readonly #view: View | null;
+  readonly #width: number;
+  /** The parts of all states, one state after the other. */
+  readonly #ids = new IntList();
+  readonly #index = new HashIndex();
+  readonly #views = new Map<string, number>();
+  readonly #standsFor = new IntList();
+  readonly #first = new IntList();
+  readonly #made = new IntList();
+  readonly #by = new IntList();
+  readonly #initial: readonly number[];
+
+  constructor(engine: Engine, view: View | null) {
+    this.#engine = engine;
+    this.#view = view;
+    this.#width = engine.model.locationCount;
+    const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
+    this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
+    for (let state = 0; state < this.#standsFor.length; state++) {
+      this.#heed();
+      this.#first.push(this.#made.length);
+      if (this.#standsFor.items[state] !== state) continue;
+      this.#made.push(state);
+      this.#by.push(-1);
+      for (const { instance, to } of this.#stepsFrom(this.#idsOf(state))) {
+        const made = this.#numberOf(to);
+        if (made === state) continue;
+        this.#made.push(made);
+        this.#by.push(instance.ordinal);
+      }
+      engine.parts.makeRoomIfCrowded();
+    }
+    this.#first.push(this.#made.length);
+  }
+
+  /** Returns the graph for a property. Errors of tests are reported under its name. */
+  graphFor(property: PropertyDefinition): StateGraph {
+    const { parts, transitions } = this.#engine;
+    const partAt = (state: number, location: number): number => this.#ids.items[state * this.#width + location]!;
+    const of = { ...property };
+    return {
+      initial: this.#initial,
+      first: this.#first.toArray(),
+      made: this.#made.toArray(),
+      standsFor: this.#standsFor.toArray(),
+      by: this.#by.toArray(),
+      instances: transitions.instances,
+      partAt,
+      heed: () => this.#heed(),
+      ask: (test, before, after, onRead) => {
+        this.#heed();
+        const source = (state: number, side: number) => (location: number) => {
+          onRead?.(location, side);
+          return parts.value(parts.kindAt[location]!, partAt(state, location));
+        };
+        of.step = (from, to) => test(from, to);
+        const answer = ask({ kind: "step", of }, {}, source(before, 0), source(after, 1));
+        if (typeof answer === "boolean") return answer;
+        throw new EvaluationError("property", `${property.name} threw: ${answer.message}`, answer);
+      },
+    };
+  }
+
+  /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
+  follow(path: EndlessPath): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
+    const view = this.#view;
+    const keyOf = (ids: Int32Array): string => (view === null ? ids.join() : viewKey(this.#engine, view, ids));
+    const states = [this.#idsOf(path.start)];
+    const steps = path.steps.map((step) => {
+      const wanted = keyOf(this.#idsOf(this.#made.items[step]!));
+      const found = this.#stepsFrom(states.at(-1)!).filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
+      const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
+      if (taken === undefined)
+        throw view === null
+          ? new Error("a step of the graph is not found again")
+          : new UnsupportedError(
+              `VIEW ${view.name} merges states that go on differently, so temporal properties cannot be decided; leave out --trust-view`,
+              view.location,
+            );
+      states.push(taken.to);
+      return taken;
+    });
+    return { states, steps };
+  }
+
+  #heed(): void {
+    if (this.#engine.memory.control[CONTROL.interrupt] !== STOP.none) throw new Ended();
+  }
+
+  #idsOf(state: number): Int32Array {
+    return this.#ids.items.slice(state * this.#width, (state + 1) * this.#width);
+  }
+
+  #stepsFrom(ids: Int32Array): Step[] {
+    const { transitions } = this.#engine;
+    const steps: Step[] = [];
+    for (const instance of transitions.instances)
+      for (const { outcomes, error } of transitions.knownRunsOf(instance, ids)) {
+        if (error !== null)
+          throw new EvaluationError("action", `action ${instance.action.name} threw: ${error.message}`, error);
+        for (const outcome of outcomes) {
+          const to = transitions.applyTo(outcome.steps, ids);
+          if (to !== null) steps.push({ instance, outcome, to });
+        }
+      }
+    return steps;
+  }
+
+  #numberOf(ids: Int32Array): number {
+    const width = this.#width;
+    const known = this.#ids.items;
+    const next = this.#standsFor.length;
+    const state = this.#index.add(hashOfIds(ids), next, (other) => {
+      for (let at = 0; at < width; at++) if (known[other * width + at] !== ids[at]) return false;
+      return true;
+    });
+    if (state !== next) return state;
+    for (let at = 0; at < width; at++) this.#ids.push(ids[at]!);
+    this.#standsFor.push(this.#isInside(ids) ? this.#firstWithView(ids, state) : -1);
+    return state;
+  }
+
+  #firstWithView(ids: Int32Array, state: number): number {
+    if (this.#view === null) return state;
+    const key = viewKey(this.#engine, this.#view, ids);
+    if (!this.#views.has(key)) this.#views.set(key, state);
+    return this.#views.get(key)!;
+  }
+
+  #isInside(ids: Int32Array): boolean {
+    const { checks } = this.#engine;
+    return checks.all.every((check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0);
+  }
+}

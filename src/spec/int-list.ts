@@ -1,0 +1,21 @@
+/** A list of integers that grows. It takes four bytes an item, outside the heap of JavaScript. */
+export class IntList {
+  /** Replaced when the list grows. */
+  items = new Int32Array(256);
+  length = 0;
+
+  /** Returns the position of the item. */
+  push(item: number): number {
+    if (this.length === this.items.length) {
+      const larger = new Int32Array(2 * this.length);
+      larger.set(this.items);
+      this.items = larger;
+    }
+    this.items[this.length] = item;
+    return this.length++;
+  }
+
+  toArray(): Int32Array {
+    return this.items.subarray(0, this.length);
+  }
+}

@@ -1,0 +1,73 @@
+/** Strongly connected components of parts of a graph, by Tarjan's algorithm with a stack of its own. */
+
+/** A test of an edge that leaves a node. */
+export type EdgeTest = (node: number, edge: number) => boolean;
+
+/** The index of a node that is outside the part, or whose component is known. */
+const DONE = 2 ** 31 - 1;
+
+export class Components {
+  readonly #first: Int32Array;
+  readonly #to: Int32Array;
+  readonly #index: Int32Array;
+  readonly #low: Int32Array;
+  readonly #nextEdge: Int32Array;
+
+  constructor({ first, to }: { readonly first: Int32Array; readonly to: Int32Array }) {
+    this.#first = first;
+    this.#to = to;
+    this.#index = new Int32Array(first.length).fill(DONE);
+    this.#low = new Int32Array(first.length);
+    this.#nextEdge = new Int32Array(first.length);
+  }
+
+  /** Yields the components that some nodes form by the edges that pass a test, each sorted. The caller may split one further. */
+  *of(nodes: Int32Array, passes: EdgeTest): Generator<Int32Array> {
+    const { members, ends } = this.#split(nodes, passes);
+    // Components near the initial nodes were completed last.
+    for (let at = ends.length - 1; at >= 0; at--) yield members.subarray(ends[at - 1] ?? 0, ends[at]).sort();
+  }
+
+  #split(nodes: Int32Array, passes: EdgeTest): { members: Int32Array; ends: number[] } {
+    const [first, to, index, low, nextEdge] = [this.#first, this.#to, this.#index, this.#low, this.#nextEdge];
+    const members = new Int32Array(nodes.length);
+    const ends: number[] = [];
+    const open: number[] = [];
+    const path: number[] = [];
+    let [entered, done] = [0, 0];
+    const enter = (node: number): void => {
+      index[node] = low[node] = ++entered;
+      nextEdge[node] = first[node]!;
+      open.push(node);
+      path.push(node);
+    };
+    for (const node of nodes) index[node] = 0;
+    for (const root of nodes) {
+      if (index[root] === 0) enter(root);
+      while (path.length > 0) {
+        const node = path[path.length - 1]!;
+        const edge = nextEdge[node]!++;
+        if (edge < first[node + 1]!) {
+          const target = to[edge]!;
+          if (index[target] === DONE || !passes(node, edge)) continue;
+          if (index[target] === 0) enter(target);
+          else low[node] = Math.min(low[node]!, index[target]!);
+          continue;
+        }
+        path.pop();
+        if (low[node] !== index[node]) {
+          const parent = path[path.length - 1]!;
+          low[parent] = Math.min(low[parent]!, low[node]!);
+          continue;
+        }
+        while (index[node] !== DONE) {
+          const member = open.pop()!;
+          index[member] = DONE;
+          members[done++] = member;
+        }
+        ends.push(done);
+      }
+    }
+    return { members, ends };
+  }
+}

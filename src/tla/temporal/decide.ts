@@ -1,0 +1,93 @@
+/**
+ * Decides whether every run of a graph that satisfies the specification's fairness satisfies a property. A counterexample is
+ * judged once more before it is returned: by the definition of each formula, with nothing that was remembered.
+ */
+import type { Decide, EndlessPath, StateGraph } from "../../spec/dialect.ts";
+import { UnsupportedError } from "../../spec/errors.ts";
+import type { Place } from "../errors.ts";
+import { type Lasso, runSatisfying } from "./fair-cycle.ts";
+import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";
+import { TooLarge } from "./tableau.ts";
+import { Truths } from "./truths.ts";
+
+/** The conjuncts of a specification besides Init and [][Next]_v. */
+export interface Assumed {
+  readonly fairness: readonly Fairness[];
+  readonly others: readonly Formula[];
+}
+
+/** A conjunct of a property. */
+export interface Claim {
+  readonly formula: Formula;
+  readonly place: Place;
+  /** Tells it from the other conjuncts, in a sentence; may be empty. */
+  readonly message: string;
+}
+
+export function decider({ fairness, others }: Assumed, claims: readonly Claim[]): Decide {
+  const assumed = and([...fairness.map(fair), ...others]);
+  return (graph) => {
+    const truths = new Truths(graph);
+    let best: EndlessPath | null = null;
+    for (const { formula, place, message } of claims) {
+      const lasso = search(and([assumed, not(formula)]), graph, truths, place);
+      if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
+      const run = new Run(graph, lasso);
+      if (!run.satisfies(assumed) || run.satisfies(formula)) throw new Error("a run that should violate a temporal formula does not");
+      best = { ...lasso, message, fair: run.whyFair(fairness) };
+    }
+    if (best !== null) return best;
+    // Actions of Next can always be taken in turns, unless a constraint refuses their steps.
+    const hasFairRun =
+      others.length === 0 && fairness.every(({ taken }) => taken.shortcut !== undefined) && !graph.standsFor.includes(-1);
+    return hasFairRun || search(assumed, graph, truths, claims[0]!.place) !== null ? "holds" : "vacuous";
+  };
+}
+
+function search(formula: Formula, graph: StateGraph, truths: Truths, place: Place): Lasso | null {
+  try {
+    return runSatisfying(formula, graph, truths);
+  } catch (error) {
+    if (!(error instanceof TooLarge)) throw error;
+    throw new UnsupportedError("this temporal formula has too many cases to be decided; quantify over a smaller set", place);
+  }
+}
+
+class Run {
+  readonly #graph: StateGraph;
+  readonly #loopTo: number;
+  readonly #stutters: boolean;
+  /** The states before and after each step. */
+  readonly #steps: [number, number][] = [];
+
+  constructor(graph: StateGraph, { start, steps, loopTo }: Lasso) {
+    this.#graph = graph;
+    this.#loopTo = loopTo;
+    this.#stutters = loopTo === steps.length;
+    let state = start;
+    for (const step of steps) {
+      this.#steps.push([state, graph.made[step]!]);
+      state = graph.standsFor[graph.made[step]!]!;
+    }
+    if (this.#stutters) this.#steps.push([state, state]);
+    if (state !== this.#steps[loopTo]![0]) throw new Error("the loop of a counterexample does not close");
+  }
+
+  readonly #isTrue = ({ test }: Atom, at: number): boolean => this.#graph.ask(test, ...this.#steps[at]!);
+
+  satisfies(formula: Formula): boolean {
+    return truthAlong(formula, this.#steps.length, this.#loopTo, this.#isTrue)(0);
+  }
+
+  whyFair(fairness: readonly Fairness[]): EndlessPath["fair"] {
+    if (this.#stutters) return [];
+    const loop = [...this.#steps.keys()].slice(this.#loopTo);
+    return fairness.map(({ name, strength, enabled, taken }) => {
+      const takenAt = loop.find((at) => this.#isTrue(taken, at));
+      if (takenAt !== undefined) return { name, strength, takenAt: takenAt + 1, impossibleAt: null };
+      const disabled = loop.filter((at) => !this.#isTrue(enabled, at));
+      const never = disabled.length === loop.length ? { isNeverPossible: true as const } : {};
+      return { name, strength, takenAt: null, impossibleAt: disabled[0]!, ...never };
+    });
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * Finds a run of a graph that satisfies a formula: a way to a cycle of the product with the formula's tableau.
+ *
+ * A cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every []<>p that any
+ * of its cycles does. If it fails for lack of a <>[]p, the edges without p are taken away, and the components of the rest are
+ * looked at. Where that <>[]p is one of several alternatives, the others are tried as well.
+ */
+import type { EndlessPath, StateGraph } from "../../spec/dialect.ts";
+import { Components, type EdgeTest } from "./components.ts";
+import { and, coreOf, type Formula, isLimit } from "./formula.ts";
+import { type Product, productOf } from "./product.ts";
+import { Tableau } from "./tableau.ts";
+import type { Truths } from "./truths.ts";
+
+export type Lasso = Pick<EndlessPath, "start" | "steps" | "loopTo">;
+
+/** Returns a run with a shortest way to its cycle, without stuttering steps; null if no run satisfies the formula. */
+export function runSatisfying(formula: Formula, graph: StateGraph, truths: Truths): Lasso | null {
+  return new CycleSearch(formula, graph, truths).find();
+}
+
+/** A part of the product: nodes in ascending order, and the edges among them that pass a test. */
+interface Region {
+  readonly nodes: Int32Array;
+  readonly passes: EdgeTest;
+}
+
+/**
+ * What a condition needs of a component: null if no cycle of it will do. Otherwise `visits` are the []<>p that a cycle must
+ * satisfy, `forced` the <>[]p that are false and needed, and `choice` a false one that may help, or null if the condition holds.
+ */
+type Need = {
+  readonly visits: readonly Formula[];
+  readonly forced: readonly Formula[];
+  readonly choice: Formula | null;
+} | null;
+
+const MET = { visits: [], forced: [], choice: null } as const;
+
+class CycleSearch {
+  readonly #graph: StateGraph;
+  readonly #truths: Truths;
+  readonly #tableau: Tableau;
+  readonly #product: Product;
+  readonly #components: Components;
+  /** By state of the tableau. A run never loses a condition, so all nodes of a component have the same one. */
+  readonly #duties: readonly { readonly condition: Formula; readonly promises: readonly EdgeTest[] }[];
+  /** By node: equal to `#stamp` within the component at hand. */
+  readonly #marks: Int32Array;
+  #stamp = 0;
+  #best: (Region & { readonly goals: readonly EdgeTest[] }) | null = null;
+
+  constructor(formula: Formula, graph: StateGraph, truths: Truths) {
+    this.#graph = graph;
+    this.#truths = truths;
+    this.#tableau = new Tableau(formula);
+    this.#product = productOf(graph, this.#tableau, truths);
+    this.#components = new Components(this.#product);
+    this.#marks = new Int32Array(this.#product.state.length);
+    const { moves, duties } = this.#tableau;
+    const { move } = this.#product;
+    this.#duties = duties.map((all) => ({
+      condition: and(all.filter(isLimit)),
+      promises: all
+        .filter((duty) => duty.op === "eventually" && !isLimit(duty))
+        .map((duty) => (_: number, edge: number) => !moves[move[edge]!]!.postponed.includes(duty)),
+    }));
+  }
+
+  find(): Lasso | null {
+    const { state, parent, reachedBy, step } = this.#product;
+    this.#split({ nodes: state.map((_, node) => node), passes: () => true }, []);
+    const best = this.#best;
+    if (best === null) return null;
+    const way: number[] = [];
+    let node = best.nodes[0]!;
+    for (; parent[node]! >= 0; node = parent[node]!) way.push(reachedBy[node]!);
+    const isChange = (one: number): boolean => this.#graph.by[one]! >= 0;
+    const before = way.reverse().filter(isChange);
+    const loop = this.#loop(best, best.goals).map((edge) => step[edge]!);
+    return { start: state[node]!, steps: before.concat(loop.filter(isChange)), loopTo: before.length };
+  }
+
+  /** `givenUp`: formulas <>[]p whose cycles have been looked at. */
+  #split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
+    for (const component of this.#components.of(nodes, passes)) this.#judge({ nodes: component, passes }, givenUp);
+  }
+
+  #judge(region: Region, givenUp: readonly Formula[]): void {
+    const { nodes, passes } = region;
+    if (this.#best !== null && this.#best.nodes[0]! <= nodes[0]!) return;
+    this.#graph.heed();
+    this.#mark(nodes);
+    const { condition, promises } = this.#duties[this.#product.duties[nodes[0]!]!]!;
+    if (!this.#has(region, passes) || !promises.every((kept) => this.#has(region, kept))) return;
+    const need = this.#needOf(condition, region, givenUp);
+    if (need === null) return;
+    const { visits, forced, choice } = need;
+    if (choice === null) {
+      this.#best = { ...region, goals: [passes, ...promises, ...visits.map((one) => this.#testOf(one))] };
+      return;
+    }
+    const tests = [passes, ...(forced.length > 0 ? forced : [choice]).map((one) => this.#testOf(one))];
+    this.#split({ nodes, passes: (node, edge) => tests.every((test) => test(node, edge)) }, givenUp);
+    if (forced.length === 0) this.#judge(region, [...givenUp, choice]);
+  }
+
+  #needOf(condition: Formula, region: Region, givenUp: readonly Formula[]): Need {
+    if (!("of" in condition)) {
+      const test = this.#testOf(condition);
+      if (givenUp.includes(condition) || !this.#has(region, test)) return null;
+      if (condition.op === "always") return { ...MET, visits: [condition] };
+      const isBroken = this.#has(region, (node, edge) => !test(node, edge));
+      return isBroken ? { visits: [], forced: [condition], choice: condition } : MET;
+    }
+    const needs: NonNullable<Need>[] = [];
+    for (const one of condition.of) {
+      const need = this.#needOf(one, region, givenUp);
+      if (condition.op === "and" ? need === null : need?.choice === null) return need;
+      if (need !== null) needs.push(need);
+    }
+    if (condition.op === "or") return needs.length <= 1 ? (needs[0] ?? null) : { ...needs[0]!, forced: [] };
+    return {
+      visits: needs.flatMap(({ visits }) => visits),
+      forced: needs.flatMap(({ forced }) => forced),
+      choice: needs.find(({ choice }) => choice !== null)?.choice ?? null,
+    };
+  }
+
+  /** Returns the test for the p of []<>p or <>[]p. */
+  #testOf(limit: Formula): EdgeTest {
+    const { state, step } = this.#product;
+    const truth = this.#truths.of(coreOf(limit));
+    return (node, edge) => truth(state[node]!, step[edge]!);
+  }
+
+  #mark(nodes: Int32Array): void {
+    this.#stamp++;
+    for (const node of nodes) this.#marks[node] = this.#stamp;
+  }
+
+  /** Whether an edge of the marked region passes a test. */
+  #has({ nodes, passes }: Region, test: EdgeTest): boolean {
+    const { first, to } = this.#product;
+    for (const node of nodes)
+      for (let edge = first[node]!; edge < first[node + 1]!; edge++)
+        if (this.#marks[to[edge]!] === this.#stamp && passes(node, edge) && test(node, edge)) return true;
+    return false;
+  }
+
+  /** Returns the edges of a cycle from the first node: again and again to the nearest goal that is left, then back. */
+  #loop({ nodes, passes }: Region, goals: readonly EdgeTest[]): number[] {
+    const { to } = this.#product;
+    this.#mark(nodes);
+    const edges: number[] = [];
+    let [here, left] = [nodes[0]!, goals];
+    while (left.length > 0 || here !== nodes[0]) {
+      const isGoal: EdgeTest = (node, edge) =>
+        left.length === 0 ? to[edge] === nodes[0] : left.some((goal) => goal(node, edge));
+      for (const edge of this.#wayTo(here, passes, isGoal)) {
+        left = left.filter((goal) => !goal(here, edge));
+        edges.push(edge);
+        here = to[edge]!;
+      }
+    }
+    return edges;
+  }
+
+  #wayTo(start: number, passes: EdgeTest, isGoal: EdgeTest): number[] {
+    const { first, to } = this.#product;
+    const [cameFrom, cameBy] = [new Int32Array(first.length).fill(-1), new Int32Array(first.length)];
+    cameFrom[start] = start;
+    const queue = [start];
+    for (const node of queue)
+      for (let edge = first[node]!; edge < first[node + 1]!; edge++) {
+        const target = to[edge]!;
+        if (this.#marks[target] !== this.#stamp || !passes(node, edge)) continue;
+        if (isGoal(node, edge)) {
+          const way = [edge];
+          for (let at = node; at !== start; at = cameFrom[at]!) way.push(cameBy[at]!);
+          return way.reverse();
+        }
+        if (cameFrom[target]! >= 0) continue;
+        cameFrom[target] = node;
+        cameBy[target] = edge;
+        queue.push(target);
+      }
+    throw new Error("the loop of a counterexample does not close");
+  }
+}

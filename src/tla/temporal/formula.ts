@@ -1,0 +1,120 @@
+/**
+ * Temporal formulas, with negations on the atoms alone. A formula is true or false of a sequence of steps; an atom speaks of
+ * the first step, or of the state before it. Every atom about a step has the form <<A>>_v, so stuttering makes it false.
+ */
+import type { StateGraph, StepTest } from "../../spec/dialect.ts";
+
+export interface Atom {
+  readonly isStep: boolean;
+  readonly test: StepTest;
+  /** Set for <<A>>_v and ENABLED <<A>>_v if A consists of actions of Next: the steps of the graph then have the answer. */
+  readonly shortcut?: Shortcut;
+}
+
+export interface Shortcut {
+  readonly isOfAction: (instance: StateGraph["instances"][number]) => boolean;
+  /** The locations of v if it is a tuple of variables; else the atom that says that it changes. */
+  readonly changes: readonly number[] | Atom;
+}
+
+export type Formula =
+  | { readonly op: "atom"; readonly atom: Atom; readonly is: boolean }
+  | { readonly op: "and"; readonly of: readonly Formula[] }
+  | { readonly op: "or"; readonly of: readonly Formula[] }
+  | { readonly op: "always"; readonly body: Formula }
+  | { readonly op: "eventually"; readonly body: Formula };
+
+/** WF or SF of an action. */
+export interface Fairness {
+  readonly name: string;
+  readonly strength: "weak" | "strong";
+  readonly enabled: Atom;
+  readonly taken: Atom;
+}
+
+export function holds(atom: Atom): Formula {
+  return { op: "atom", atom, is: true };
+}
+
+export function and(all: readonly Formula[]): Formula {
+  return junction("and", all);
+}
+
+export function or(all: readonly Formula[]): Formula {
+  return junction("or", all);
+}
+
+function junction(op: "and" | "or", all: readonly Formula[]): Formula {
+  const of = all.flatMap((one) => (one.op === op ? one.of : [one]));
+  return of.length === 1 ? of[0]! : { op, of };
+}
+
+export function always(body: Formula): Formula {
+  if (body.op === "always" || isLimit(body)) return body;
+  return body.op === "and" && !isNow(body) ? and(body.of.map(always)) : { op: "always", body };
+}
+
+export function eventually(body: Formula): Formula {
+  if (body.op === "eventually" || isLimit(body)) return body;
+  return body.op === "or" && !isNow(body) ? or(body.of.map(eventually)) : { op: "eventually", body };
+}
+
+export function not(formula: Formula): Formula {
+  switch (formula.op) {
+    case "atom":
+      return { ...formula, is: !formula.is };
+    case "and":
+      return or(formula.of.map(not));
+    case "or":
+      return and(formula.of.map(not));
+    case "always":
+      return eventually(not(formula.body));
+    case "eventually":
+      return always(not(formula.body));
+  }
+}
+
+export function fair({ strength, enabled, taken }: Fairness): Formula {
+  const disabled = not(holds(enabled));
+  return strength === "weak"
+    ? always(eventually(or([disabled, holds(taken)])))
+    : or([always(eventually(holds(taken))), eventually(always(disabled))]);
+}
+
+/** Whether the first step decides a formula. */
+export function isNow(formula: Formula): boolean {
+  return "of" in formula ? formula.of.every(isNow) : formula.op === "atom";
+}
+
+/** Whether the set of steps that a run takes infinitely often decides a formula: it is made of []<>p and <>[]p. */
+export function isLimit(formula: Formula): boolean {
+  if ("of" in formula) return formula.of.every(isLimit);
+  return "body" in formula && "body" in formula.body && formula.op !== formula.body.op && isNow(formula.body.body);
+}
+
+/** Returns the p of []<>p or <>[]p. */
+export function coreOf(formula: Formula): Formula {
+  return "body" in formula ? coreOf(formula.body) : formula;
+}
+
+/** Evaluates a formula by its definition, at each position of a run that returns from its last position to `loopTo`. */
+export function truthAlong(formula: Formula, length: number, loopTo: number, isTrue: (atom: Atom, at: number) => boolean): (at: number) => boolean {
+  if (formula.op === "atom") return (at) => isTrue(formula.atom, at) === formula.is;
+  if ("of" in formula) {
+    const all = formula.of.map((one) => truthAlong(one, length, loopTo, isTrue));
+    return formula.op === "and" ? (at) => all.every((one) => one(at)) : (at) => all.some((one) => one(at));
+  }
+  const body = truthAlong(formula.body, length, loopTo, isTrue);
+  const sought = formula.op === "eventually";
+  // The last position at which the body may have the value that is sought.
+  let last = length - 1;
+  let isFound = false;
+  return (at) => {
+    const from = Math.min(at, loopTo);
+    while (!isFound && last >= from) {
+      isFound = body(last) === sought;
+      if (!isFound) last--;
+    }
+    return last >= from === sought;
+  };
+}

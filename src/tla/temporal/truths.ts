@@ -1,0 +1,112 @@
+/**
+ * The values of atoms on the states and steps of a graph. An atom is evaluated when it is first asked for, and its answer is
+ * remembered under the parts that it read.
+ */
+import type { StateGraph } from "../../spec/dialect.ts";
+import type { Atom, Formula, Shortcut } from "./formula.ts";
+
+/** Whether something is true of a step, which begins in that state. */
+export type Truth = (state: number, step: number) => boolean;
+
+/** A decision tree. `read` is twice a location, plus 1 for the state after the step. */
+type Tree = boolean | { readonly read: number; readonly next: Map<number, Tree> };
+
+/** Nodes of all decision trees together. */
+const NODES_MAX = 400_000;
+
+/** How often a shortcut is compared with its atom's definition, for each of the two answers. */
+const COMPARED = 4;
+
+export class Truths {
+  readonly #graph: StateGraph;
+  readonly #known = new Map<Formula | Atom, Truth>();
+  #nodeCount = 0;
+
+  constructor(graph: StateGraph) {
+    this.#graph = graph;
+  }
+
+  /** Takes a formula without temporal operators. */
+  of(asked: Formula | Atom): Truth {
+    let truth = this.#known.get(asked);
+    if (truth === undefined) {
+      truth = "op" in asked ? this.#ofFormula(asked) : this.#ofAtom(asked);
+      this.#known.set(asked, truth);
+    }
+    return truth;
+  }
+
+  #ofFormula(formula: Formula): Truth {
+    if ("body" in formula) throw new Error("a temporal formula is asked of one step");
+    if (formula.op === "atom") {
+      const truth = this.of(formula.atom);
+      return formula.is ? truth : (state, step) => !truth(state, step);
+    }
+    const all = formula.of.map((one) => this.of(one));
+    const decisive = formula.op === "or";
+    return (state, step) => {
+      for (const one of all) if (one(state, step) === decisive) return decisive;
+      return !decisive;
+    };
+  }
+
+  #ofAtom(atom: Atom): Truth {
+    const { by, standsFor } = this.#graph;
+    const { isStep, shortcut } = atom;
+    const compute = shortcut === undefined ? this.#remembering(atom) : this.#bySteps(atom, shortcut);
+    const known = new Uint8Array(isStep ? by.length : standsFor.length);
+    return (state, step) => {
+      if (isStep && by[step]! < 0) return false;
+      const at = isStep ? step : state;
+      known[at] ||= compute(state, step) ? 2 : 1;
+      return known[at] === 2;
+    };
+  }
+
+  /** A step of another action is a step of A, too, if A can make the same state. */
+  #bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
+    const { first, made, by, instances, partAt, ask } = this.#graph;
+    const isOwn = instances.map(isOfAction);
+    const isChange: Truth =
+      "test" in changes
+        ? this.of(changes)
+        : (state, step) => changes.some((location) => partAt(state, location) !== partAt(made[step]!, location));
+    const compared = [0, 0];
+    return (state, step) => {
+      let answer = false;
+      for (let other = first[state]! + 1; other < first[state + 1]! && !answer; other++)
+        answer = isOwn[by[other]!]! && (!isStep || made[other] === made[step]) && isChange(state, other);
+      if (compared[Number(answer)]!++ < COMPARED && ask(test, state, made[step]!) !== answer)
+        throw new Error("the steps of a fair action disagree with its definition");
+      return answer;
+    };
+  }
+
+  #remembering({ test }: Atom): Truth {
+    const { made, partAt, ask } = this.#graph;
+    const root = new Map<number, Tree>();
+    return (state, step) => {
+      const after = made[step]!;
+      const found = (read: number): number => partAt(read & 1 ? after : state, read >> 1);
+      let node = root.get(0);
+      while (typeof node === "object") node = node.next.get(found(node.read));
+      if (node !== undefined) return node;
+      if (this.#nodeCount > NODES_MAX) return ask(test, state, after);
+      const reads = new Set<number>();
+      const answer = ask(test, state, after, (location, side) => reads.add(2 * location + side));
+      let [edges, key] = [root, 0];
+      for (const read of reads) {
+        if (!edges.has(key)) {
+          edges.set(key, { read, next: new Map() });
+          this.#nodeCount++;
+        }
+        const next = edges.get(key)!;
+        if (typeof next !== "object" || next.read !== read) throw new Error("a formula reads different parts of equal states");
+        [edges, key] = [next.next, found(read)];
+      }
+      edges.set(key, answer);
+      this.#nodeCount++;
+      return answer;
+    };
+  }
+}
