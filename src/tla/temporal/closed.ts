@@ -1,0 +1,50 @@
+/** Takes apart terms that have no free names, as the formulas of a configuration are. */
+import type { Program } from "../program.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { substitute, unfolded } from "../terms/substitute.ts";
+import { isOperation, type Local, literal, type Term, type TermOf, type Variable } from "../terms/term.ts";
+import { textOf } from "../values/text.ts";
+import { FiniteSet, Mapping, type Value } from "../values/value.ts";
+import { TlaError } from "../errors.ts";
+
+/** The body of a quantifier for some values of its names. */
+export interface Case {
+  readonly term: Term;
+  /** `i = n1`, for each name. */
+  readonly given: readonly string[];
+}
+
+/** Returns the cases of \A or \E; null unless its sets are constant. */
+export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): Case[] | null {
+  let rows: (readonly [Local, Value])[][] = [[]];
+  for (const { locals, isTuple, set } of bounds) {
+    if (set === null || levelOf(set) !== LEVEL.constant) return null;
+    rows = rows.flatMap((row) => {
+      const range = program.constant(withValues(set, row));
+      if (!(range instanceof FiniteSet)) throw new TlaError("meaning", set.place, `${textOf(range)} is no set`);
+      return range.members.map((member) => {
+        const values = !isTuple ? [member] : member instanceof Mapping && member.keys === null ? member.values : [];
+        if (values.length !== locals.length)
+          throw new TlaError("meaning", set.place, `${textOf(member)} is no tuple of ${locals.length} values`);
+        return [...row, ...locals.map((local, at) => [local, values[at]!] as const)];
+      });
+    });
+  }
+  return rows.map((row) => ({
+    term: withValues(body, row),
+    given: row.map(([{ name }, value]) => `${name} = ${textOf(value)}`),
+  }));
+}
+
+export function withValues(term: Term, values: readonly (readonly [Local, Value])[]): Term {
+  return substitute(term, new Map(values.map(([local, value]) => [local, literal(value, term.place)])));
+}
+
+/** Returns the variables of a term that is a variable, or a tuple of such terms; else null. */
+export function variablesOf(given: Term): Variable[] | null {
+  const term = unfolded(given);
+  if (term.kind === "variable") return [term.variable];
+  if (!isOperation(term, "tuple")) return null;
+  const all = term.args.map(variablesOf);
+  return all.every((some) => some !== null) ? all.flat() : null;
+}

@@ -1,0 +1,110 @@
+/**
+ * Declares the formulas under PROPERTY. As in TLC, the conjuncts that speak of initial states, of all states ([]P) and of all
+ * steps ([][A]_v) are checked during the search, without regard to fairness. The others are decided afterwards.
+ */
+import { placing } from "../../spec/call-site.ts";
+import type { PropertyDefinition } from "../../spec/definitions.ts";
+import { UnsupportedError } from "../../spec/errors.ts";
+import { type Place, TlaError, unsupported } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import type { Named } from "../program.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { isOperation, operation, type Term } from "../terms/term.ts";
+import type { Case } from "./closed.ts";
+import { type Assumed, decider } from "./decide.ts";
+import type { Fairness, Formula } from "./formula.ts";
+import { FormulaReader } from "./read-formula.ts";
+
+/** The name of a property while it is declared: a model refuses a name that it has. */
+const UNNAMED = "#part";
+
+export function declareProperties(tla: TlaModel): void {
+  const { program, model } = tla;
+  const declaring = new Declaring(tla);
+  for (const property of program.properties) {
+    const count = model.properties.length;
+    try {
+      declaring.declare(property);
+    } catch (error) {
+      if (!(error instanceof TlaError) || error.refusal !== "unsupported") throw error;
+      model.properties.length = count;
+      declaring.refuse(property, error);
+    }
+  }
+  for (const one of program.postconditions) declaring.refuse(one, unsupported(one.place, "POSTCONDITION"));
+}
+
+class Declaring {
+  readonly #tla: TlaModel;
+  readonly #reader: FormulaReader;
+  #assumed: Assumed | null = null;
+
+  constructor(tla: TlaModel) {
+    this.#tla = tla;
+    this.#reader = new FormulaReader(tla);
+  }
+
+  declare(property: Named): void {
+    const { place } = property;
+    const tla = this.#tla;
+    const [initial, states, steps]: [Term[], Term[], Term[]] = [[], [], []];
+    const others: Case[] = [];
+    const conjuncts = this.#reader.conjunctsOf(property.term);
+    for (const conjunct of conjuncts) {
+      const { term } = conjunct;
+      const body = isOperation(term, "[]") ? term.args[0]! : null;
+      if (levelOf(term) <= LEVEL.state) initial.push(term);
+      else if (body !== null && levelOf(body) <= LEVEL.state) states.push(body);
+      else if (body !== null && isOperation(unfolded(body), "[A]_v")) steps.push(unfolded(body));
+      else others.push(conjunct);
+    }
+    const invariant = (all: readonly Term[]) => () => tla.invariant(UNNAMED, operation("and", all, place), place);
+    if (initial.length > 0 || conjuncts.length === 0) this.#add(property, { isInitial: true }, invariant(initial));
+    if (states.length > 0) this.#add(property, {}, invariant(states));
+    if (steps.length > 0) {
+      const test = tla.stepPredicate(operation("and", steps.map(stutteringFirst), place));
+      this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, (before, after) => test(before, after)));
+    }
+    if (others.length === 0) return;
+    const claims = others.map(({ term, given }) => ({
+      formula: this.#reader.formulaOf(term),
+      place: term.place,
+      message: conjuncts.length === 1 ? "" : conjunctText(term.place, given),
+    }));
+    this.#assumed ??= this.#readAssumed();
+    this.#add(property, { kind: "temporal", decide: decider(this.#assumed, claims) });
+  }
+
+  refuse(property: Named, { message, place }: TlaError): void {
+    this.#add(property, { kind: "temporal", refusal: new UnsupportedError(message, place) });
+  }
+
+  #add({ name, place }: Named, fields: Partial<PropertyDefinition>, declare = (): void => this.#tla.model.invariant(UNNAMED, () => true)): void {
+    const { properties } = this.#tla.model;
+    const count = properties.length;
+    placing(place, declare);
+    for (let at = count; at < properties.length; at++) properties[at] = { ...properties[at]!, name, ...fields };
+  }
+
+  #readAssumed(): Assumed {
+    const [fairness, others]: [Fairness[], Formula[]] = [[], []];
+    for (const conjunct of this.#tla.program.temporal.flatMap((term) => this.#reader.conjunctsOf(term))) {
+      const fair = this.#reader.fairnessOf(conjunct);
+      if (fair === null) others.push(this.#reader.formulaOf(conjunct.term));
+      else fairness.push(fair);
+    }
+    return { fairness, others };
+  }
+}
+
+/** Returns [A]_v so that A is evaluated only where v changes: most steps of a refinement leave v as it is. */
+function stutteringFirst(term: Term): Term {
+  if (!isOperation(term, "[A]_v")) return term;
+  return operation("or", [operation("UNCHANGED", [term.args[1]!], term.place), term.args[0]!], term.place);
+}
+
+function conjunctText({ file, line, column }: Place, given: readonly string[]): string {
+  const module = file.replace(/^.*[\\/]/, "");
+  return `The run violates the conjunct at ${module}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
+}

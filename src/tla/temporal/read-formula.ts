@@ -1,0 +1,129 @@
+/** Turns terms into temporal formulas. Throws a TlaError, with construct and place, for one that cannot be decided. */
+import { TlaError, unsupported } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
+import { textOf } from "../values/text.ts";
+import { type Case, casesOf, variablesOf } from "./closed.ts";
+import { type Atom, always, and, eventually, type Fairness, type Formula, fair, holds, not, or, type Shortcut } from "./formula.ts";
+import { locationsOf } from "./locations.ts";
+import { Subactions } from "./subactions.ts";
+
+export class FormulaReader {
+  readonly #tla: TlaModel;
+  #subactions: Subactions | null = null;
+
+  constructor(tla: TlaModel) {
+    this.#tla = tla;
+  }
+
+  /** Returns the conjuncts of a formula, also those under \A and under a constant condition. */
+  conjunctsOf(whole: Term, given: readonly string[] = []): Case[] {
+    if (levelOf(whole) !== LEVEL.temporal) return [{ term: whole, given }];
+    const term = this.#chosen(whole);
+    if (isOperation(term, "and")) return term.args.flatMap((one) => this.conjunctsOf(one, given));
+    if (term.kind !== "binder" || term.binder !== "\\A" || levelOf(term) !== LEVEL.temporal) return [{ term, given }];
+    return this.#casesOf(term).flatMap((one) => this.conjunctsOf(one.term, [...given, ...one.given]));
+  }
+
+  /** Unfolds a term, and takes the branch that a constant condition chooses. */
+  #chosen(whole: Term): Term {
+    const term = unfolded(whole);
+    if (!isOperation(term, "if") && !isOperation(term, "=>")) return term;
+    const [condition, then, otherwise = literal(true, term.place)] = term.args;
+    if (levelOf(condition!) !== LEVEL.constant) return term;
+    return this.#chosen(this.#isTrue(condition!) ? then! : otherwise);
+  }
+
+  #isTrue(term: Term): boolean {
+    const value = this.#tla.program.constant(term);
+    if (typeof value === "boolean") return value;
+    throw new TlaError("meaning", term.place, `${textOf(value)} is neither TRUE nor FALSE`);
+  }
+
+  #casesOf(term: TermOf<"binder">): Case[] {
+    const cases = casesOf(term, this.#tla.program);
+    if (cases !== null) return cases;
+    throw unsupported(term.place, `${term.binder} of a temporal formula over a set that is not constant`);
+  }
+
+  formulaOf(whole: Term): Formula {
+    const term = levelOf(whole) === LEVEL.temporal ? this.#chosen(whole) : whole;
+    if (levelOf(term) <= LEVEL.state) return holds(this.#stateAtom(term));
+    if (levelOf(term) === LEVEL.action)
+      throw unsupported(term.place, "an action in a temporal formula, other than in [][A]_v or <><<A>>_v,");
+    if (term.kind === "operator") return this.#ofOperator(term);
+    if (term.kind === "unsupported") throw unsupported(term.place, term.construct, term.remedy);
+    if (term.kind !== "binder")
+      throw unsupported(term.place, term.kind === "call" ? `the recursive temporal operator ${term.definition.name}` : "a temporal formula within a value");
+    if (term.binder !== "\\A" && term.binder !== "\\E") throw unsupported(term.place, `${term.binder} of a temporal formula`);
+    return (term.binder === "\\A" ? and : or)(this.#casesOf(term).map((one) => this.formulaOf(one.term)));
+  }
+
+  #ofOperator(term: TermOf<"operator">): Formula {
+    const { operator, args, place } = term;
+    if (operator === "WF" || operator === "SF") return fair(this.fairnessOf({ term, given: [] })!);
+    if (operator === "[]" || operator === "<>") {
+      const body = unfolded(args[0]!);
+      if (operator === "<>")
+        return eventually(isOperation(body, "<<A>>_v") ? holds(this.#stepAtom(body.args[0]!, body.args[1]!)) : this.formulaOf(args[0]!));
+      if (!isOperation(body, "[A]_v")) return always(this.formulaOf(args[0]!));
+      return always(not(holds(this.#stepAtom(operation("~", [body.args[0]!], place), body.args[1]!))));
+    }
+    const connect = CONNECTIVES[operator];
+    if (connect === undefined) throw unsupported(place, `${operator === "case" ? "CASE" : operator} of temporal formulas`);
+    return connect(...args.map((one) => this.formulaOf(one)));
+  }
+
+  /** Returns null unless the term is WF or SF. */
+  fairnessOf({ term, given }: Case): Fairness | null {
+    if (!isOperation(term, "WF") && !isOperation(term, "SF")) return null;
+    const { place, operator } = term;
+    const [action, subscript, ofInstance] = term.args as readonly [Term, Term, Term?];
+    const taken = this.#stepAtom(action, subscript);
+    const { shortcut } = taken;
+    const enabled = this.#stateAtom(ofInstance ?? operation("ENABLED", [operation("<<A>>_v", [action, subscript], place)], place));
+    return {
+      name: this.#nameOf(action) ?? `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
+      strength: operator === "WF" ? "weak" : "strong",
+      enabled: shortcut === undefined ? enabled : { ...enabled, shortcut },
+      taken,
+    };
+  }
+
+  #nameOf(action: Term): string | null {
+    if (action.kind !== "call") return null;
+    const args = action.args.map((one) => unfolded(one));
+    if (!args.every((one) => one.kind === "value")) return null;
+    return action.definition.name + (args.length === 0 ? "" : `(${args.map(({ value }) => textOf(value)).join(", ")})`);
+  }
+
+  #stateAtom(term: Term): Atom {
+    const test = this.#tla.statePredicate(term);
+    return { isStep: false, test: (state) => test(state) };
+  }
+
+  /** Returns the atom for <<action>>_subscript. */
+  #stepAtom(action: Term, subscript: Term): Atom {
+    const { place } = action;
+    const change = operation("~", [operation("UNCHANGED", [subscript], place)], place);
+    const test = this.#tla.stepPredicate(operation("and", [change, action], place));
+    this.#subactions ??= new Subactions(this.#tla);
+    const isOfAction = this.#subactions.instancesOf(action);
+    if (isOfAction === null) return { isStep: true, test };
+    const variables = variablesOf(subscript);
+    const changes: Shortcut["changes"] = (variables && locationsOf(this.#tla, variables)) ?? { isStep: true, test: this.#tla.stepPredicate(change) };
+    return { isStep: true, test, shortcut: { isOfAction, changes } };
+  }
+}
+
+const CONNECTIVES: Readonly<Partial<Record<TermOf<"operator">["operator"], (...args: Formula[]) => Formula>>> = {
+  and: (...all) => and(all),
+  or: (...all) => or(all),
+  "~": not,
+  "=>": (a, b) => or([not(a), b]),
+  "<=>": (a, b) => or([and([a, b]), and([not(a), not(b)])]),
+  if: (condition, a, b) => or([and([condition, a]), and([not(condition), b])]),
+  "~>": (a, b) => always(or([not(a), eventually(b)])),
+};

@@ -1,0 +1,70 @@
+/** Numbers terms so that copies of a term, as substitution makes them, have one number. Terms with one number mean the same. */
+import { childrenOf, type Definition, type Local, localsOf, type Term } from "../terms/term.ts";
+import { textOf } from "../values/text.ts";
+
+export class TermNumbers {
+  readonly #numbers = new Map<unknown, number>();
+  readonly #known = new Map<Term | Definition, number>();
+  /** A bound name is known by its text and the place that binds it. */
+  readonly #names = new Map<Local, string>();
+
+  of(term: Term): number {
+    if (term.kind === "let") return this.of(term.body);
+    if (term.kind === "local" && term.local.meaning !== null) return this.of(term.local.meaning);
+    let number = this.#known.get(term);
+    if (number === undefined) {
+      const names = this.#bind(localsOf(term), term.place);
+      const children = childrenOf(term).map((child) => this.of(child));
+      number = this.#numberOf(JSON.stringify([term.kind, this.#headOf(term), names, children]));
+      this.#known.set(term, number);
+    }
+    return number;
+  }
+
+  #numberOf(key: unknown): number {
+    if (!this.#numbers.has(key)) this.#numbers.set(key, this.#numbers.size);
+    return this.#numbers.get(key)!;
+  }
+
+  #bind(locals: readonly Local[], { file, line, column }: Term["place"]): string[] {
+    return locals.map((local, at) => {
+      const name = `${local.name} ${at} ${this.#numberOf(file)}:${line}:${column}`;
+      this.#names.set(local, name);
+      return name;
+    });
+  }
+
+  #headOf(term: Term): unknown {
+    switch (term.kind) {
+      case "value":
+        return textOf(term.value);
+      case "variable":
+        return this.#numberOf(term.variable);
+      case "local":
+        return this.#names.get(term.local) ?? this.#numberOf(term.local);
+      case "call":
+        return this.#ofDefinition(term.definition);
+      case "operator":
+        return term.operator;
+      case "native":
+        return this.#numberOf(term.native);
+      case "binder":
+        return term.binder;
+      case "lambda":
+      case "except":
+        return null;
+      default:
+        return this.#numberOf(term);
+    }
+  }
+
+  /** A recursive operator is equal to itself alone. */
+  #ofDefinition(definition: Definition): number {
+    if (!this.#known.has(definition)) {
+      this.#known.set(definition, this.#numberOf(definition));
+      const names = this.#bind(definition.parameters, definition.place);
+      this.#known.set(definition, this.#numberOf(JSON.stringify([names, this.of(definition.body)])));
+    }
+    return this.#known.get(definition)!;
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * VIEW. TLC goes on from the first state that it finds with a view, and drops the others. That loses nothing if the view only
+ * leaves out variables on which nothing else depends. This file looks whether the text of the spec shows that.
+ */
+import type { View } from "../../spec/dialect.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import type { Program } from "../program.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { childrenOf, isOperation, type Term, type TermOf, type Variable } from "../terms/term.ts";
+import { textOf } from "../values/text.ts";
+import { variablesOf } from "./closed.ts";
+import { locationsOf } from "./locations.ts";
+
+/** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */
+export function hiddenVariables({ view, variables }: Program): Variable[] | null {
+  const shown = view && variablesOf(view.term);
+  return shown && variables.filter((variable) => !shown.includes(variable));
+}
+
+/** Returns null if there is no view, or if it has all variables. */
+export function viewOf(tla: TlaModel): View | null {
+  const { view } = tla.program;
+  const hidden = hiddenVariables(tla.program);
+  if (view === null || hidden?.length === 0) return null;
+  const valueIn = tla.stateFunction(view.term);
+  return {
+    name: view.name,
+    location: view.place,
+    doubt: hidden === null ? "it is not a tuple of variables" : doubtAbout(tla, hidden),
+    hidden: hidden && locationsOf(tla, hidden),
+    keyOf: (state) => textOf(valueIn(state)),
+  };
+}
+
+function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[]): string | null {
+  const { invariants, constraints, actionConstraints, properties, temporal } = program;
+  const doubt = (reader: string, { name }: Variable): string => `${reader} depends on ${name}, which it leaves out`;
+  for (const { definitionName, term } of actions) {
+    const reads: Variable[] = [];
+    assignedBy(term, hidden, reads);
+    if (reads[0] !== undefined) return doubt(definitionName, reads[0]);
+  }
+  const fairness = properties.length === 0 ? [] : temporal.map((term) => ({ name: "fairness", term }));
+  for (const { name, term } of [...invariants, ...constraints, ...actionConstraints, ...properties, ...fairness]) {
+    const [read] = mentioned(term, hidden);
+    if (read !== undefined) return doubt(name, read);
+  }
+  return null;
+}
+
+/** Returns a term, and all that are within it or within what it uses. */
+function termsIn(term: Term): Term[] {
+  const all = new Set([term]);
+  for (const one of all) {
+    for (const child of childrenOf(one)) all.add(child);
+    if (one.kind === "call") all.add(one.definition.body);
+    if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);
+  }
+  return [...all];
+}
+
+function mentioned(term: Term, hidden: readonly Variable[]): Variable[] {
+  return termsIn(term).flatMap((one) => (one.kind === "variable" && hidden.includes(one.variable) ? [one.variable] : []));
+}
+
+/** Returns the hidden variables to which an action may give values. Adds to `reads` those that it uses for anything else. */
+function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]): Variable[] {
+  const read = (term: Term): Variable[] => {
+    reads.push(...mentioned(term, hidden));
+    return [];
+  };
+  const within = (term: Term): Variable[] => assignedBy(term, hidden, reads);
+  if (mentioned(action, hidden).length === 0) return [];
+  const term = unfolded(action);
+  if (term.kind === "binder" && term.binder === "\\E")
+    return childrenOf(term).flatMap((child) => (child === term.body ? within(child) : read(child)));
+  if (term.kind !== "operator") return read(term);
+  const { operator, args } = term;
+  switch (operator) {
+    case "and": {
+      const assigned = args.flatMap((one) => [...new Set(within(one))]);
+      // A second equation for a variable is a condition.
+      reads.push(...assigned.filter((variable, at) => assigned.indexOf(variable) !== at));
+      return assigned;
+    }
+    case "or":
+      return args.flatMap(within);
+    case "if":
+    case "case":
+      return args.flatMap((one, at) => (at % 2 === 0 && at < args.length - 1 ? read(one) : within(one)));
+    case "UNCHANGED":
+      return variablesOf(args[0]!)?.filter((variable) => hidden.includes(variable)) ?? read(term);
+    case "=":
+    case "\\in": {
+      const target = primedIn(term);
+      if (target === null || !hidden.includes(target)) return read(term);
+      const asserts = termsIn(args[1]!).some((one) => one.kind === "native" && one.native.name.startsWith("Assert"));
+      // A set may be empty.
+      if (operator === "\\in" || asserts) read(args[1]!);
+      return [target];
+    }
+    default:
+      return read(term);
+  }
+}
+
+/** Returns the x of x' = e or x' \in S; else null. */
+function primedIn({ args }: TermOf<"operator">): Variable | null {
+  const left = unfolded(args[0]!);
+  const inner = isOperation(left, "'") ? unfolded(left.args[0]!) : null;
+  return inner?.kind === "variable" ? inner.variable : null;
+}
