@@ -7,6 +7,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/check/cluster-search.test.ts",
   "test/check/load-spec.test.ts",
   "test/cli/check.test.ts",
+  "test/cli/split.test.ts",
   "test/cli/checkpoint.test.ts",
   "test/cli/ci-cache.test.ts",
   "test/cli/ci-checkpoints.test.ts",

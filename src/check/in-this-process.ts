@@ -15,7 +15,7 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "../search/result.ts";
-import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
+import { NeverLoaded, RefusedSpec } from "../search/search.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
@@ -29,6 +29,7 @@ import type { CheckedOptions } from "./options.ts";
 import type { CheckAsk } from "./prepare.ts";
 import { searchedSpec } from "./same-spec.ts";
 import { simulate } from "./simulate.ts";
+import { splitSearch } from "./split-search.ts";
 import { packageVersion } from "./version.ts";
 
 export interface FinishedRun {
@@ -56,7 +57,7 @@ export async function checkHere(
   path: string,
   options: CheckedOptions,
   hooks: SearchHooks,
-  searchWith: SearchWith = search,
+  searchWith: SearchWith = splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const { checkpoint } = options.search;
@@ -214,6 +215,7 @@ function withSourcePlaces(
       location: sourcePlace(warning.location, bundled),
     })),
     failure: failure === null ? null : placedFailure(failure, bundled),
+    ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
   };
 }
 

@@ -16,11 +16,12 @@ import { RuleError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "./decision-tree.ts";
 import { productOf } from "./instances.ts";
-import { type PartAt, type Read, Recorder } from "./observe.ts";
+import { type Read, Recorder } from "./observe.ts";
 import type { PartStore } from "./part-store.ts";
 import { PartViews } from "./part-views.ts";
 import { RenamedInstances, type Renaming, swapsOf } from "./renamings.ts";
 import { ask, finalThrew, type Question } from "./run-spec.ts";
+import { StateValues } from "./state-values.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
 import type { NamedWords } from "./store/savepoint.ts";
 
@@ -107,6 +108,7 @@ export class Checks {
     throw error;
   };
   readonly #parts: PartStore;
+  readonly #values: StateValues;
   readonly #memory: SharedMemory;
   readonly #kindCount: number;
   readonly #locationWords: number;
@@ -155,6 +157,7 @@ export class Checks {
     selected: readonly string[] | null,
   ) {
     this.#parts = parts;
+    this.#values = new StateValues(model, parts);
     this.#tree = trees.tree;
     let root = trees.firstRoot;
     this.#memory = memory;
@@ -524,7 +527,7 @@ export class Checks {
     after: Int32Array,
   ): { answer: CheckAnswer; reads: readonly Read[] } {
     const recorder = new Recorder();
-    const [from, to] = [this.#parts.observed(before), this.#parts.observed(after)];
+    const [from, to] = [this.#values.observed(before), this.#values.observed(after)];
     return { answer: ask(check.question, bound, from, to, recorder), reads: recorder.reads };
   }
 
@@ -538,10 +541,7 @@ export class Checks {
     before: Int32Array,
     after: Int32Array,
   ): CheckAnswer {
-    const at = (parts: Int32Array): PartAt => {
-      return (location) => this.#parts.valueReversed(this.#parts.kindAt[location]!, parts[location]!);
-    };
-    return ask(check.question, bound, at(before), at(after));
+    return ask(check.question, bound, this.#values.whole(before, true), this.#values.whole(after, true));
   }
 }
 

@@ -16,6 +16,7 @@ import { PartStore } from "./part-store.ts";
 import { NameTable } from "./permutation.ts";
 import { RunTree } from "./run-tree.ts";
 import { StateSpace } from "./state-space.ts";
+import type { StateValues } from "./state-values.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
 import { Transitions } from "./transitions.ts";
 
@@ -31,6 +32,7 @@ export class Engine {
   readonly model: Model;
   readonly memory: SharedMemory;
   readonly parts: PartStore;
+  readonly values: StateValues;
   readonly tree: DecisionTree;
   readonly checks: Checks;
   readonly ignored: IgnoredMessages;
@@ -91,6 +93,7 @@ export class Engine {
       worker,
       options.workers,
     );
+    this.values = this.transitions.values;
     this.findingsAt = tables + Transitions.tableWords(model);
     this.spareTables = Engine.tableWords(model);
     this.findings = new Findings(model, this.checks, memory, this.findingsAt);

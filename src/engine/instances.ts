@@ -14,8 +14,12 @@ export interface Instance {
   readonly ordinal: number;
   /** Values of the static bindings by name; for a delivery the owners of the mailbox or channel. */
   readonly bound: Readonly<Record<string, unknown>>;
-  /** Location of the mailbox or channel of a delivery, else -1. */
+  /** Location of the mailbox or channel of a delivery, or of the bucket for whose members it runs; else -1. */
   readonly location: number;
+  /** The kind and the owners of that bucket. */
+  readonly bucket?: List<unknown>;
+  /** Its ordinal in the model as it is declared, where an action has no instances for buckets. */
+  readonly declared: number;
 }
 
 export function productOf(bindings: readonly Binding[]): Record<string, unknown>[] {
@@ -28,10 +32,16 @@ export function productOf(bindings: readonly Binding[]): Record<string, unknown>
 /** All static instances in a fixed order: actions as declared, bindings in the order of their values. */
 export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   const instances: Instance[] = [];
+  let declared = 0;
   for (const action of actions)
     for (const bound of productOf(action.bindings)) {
       const location = action.receive?.network.locate(Object.values(bound) as never) ?? -1;
-      instances.push({ action, ordinal: instances.length, bound, location });
+      const places = action.members?.buckets.flatMap((kind) =>
+        kind.locations.map((at) => ({ location: at, bucket: List([kind.ordinal, ...kind.ownerIds(at)]) })),
+      );
+      for (const place of places ?? [{ location }])
+        instances.push({ action, ordinal: instances.length, bound, declared, ...place });
+      declared++;
     }
   return instances;
 }

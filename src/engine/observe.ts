@@ -60,6 +60,11 @@ export interface ObservedParts {
   readonly recordType?: (location: number) => RecordType | null;
   /** A field of such a part, without looking at the others. */
   readonly field?: (location: number, field: string) => unknown;
+  /** Set where variables are split: their parts begin at `firstPart`. `view` returns undefined for other variables. */
+  readonly split?: {
+    readonly view: (location: number, source: ObservedSource) => unknown;
+    readonly firstPart: number;
+  };
 }
 
 /** Parts that exist as values. */
@@ -109,7 +114,7 @@ export class ObservedSource implements Source, FieldReader {
   read(location: number): unknown {
     this.assertOpen();
     const parts = this.#parts;
-    if (this.#recorder === null) return parts.value(location);
+    if (this.#recorder === null) return parts.split?.view(location, this) ?? parts.value(location);
     if (parts.recordType === undefined) {
       this.#recorder.note(this.#side, location, null);
       return parts.value(location);
@@ -118,7 +123,20 @@ export class ObservedSource implements Source, FieldReader {
     return this.#views.get(location);
   }
 
+  /** Whether the function is given views of split variables. */
+  get isSplit(): boolean {
+    return this.#parts.split !== undefined;
+  }
+
+  /** Notes a read that such a view makes. */
+  note(location: number, field: string | null): void {
+    this.assertOpen();
+    this.#recorder?.note(this.#side, location, field);
+  }
+
   #viewAt(location: number): unknown {
+    const view = this.#parts.split?.view(location, this);
+    if (view !== undefined) return view;
     const recorder = this.#recorder!;
     recorder.note(this.#side, location, SHAPE);
     const type = this.#parts.recordType!(location);
@@ -142,8 +160,9 @@ export class ObservedSource implements Source, FieldReader {
 
   close(): void {
     // A record that was handed out without a read of its fields may have been compared with another: that reads all of
-    // it.
-    for (const location of this.#unread) this.#recorder?.note(this.#side, location, null);
+    // it. A split search refuses such comparisons (split/identity.ts).
+    const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
+    for (const location of this.#unread) if (location < end) this.#recorder?.note(this.#side, location, null);
     this.#open = false;
   }
 

@@ -26,6 +26,14 @@ import { type ObservedParts, SHAPE } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import type { NameTable, Permutation } from "./permutation.ts";
 import { applied, storing } from "./run-spec.ts";
+import {
+  fieldOfKey,
+  KEY_OF_ENTRY,
+  KEY_POSITION,
+  keyOfField,
+  SIZE,
+  SIZE_POSITION,
+} from "./split/key-reads.ts";
 import { Memo } from "./store/memo.ts";
 import { headerOf, PART_CHUNK, PART_CHUNKS_MAX, type SharedMemory } from "./store/memory.ts";
 import type { Saved } from "./store/savepoint.ts";
@@ -74,7 +82,7 @@ export function refusedBy(budget: number): number {
   return -2 - budget;
 }
 
-export const CODES: readonly (OperationCode | "change" | "ignore")[] = [
+export const CODES: readonly (OperationCode | "change" | "ignore" | "put" | "drop")[] = [
   "assign",
   "spend",
   "record",
@@ -85,6 +93,8 @@ export const CODES: readonly (OperationCode | "change" | "ignore")[] = [
   "change",
   "ignore",
   "sendIfNew",
+  "put",
+  "drop",
 ];
 /** The number of the operation `assign`. */
 export const ASSIGN = 0;
@@ -225,10 +235,10 @@ export class PartStore {
     // The declared kinds come first, under their own ordinals; then those of their members.
     const others: KindForm[] = [];
     const add = (kind: KindForm): number => model.kinds.length + others.push(kind) - 1;
-    // Values of fields have one kind for all variables of the same owners.
+    // Values of fields have one kind for all variables of the same owners. Keys of buckets have their own.
     const valueKinds = new Map<string, number>();
-    const valuesFor = ({ owners, locationCount }: PartKind): number => {
-      const key = owners.map(({ ordinal }) => ordinal).join();
+    const valuesFor = ({ owners, locationCount, isBucket, ordinal: own }: PartKind): number => {
+      const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();
       const known = valueKinds.get(key);
       if (known !== undefined) return known;
       const made = add({ form: "value", members: -1, declared: null, rowCount: locationCount });
@@ -572,6 +582,7 @@ export class PartStore {
   /** Where a field stands among the members of a part: 0 for SHAPE, -1 for the whole part. */
   positionOf(kind: number, id: number, field: string | null): number {
     if (field === null) return -1;
+    if (this.isBucket(kind)) return field === SIZE ? SIZE_POSITION : KEY_POSITION + keyOfField(field);
     return field === SHAPE ? 0 : this.#shapeAt(this.#kinds[kind]!, id).positions.get(field)!;
   }
 
@@ -602,7 +613,28 @@ export class PartStore {
   member(kind: number, id: number, position: number): number {
     const stored = this.#kinds[kind]!;
     const start = (id < stored.starts.length && stored.starts[id]!) || this.#startOf(stored, id);
+    if (position >= SIZE_POSITION && this.isBucket(kind)) return this.#inBucket(stored, start, position);
     return this.#memory.arena[start + position]!;
+  }
+
+  isBucket(kind: number): boolean {
+    return this.#kinds[kind]!.declared?.isBucket === true;
+  }
+
+  /** Returns the kind of the keys and values in a kind of buckets. */
+  keyKindOf(buckets: number): number {
+    return this.#kinds[this.#kinds[buckets]!.members]!.members;
+  }
+
+  /** Returns the size of a bucket; or the id, plus 1, of the entry of a key, 0 if it has none. See split/key-reads.ts. */
+  #inBucket(stored: StoredKind, start: number, position: number): number {
+    const { arena } = this.#memory;
+    const length = arena[start - this.#contentOffset(stored) + RECORD.length]!;
+    if (position === SIZE_POSITION) return length >> 1;
+    for (let at = start; at < start + length; at += 2)
+      if (this.member(stored.members, arena[at]!, KEY_OF_ENTRY) === position - KEY_POSITION)
+        return arena[at]! + 1;
+    return 0;
   }
 
   /** Where the content of a part begins in the arena. */
@@ -637,7 +669,7 @@ export class PartStore {
   }
 
   /** The id of an operation at a location. */
-  internOperation(location: number, code: OperationCode, operand: unknown): number {
+  internOperation(location: number, code: OperationCode | "put" | "drop", operand: unknown): number {
     const kind = this.kindAt[location]!;
     let id = 0;
     if (code === "assign") id = this.intern(kind, operand);
@@ -1133,6 +1165,7 @@ export class PartStore {
     if (code === "ignore") throw new Error("what is ignored depends on the receiver");
     const stored = this.#kinds[kind]!;
     if (code === "change") return this.#applyChange(stored, part, operand);
+    if (code === "put" || code === "drop") return this.#applyToBucket(stored, part, code, operand);
     if (stored.declared!.rules === null) {
       const given = (of: number, id: number): unknown =>
         reversed ? this.valueReversed(of, id) : this.value(of, id);
@@ -1197,6 +1230,14 @@ export class PartStore {
     words.length = length;
     for (let at = 0; at < length; at++) words[at] = this.#memory.arena[start + at]!;
     return words;
+  }
+
+  #applyToBucket(stored: StoredKind, part: number, code: "put" | "drop", entry: number): number {
+    const key = this.member(stored.members, entry, KEY_OF_ENTRY);
+    const old = this.member(stored.ordinal, part, KEY_POSITION + key) - 1;
+    const words = this.#content(stored, part).filter((_, at, all) => all[at & ~1] !== old);
+    if (code === "put") words.push(entry, 1);
+    return this.#internCollection(stored, sortPairs(words));
   }
 
   #applyUnordered(stored: StoredKind, part: number, code: OperationCode, message: number): number {
@@ -1303,6 +1344,12 @@ export class PartStore {
   /** A message on the link at a location with its model values renamed. */
   renameMessage(link: number, message: number, permutation: Permutation): number {
     return this.rename(this.#kinds[this.kindAt[link]!]!.members, message, permutation);
+  }
+
+  /** Returns a field that is read of a part under other names: the key of a bucket may have names. */
+  renameField(kind: number, field: string | null, permutation: Permutation): string | null {
+    const key = this.isBucket(kind) ? keyOfField(field) : -1;
+    return key < 0 ? field : fieldOfKey(this.rename(this.keyKindOf(kind), key, permutation));
   }
 
   /** The same operation under other names; `locations`: where the part at each location goes. */
@@ -1490,7 +1537,7 @@ function weightOf({ ordinal, form }: StoredKind, words: readonly number[], at: n
 }
 
 function isOfMessage(code: (typeof CODES)[number]): boolean {
-  return SENDING.has(code) || code === "remove";
+  return SENDING.has(code) || code === "remove" || code === "put" || code === "drop";
 }
 
 /** The slots of the index at which a hash is looked for, one after the other. */

@@ -70,6 +70,7 @@ function ordersOf(count: number): number[][] {
 interface Bound {
   readonly ordinal: number;
   readonly bound: Readonly<Record<string, unknown>>;
+  readonly bucket?: unknown;
 }
 
 /** Finds the instance of an action or check that another one becomes under other names. */
@@ -119,10 +120,10 @@ export class RenamedInstances<Instance extends Bound> {
   ): Instance | undefined {
     let byBinding = this.#byBinding.get(ofArray);
     if (byBinding === undefined) {
-      byBinding = new Map(this.#instances.map((other) => [this.#keyOf(other.bound, ofArray, null), other]));
+      byBinding = new Map(this.#instances.map((other) => [this.#keyOf(other, ofArray, null), other]));
       this.#byBinding.set(ofArray, byBinding);
     }
-    return byBinding.get(this.#keyOf(instance.bound, ofArray, permutation));
+    return byBinding.get(this.#keyOf(instance, ofArray, permutation));
   }
 
   /**
@@ -130,7 +131,7 @@ export class RenamedInstances<Instance extends Bound> {
    * values equal.
    */
   #keyOf(
-    bound: Readonly<Record<string, unknown>>,
+    { bound, bucket }: Bound,
     ofArray: typeof List | typeof ImmutableSet,
     permutation: Permutation | null,
   ): string {
@@ -150,6 +151,7 @@ export class RenamedInstances<Instance extends Bound> {
         throw error;
       }
     });
+    if (bucket !== undefined) keys.push(textOf(this.#parts.encodeRenamed(bucket, permutation)));
     return keys.join("\u0100");
   }
 }

@@ -279,7 +279,7 @@ function perform(
   let isRangeBounded = false;
   let argument: unknown = instance.bound;
   const made = call("action", action.name, [], () => {
-    const given = action.receive === null ? computedBindings(instance, source) : [message];
+    const given = action.receive === null ? computedBindings(instance, source, message) : [message];
     let hits = source.boundsHit.length;
     isRangeBounded = hits > 0;
     for (argument of given) {
@@ -328,11 +328,18 @@ function checked<Stored>(
 
 /**
  * Returns all bindings of an instance in a state: the static ones, with each combination of members of computed ranges.
+ * An instance for a bucket ranges over one `entry` of it.
  */
-function computedBindings({ action, bound }: Instance, source: ObservedSource): Record<string, unknown>[] {
+function computedBindings(
+  { action, bound }: Instance,
+  source: ObservedSource,
+  entry: unknown,
+): Record<string, unknown>[] {
   let rows = [argumentsOf(bound)];
   for (const { name, values } of action.computed) {
-    const range: unknown = values(new State(source), bound);
+    const state = new State(source);
+    const range: unknown =
+      action.members?.range(state, bound, entry, !source.isSplit) ?? values(state, bound);
     if (!isSeveral(range))
       throw new RuleError(
         `its range ${name} gave ${range === null ? "null" : `a ${typeof range}`}, not a set or list`,
@@ -386,6 +393,13 @@ export function supposing<T>(run: () => T): T | null {
   } finally {
     takeBrokenRule();
   }
+}
+
+/** Runs a range of an action on parts that stand for any state. Null if it throws, breaks a rule or hits a bound. */
+export function supposedRange<T>(action: string, partAt: PartAt, range: (state: State) => T): T | null {
+  const source = new ObservedSource(partAt, null, false);
+  const made = supposing(() => call("action", action, [source], () => range(new State(source))));
+  return made instanceof Thrown || source.boundsHit.length > 0 ? null : made;
 }
 
 // --- initial states ------------------------------------------------------------------------------------------

@@ -38,6 +38,7 @@ import { ASSIGN, NOT_POSSIBLE, type PartStore } from "./part-store.ts";
 import { RefusedActions } from "./refused-actions.ts";
 import { runAction, storing } from "./run-spec.ts";
 import { RUN, type RunTree } from "./run-tree.ts";
+import { StateValues } from "./state-values.ts";
 import { Memo } from "./store/memo.ts";
 import { CONTROL, headerOf, SCRATCH_WORDS, type SharedMemory } from "./store/memory.ts";
 import type { NamedWords } from "./store/savepoint.ts";
@@ -117,6 +118,7 @@ export type ObservedValues = "observed" | "reversed" | "whole, reversed";
 export class Transitions {
   readonly model: Model;
   readonly parts: PartStore;
+  readonly values: StateValues;
   readonly instances: readonly Instance[];
   readonly operations: Memo;
   readonly effects: Int32Array;
@@ -208,6 +210,7 @@ export class Transitions {
   ) {
     this.model = model;
     this.parts = parts;
+    this.values = new StateValues(model, parts);
     this.#checks = checks;
     this.#ignored = ignored;
     this.#memory = memory;
@@ -499,14 +502,14 @@ export class Transitions {
     }
   }
 
-  /** The messages that an instance may receive in a state; -1 for one that receives none. */
+  /** The messages that an instance may receive in a state, or the entries of its bucket; -1 for other instances. */
   messagesFor(instance: Instance, ids: Int32Array): readonly number[] {
     const { receive } = instance.action;
-    if (receive === null) return NO_MESSAGE;
     const { location } = instance;
+    if (location < 0) return NO_MESSAGE;
     const kind = this.parts.kindAt[location]!;
-    const messages = this.#messagesAt(location, kind, ids[location]!, receive.delivered);
-    const { type } = receive;
+    const messages = this.#messagesAt(location, kind, ids[location]!, receive?.delivered ?? false);
+    const type = receive?.type ?? null;
     return type === null ? messages : messages.filter((message) => this.#messageType(kind, message) === type);
   }
 
@@ -530,7 +533,7 @@ export class Transitions {
   /** Returns the place that a delivery reads of the network: the mailbox, or the head of the channel; -1 for other actions. */
   #queueOf(instance: Instance): number {
     const { receive } = instance.action;
-    if (receive === null) return -1;
+    if (receive === null) return instance.location;
     return receive.network.role === "channel" ? instance.location + this.#locationCount : instance.location;
   }
 
@@ -590,12 +593,9 @@ export class Transitions {
 
   /** Runs the spec's function, observing it. */
   observe(instance: Instance, message: number, ids: Int32Array, values: ObservedValues = "observed"): Run {
-    const { parts } = this;
     const isReversed = values !== "observed";
     const observed =
-      values === "whole, reversed"
-        ? (at: number): unknown => parts.valueReversed(parts.kindAt[at]!, ids[at]!)
-        : parts.observed(ids, isReversed);
+      values === "whole, reversed" ? this.values.whole(ids, true) : this.values.observed(ids, isReversed);
     return this.observeGiven(instance, message, ids, observed, isReversed);
   }
 
@@ -653,9 +653,13 @@ export class Transitions {
     source: ObservedSource,
     ids: Int32Array,
   ): CompiledOutcome {
-    const operations = withoutOverwritten(all);
+    const operations = storing(
+      () => `action ${action.name}:`,
+      action.name,
+      () => this.values.writesOf(withoutOverwritten(all), source),
+    );
     // Read when the search is over.
-    if (operations.length === 0 && action.receive === null)
+    if (all.length === 0 && action.receive === null)
       Atomics.store(this.#memory.control, CONTROL.returnedSame, 1);
     if (operations.length > OPERATIONS_MAX)
       throw new EvaluationError(

@@ -13,6 +13,7 @@
 import type { Engine } from "../engine/engine.ts";
 import { layoutIn } from "../engine/layout.ts";
 import { CODES, type KeptParts, type LastingKind, PartStore } from "../engine/part-store.ts";
+import type { Plans } from "../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../engine/store/memory.ts";
 import { PairTable } from "../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../engine/store/savepoint.ts";
@@ -44,6 +45,8 @@ interface ModelOutline {
   /** Bounds and budgets, in the order of their bits. */
   readonly limits: readonly string[];
   readonly kinds: readonly Pick<LastingKind, "kind" | "form" | "members">[];
+  /** Left out where no variable is split. */
+  readonly plans?: Plans;
 }
 
 /** What a thread without the model must know to write a checkpoint. */
@@ -54,7 +57,7 @@ export interface Outline {
   readonly locationCount: number;
 }
 
-export function outlineOf({ model, parts, checks, transitions, ignored, findings }: Engine): Outline {
+export function outlineOf({ model, parts, checks, transitions, ignored, findings, values }: Engine): Outline {
   const renamed = new Set(parts.names.sets);
   const kinds = parts.lasting;
   return {
@@ -71,6 +74,7 @@ export function outlineOf({ model, parts, checks, transitions, ignored, findings
       checks: checks.all.map(({ kind, name, instances }) => [kind, name, instances.length]),
       limits: transitions.boundNames,
       kinds: kinds.map(({ kind, form, members }) => ({ kind, form, members })),
+      ...(values.isSplit && { plans: values.plans }),
     },
     tables: [checks, ignored, transitions, findings].flatMap(({ lasting }) => lasting),
     kinds,

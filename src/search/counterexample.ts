@@ -11,12 +11,13 @@
 import type { Check, Checks } from "../engine/checks.ts";
 import { compareBytes } from "../engine/codec.ts";
 import type { Finding, Findings } from "../engine/findings.ts";
-import { boundValue, type Instance } from "../engine/instances.ts";
-import type { Read } from "../engine/observe.ts";
+import { boundValue, type Instance, messagesFor } from "../engine/instances.ts";
+import { type PartAt, partsOf, type Read, Recorder } from "../engine/observe.ts";
 import type { PartStore } from "../engine/part-store.ts";
+import { ask, runAction } from "../engine/run-spec.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
-import type { CompiledOutcome, Transitions } from "../engine/transitions.ts";
+import type { CompiledOutcome, Run, Transitions } from "../engine/transitions.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure, IMPURITY, impure, RuleError } from "../spec/errors.ts";
 import { type Id, isId } from "../spec/ids.ts";
@@ -193,7 +194,7 @@ function nodeOf({ instance, outcome }: Step): Id | null {
 export function compareSteps(context: TraceContext, a: Step, b: Step): number {
   const action = a.instance.action.ordinal - b.instance.action.ordinal;
   if (action !== 0) return action;
-  const binding = a.instance.ordinal - b.instance.ordinal;
+  const binding = a.instance.declared - b.instance.declared;
   if (binding !== 0) return binding;
   const given = compareBytes(
     argumentBytes(context.parts, a.instance, a.outcome),
@@ -216,11 +217,11 @@ function argumentBytes(
 }
 
 /** Orders states by the encodings of their parts. */
-function compareByContent({ parts }: TraceContext, a: Int32Array, b: Int32Array): number {
-  for (let at = 0; at < a.length; at++) {
-    if (a[at] === b[at]) continue;
-    const kind = parts.kindAt[at]!;
-    return compareBytes(parts.bytesOf(kind, a[at]!), parts.bytesOf(kind, b[at]!));
+function compareByContent({ transitions: { values } }: TraceContext, a: Int32Array, b: Int32Array): number {
+  for (let at = 0; at < values.declared.locationCount; at++) {
+    if (a[at] === b[at] && !values.isSplitAt(at)) continue;
+    const order = compareBytes(values.bytesAt(a, at), values.bytesAt(b, at));
+    if (order !== 0) return order;
   }
   return 0;
 }
@@ -290,9 +291,9 @@ function describe(
   steps: readonly Step[],
 ): Explained {
   const states = [start, ...steps.map((step) => step.to)];
-  const stepper = new Stepper(context.model);
+  const stepper = new Stepper(context.transitions.values.declared);
   const { trace, values } = traceOf(context, stepper, states, steps);
-  const { read, by, instance, error, failure } = why(finding, context, states, steps);
+  const { read, by, instance, error, failure } = why(finding, context, stepper, states, steps);
   const reads = readValues(stepper, values, read, by);
   const declared = finding.check?.question.of ?? context.model.actions[finding.action];
   const asked = finding.check?.kind;
@@ -307,7 +308,7 @@ function describe(
     location: (error === null ? null : callSite(error)) ?? declared?.location ?? null,
   };
   const taken = steps.map((step) => ({
-    instance: step.instance,
+    instance: stepper.instances[step.instance.declared]!,
     argument: step.outcome.argument,
     sent: sentBy(context, step),
   }));
@@ -321,13 +322,15 @@ export function traceOf(
   states: readonly Int32Array[],
   steps: readonly Step[],
 ): { readonly trace: readonly TraceStep[]; readonly values: readonly Parts[] } {
-  const { parts } = context;
-  const values = states.map((ids) =>
-    Array.from(ids, (id, location) => parts.value(parts.kindAt[location]!, id)),
-  );
+  const values = states.map((ids) => context.transitions.values.all(ids));
   const made = steps.map((step, at) => {
     expectRepeatable(context, states[at]!, step);
-    return madeAgain(stepper, values[at]!, step, values[at + 1]!);
+    return madeAgain(
+      stepper,
+      values[at]!,
+      { ...step, instance: stepper.instances[step.instance.declared]! },
+      values[at + 1]!,
+    );
   });
   const trace = values.map((value, at) => traceStep(stepper, at, at === 0 ? null : made[at - 1]!, value));
   return { trace, values };
@@ -341,8 +344,12 @@ function expectRepeatable(
 ): void {
   if (audit === null) return;
   const { receive } = instance.action;
-  const message = receive === null ? -1 : parts.internMessage(receive.network.ordinal, outcome.argument);
-  audit.expectStep(instance, message, ids, transitions.observe(instance, message, ids));
+  const messages =
+    receive === null
+      ? transitions.messagesFor(instance, ids)
+      : [parts.internMessage(receive.network.ordinal, outcome.argument)];
+  for (const message of messages)
+    audit.expectStep(instance, message, ids, transitions.observe(instance, message, ids));
 }
 
 /** The same step by the spec's own functions. Throws a RuleError if they do not lead to the same state. */
@@ -384,24 +391,30 @@ interface Why {
 function why(
   finding: Finding,
   context: TraceContext,
+  stepper: Stepper,
   states: readonly Int32Array[],
   steps: readonly Step[],
 ): Why {
   const lastStep = states.length - 1;
   const after = states[lastStep]!;
+  const { values } = context.transitions;
   if (finding.check === null) {
     if (finding.kind !== "action-error")
       return { read: [], by: "state", instance: "", error: null, failure: null };
-    for (const instance of context.transitions.instances) {
+    for (const instance of values.isSplit ? stepper.instances : context.transitions.instances) {
       if (instance.action.ordinal !== finding.action) continue;
-      for (const run of context.transitions.runsOf(instance, after)) {
+      for (const run of values.isSplit
+        ? wholeRuns(instance, values.whole(after))
+        : context.transitions.runsOf(instance, after)) {
         if (run.error === null) continue;
         const called = callText(instance, run.argument);
         const failure = { instance, argument: run.argument };
         return { read: run.reads, by: "action", instance: called, error: run.error, failure };
       }
     }
-    throw new Error(`${finding.name} does not throw in the last state of its trace`);
+    throw new (values.isSplit ? RuleError : Error)(
+      `${finding.name} does not throw in the last state of its trace`,
+    );
   }
   const { check } = finding;
   const stepped = check.kind === "step" && lastStep > 0;
@@ -413,7 +426,7 @@ function why(
     if (answer === true || answer instanceof Error !== (finding.kind === "property-error")) continue;
     context.audit?.expectAnswer({ check, instance: asked, before, after, answer, reads });
     return {
-      read: reads,
+      read: values.isSplit ? wholeReads(check, bound, values.whole(before), values.whole(after)) : reads,
       by: stepped ? "step" : "state",
       instance: boundText(bound),
       error: answer instanceof Error ? answer : null,
@@ -421,4 +434,24 @@ function why(
     };
   }
   throw lost(context, `${finding.name} holds in the last state of its trace`);
+}
+
+/** Runs an action on whole values: a trace names variables, not the parts into which a search has split them. */
+function wholeRuns(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
+  return messagesFor(instance, partAt).map((message) => {
+    const recorder = new Recorder();
+    return { ...runAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };
+  });
+}
+
+/** Returns what a check that has failed reads of whole values. */
+function wholeReads(
+  { question, name }: Check,
+  bound: Record<string, unknown>,
+  before: PartAt,
+  after: PartAt,
+): Read[] {
+  const recorder = new Recorder();
+  if (ask(question, bound, before, after, recorder) === true) throw impure(name, IMPURITY.property, name);
+  return recorder.reads;
 }

@@ -15,11 +15,13 @@ import { type Parts, type PropertyInstance, Stepper } from "../walk/stepper.ts";
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   const { model, parts, ignored } = engine;
   const { kinds, initializers, locationCount, givenSteps } = model;
-  if (givenSteps.length > 0)
+  // A search on whole values has audited the initial states before any variable is split.
+  if (givenSteps.length > 0 || engine.values.isSplit)
     return givenStates(engine).map((values) => {
-      const ids = values.map((part, location) => parts.intern(parts.kindAt[location]!, part));
+      const ids = new Int32Array(locationCount);
+      for (const [location, value] of values.entries()) engine.values.put(ids, location, value);
       parts.makeRoomIfCrowded();
-      return Int32Array.from(ids);
+      return ids;
     });
   const first = new Int32Array(locationCount);
   for (const kind of kinds)
@@ -37,10 +39,10 @@ export function initialStates(engine: Engine, reversed = false): Int32Array[] {
  * The states after the steps of m.startAfter. Refuses steps on which a property fails that is checked: the search begins behind them
  * and would say that it holds.
  */
-function givenStates({ model, checks }: Engine): Parts[] {
+function givenStates({ values, checks }: Engine): Parts[] {
   const isChecked = ({ property }: PropertyInstance): boolean =>
     checks.all.some((check) => check.property === property);
-  const stepper = new Stepper(model);
+  const stepper = new Stepper(values.declared);
   return stepper.initialStates((step, at) => {
     const before = stepper.violatedInvariants(step.from).find(isChecked);
     const failed = before ?? stepper.violatedSteps(step.from, step).find(isChecked);

@@ -49,6 +49,7 @@ export interface Outcomes {
   readonly whyNever: Readonly<Record<string, string>>;
   /** See SearchResult. */
   readonly slowVariables: readonly string[];
+  readonly splitVariables: readonly string[];
   readonly ties: { seen: number; tried: number };
   /** Whether the search left out states. */
   readonly isSampled: boolean;
@@ -77,7 +78,7 @@ export class ResultData {
   }
 
   outcomes(told: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "lookedAgain">): Outcomes {
-    const { model, memory, parts, transitions, checks, findings, space } = this.#engine;
+    const { model, memory, parts, transitions, checks, findings, space, values } = this.#engine;
     const { control, levels } = memory;
     const distinct = this.total(STATS.distinct);
     let depth = control[CONTROL.levelCount]! - 1;
@@ -102,8 +103,8 @@ export class ResultData {
       actions: this.#coverage(),
       symmetry: parts.names.sets.map((set) => set.name),
       specWarnings: specWarningsIn(
-        model,
-        (kind) => parts.valuesOf(kind.ordinal, VALUES_MAX),
+        values.declared,
+        (kind) => (values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX)),
         (kind) => transitions.groups.isRead(kind),
         (action) => transitions.refused.everMissedMessage(action),
       ),
@@ -114,6 +115,9 @@ export class ResultData {
             owners.length === 0 &&
             parts.countOf(ordinal) >= Math.max(SLOW_VALUES_MIN, distinct / STATES_PER_SLOW_VALUE),
         )
+        .map(({ name }) => name),
+      splitVariables: model.kinds
+        .filter(({ firstLocation }) => values.isSplitAt(firstLocation))
         .map(({ name }) => name),
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,

@@ -1,6 +1,7 @@
 /**
  * What a search is asked and what it answers, as plain data that crosses threads and can be printed.
  */
+import type { Plans } from "../engine/split/plan.ts";
 import type { PropertyKind } from "../spec/definitions.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
@@ -28,6 +29,10 @@ export interface SearchOptions {
   readonly secondOpinion?: boolean;
   /** Go on from some states of each level only, chosen at random; absent for all. */
   readonly sample?: Sample;
+  /** The variables that are split; absent for none. */
+  readonly plans?: Plans;
+  /** The search rejects with a SplitWanted if Sets and Maps have so many values in a level; absent for never. */
+  readonly splitFrom?: number;
   /** Absent where none is written. */
   readonly checkpoint?: CheckpointOptions;
 }
@@ -130,6 +135,10 @@ export interface SearchResult {
   readonly secondOpinion?: { readonly states: number } | null;
   /** Cells and histories that have so many values that remembered runs are seldom found again. */
   readonly slowVariables?: readonly string[];
+  /** The variables that were split; left out if none. */
+  readonly splitVariables?: readonly string[];
+  /** What ended a search with split variables, so that this one was made on whole values. */
+  readonly whyWhole?: SearchFailure;
   /** What may be misspelt or forgotten, by the values that were seen; see src/engine/spec-warnings.ts. */
   readonly specWarnings: readonly {
     readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
@@ -210,6 +219,8 @@ export interface SearchHooks {
   readonly onProgress?: (progress: Progress) => void;
   /** Aborting ends the search with what it has so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
+  /** When the time of this search began, by `performance.now()`, if that was before the call. */
+  readonly startedAt?: number;
   /** Resident memory of other processes that counts as this one's. */
   readonly bytesBeside?: () => number;
   /** What is to be known, as JSON, of the search that a checkpoint belongs to. */

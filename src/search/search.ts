@@ -20,6 +20,7 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "./result.ts";
+import { SplitWanted } from "./slow-collections.ts";
 import { callMemory } from "./spec-calls.ts";
 import { resultOf, withCauses } from "./summary.ts";
 import { Watch } from "./watch.ts";
@@ -259,6 +260,8 @@ class Search {
         return;
       case "refused":
         return this.#end(new RefusedSpec(message.why));
+      case "split":
+        return this.#end(new SplitWanted(message.plans));
       case "outcomes":
         this.#outcomes = message.outcomes;
         return;

@@ -50,7 +50,7 @@ export class Watch {
   readonly #watched: Watched;
   readonly #options: SearchOptions;
   readonly #hooks: SearchHooks;
-  readonly #started = performance.now();
+  readonly #started: number;
   readonly #calls: CallReader;
   readonly #timer: NodeJS.Timeout;
   /** Null until the model is known. */
@@ -78,6 +78,7 @@ export class Watch {
     this.#watched = watched;
     this.#options = options;
     this.#hooks = hooks;
+    this.#started = hooks.startedAt ?? performance.now();
     this.#calls = new CallReader(watched.calls);
     this.#timer = setInterval(() => this.look(), LOOK_MS);
     hooks.signal?.addEventListener("abort", this.#onAbort);

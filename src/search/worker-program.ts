@@ -61,6 +61,7 @@ import { Marking } from "./marking.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
+import { finerPlans, SplitWanted, STORED_MAX } from "./slow-collections.ts";
 import { mute } from "./spec-console.ts";
 import { Nodes } from "./temporal/nodes.ts";
 import { TemporalSearch } from "./temporal/temporal-search.ts";
@@ -736,8 +737,20 @@ export class WorkerProgram {
     if (this.#mustEndLevels()) this.#endLevels();
     else {
       control[CONTROL.depth] = depth + 1;
+      this.#endIfSlow(depth + 1);
       this.#tellGrowth();
     }
+  }
+
+  /** Throws a SplitWanted if the level that begins shows that variables should be split. */
+  #endIfSlow(depth: number): void {
+    const { splitFrom } = this.#options;
+    if (splitFrom === undefined || this.#isOnDisk || this.#resultData.total(STATS.distinct) > STORED_MAX)
+      return;
+    const width = this.#memory.levels[2 * depth + 1]!;
+    const states = (): Iterable<Int32Array> => this.#statesAt(depth, Number.POSITIVE_INFINITY);
+    const plans = finerPlans(this.#engine, { width, states }, splitFrom);
+    if (plans !== null) throw new SplitWanted(plans);
   }
 
   #tellGrowth(): void {
@@ -808,6 +821,7 @@ export class WorkerProgram {
   /** The audit has the last word before anything is told. */
   #endExploration(): void {
     const { control } = this.#memory;
+    this.#engine.values.expectDistinctKeys();
     control[CONTROL.explored] = 1;
     control[CONTROL.stoppedBy] = control[CONTROL.interrupt]!;
     control[CONTROL.interrupt] = STOP.none;
@@ -923,7 +937,7 @@ export class WorkerProgram {
    */
   tellCauses(): void {
     for (const { place, path } of this.#failed) {
-      const causes = supposing(() => causesOf(new Stepper(this.#model), path));
+      const causes = supposing(() => causesOf(new Stepper(this.#engine.values.declared), path));
       if (causes !== null) this.#tell.causes(place, causes);
     }
   }

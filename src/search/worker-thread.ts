@@ -7,6 +7,9 @@ import { readFileSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import { readModulesBy } from "../engine/module-text.ts";
 import { CapacityError } from "../engine/part-store.ts";
+import { refuseIdentity } from "../engine/split/identity.ts";
+import type { Plans } from "../engine/split/plan.ts";
+import { splitModel } from "../engine/split/split-model.ts";
 import type { Full } from "../engine/stop.ts";
 import { buffersOf, type MemoryBuffers, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import { COPY } from "../spec/call-site.ts";
@@ -21,6 +24,7 @@ import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
+import { SplitWanted } from "./slow-collections.ts";
 import { whileTold } from "./spec-calls.ts";
 import { mute } from "./spec-console.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker-program.ts";
@@ -40,6 +44,7 @@ export type WorkerMessage =
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
   /** The first rule that one worker saw broken; the first of all workers is told. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
+  | { readonly type: "split"; readonly plans: Plans }
   | { readonly type: "finished" }
   | { readonly type: "capacity"; readonly full: Full }
   | { readonly type: "failed"; readonly failure: SearchFailure };
@@ -113,7 +118,7 @@ async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
 /** Null when the spec is refused. */
 async function begin(): Promise<SharedMemory | null> {
   if (setup.buffers !== null) {
-    model = await load(setup.spec as LoadedSpec);
+    model = splitModel(await load(setup.spec as LoadedSpec), setup.options.plans);
     return memoryOf(setup.buffers);
   }
   const prepared = await prepare(setup.spec);
@@ -121,7 +126,7 @@ async function begin(): Promise<SharedMemory | null> {
     tell({ type: "refused", why: prepared.refused });
     return null;
   }
-  model = prepared.model;
+  model = splitModel(prepared.model, setup.options.plans);
   const { actions } = model;
   const { memoryBytesMax, workers, checkpoint } = setup.options;
   const needs = memoryNeeds(model, checkpoint?.isDisk === true ? workers : 0);
@@ -157,6 +162,7 @@ try {
       },
     );
     if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", outline: program.outline });
+    if (options.plans !== undefined) refuseIdentity();
     program.run();
     tell({ type: "told", worker });
     program.tellCauses();
@@ -167,5 +173,6 @@ try {
   }
 } catch (error) {
   if (error instanceof CapacityError) tell({ type: "capacity", full: error.full });
+  else if (error instanceof SplitWanted) tell({ type: "split", plans: error.plans });
   else tell({ type: "failed", failure: failureOf(error, model) });
 }

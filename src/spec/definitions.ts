@@ -18,6 +18,18 @@ export interface ComputedBinding {
   readonly values: (state: State, fixed: Record<string, unknown>) => Iterable<unknown>;
 }
 
+/** The one computed range of an action, where it selects from a collection that a search has split into buckets. */
+export interface MemberRange {
+  readonly buckets: readonly PartKind[];
+  /** Returns the key of an entry if it is in the range, else nothing. `isWhole`: the state gives whole values. */
+  readonly range: (
+    state: State,
+    fixed: Record<string, unknown>,
+    entry: unknown,
+    isWhole: boolean,
+  ) => Iterable<unknown>;
+}
+
 export interface Receive {
   readonly network: PartKind;
   /** Handle only messages whose `type` is this; null for all. */
@@ -48,6 +60,7 @@ export interface ActionDefinition {
   readonly ordinal: number;
   readonly bindings: readonly Binding[];
   readonly computed: readonly ComputedBinding[];
+  readonly members?: MemberRange;
   readonly receive: Receive | null;
   readonly fault: FaultKind | null;
   /** In one line; may be empty. */

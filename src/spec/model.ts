@@ -40,7 +40,15 @@ import { type Id, IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet, type Or
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "./networks/index.ts";
 import { takeOrderRead, watchOrderReads } from "./order-reads.ts";
 import { PartKind, type PartKindOptions } from "./part-kind.ts";
-import type { ElementOf, OneOfEach, Range, Ranges } from "./ranges.ts";
+import {
+  type CellRanges,
+  type ElementOf,
+  fixedAndCells,
+  type OneOfEach,
+  type OneOfEachCell,
+  type Range,
+  type Ranges,
+} from "./ranges.ts";
 import type { Outcome, State, StateView } from "./state.ts";
 import { noteDeclaring, Unordered } from "./unordered.ts";
 import type {
@@ -605,6 +613,13 @@ export class Model {
     run: (state: State, bound: OneOfEach<R>) => Outcome,
     options?: ActionOptions,
   ): void;
+  /** The same, where a range is a cell: `{ message: messages }` has each member of a Set, or each key of a Map. */
+  action<R extends CellRanges>(
+    name: string,
+    ranges: R,
+    run: (state: State, bound: OneOfEachCell<R>) => Outcome,
+    options?: ActionOptions,
+  ): void;
   /** The same, with further parameters that range over sets computed from the state. */
   action<R extends Ranges, C extends ComputedRanges<R>>(
     name: string,
@@ -625,15 +640,19 @@ export class Model {
       ActionOptions | undefined,
     ];
     checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
+    const [fixed, cells] = fixedAndCells(ranges);
     this.#addAction({
       name,
-      bindings: bindingsOf(name, ranges),
-      computed: Object.entries(computed).map(
-        ([parameter, values]): ComputedBinding => ({
-          name: parameter,
-          values: values as ComputedBinding["values"],
-        }),
-      ),
+      bindings: bindingsOf(name, fixed),
+      computed: [
+        ...cells,
+        ...Object.entries(computed).map(
+          ([parameter, values]): ComputedBinding => ({
+            name: parameter,
+            values: values as ComputedBinding["values"],
+          }),
+        ),
+      ],
       receive: null,
       fault: faultKind(name, options?.fault),
       meaning: options?.meaning ?? "",

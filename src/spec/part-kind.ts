@@ -69,6 +69,8 @@ export interface PartKindOptions {
   /** For budgets: the limit; and whether it counts faults. */
   readonly limit?: number | undefined;
   readonly fault?: boolean | undefined;
+  /** The variable of which a search has split it off. */
+  readonly partOf?: PartKind | undefined;
   /** The feature that declared it, or null. */
   readonly feature: string | null;
   /** Where it is declared. */
@@ -109,6 +111,10 @@ export class PartKind {
   readonly fault: boolean;
   readonly feature: string | null;
   readonly place: SourceLocation | null;
+  /** The variable of which a search has split it off (engine/split); null if it is declared. */
+  readonly partOf: PartKind | null;
+  /** Whether its parts hold entries of a Set or Map that is split. They are stored as the links of a network are. */
+  readonly isBucket: boolean;
   readonly #append: ((history: unknown, event: unknown) => unknown) | null;
   readonly #changes: {
     readonly make: (part: unknown, operand: unknown) => unknown;
@@ -147,8 +153,14 @@ export class PartKind {
     this.fault = options.fault ?? false;
     this.feature = options.feature;
     this.place = options.place;
+    this.partOf = options.partOf ?? null;
+    this.isBucket = this.partOf !== null && this.rules !== null;
     this.#append = options.append ?? null;
     this.#starts = options.starts ?? ((owners) => [options.initial(owners)]);
+  }
+
+  get locations(): number[] {
+    return Array.from({ length: this.locationCount }, (_, offset) => this.firstLocation + offset);
   }
 
   /** Whether events are recorded in it: it is a history, or changes were declared that do not read it. */

@@ -1,4 +1,8 @@
 /** What parameters of actions and properties range over. */
+import { type Map as ImmutableMap, isMap } from "immutable";
+import type { ComputedBinding } from "./definitions.ts";
+import { PartKind } from "./part-kind.ts";
+import type { Cell } from "./variables.ts";
 
 /** Values a parameter of an action or property ranges over. */
 export type Range<T> = Iterable<T>;
@@ -6,3 +10,30 @@ export type Ranges = Readonly<Record<string, Range<unknown>>>;
 export type ElementOf<R> = R extends Iterable<infer T> ? T : never;
 /** One value for each range, by name. */
 export type OneOfEach<R extends Ranges> = { readonly [K in keyof R]: ElementOf<R[K]> };
+
+/** Ranges of an action, of which some are cells that hold a collection. */
+export type CellRanges = Readonly<Record<string, Range<unknown> | Cell<Range<unknown>>>>;
+type MemberOf<C> = C extends ImmutableMap<infer Key, infer _> ? Key : ElementOf<C>;
+export type OneOfEachCell<R extends CellRanges> = {
+  readonly [K in keyof R]: R[K] extends Cell<infer C> ? MemberOf<C> : ElementOf<R[K]>;
+};
+
+/** Returns the ranges that are fixed, and a computed one for each cell: its members, or the keys of its Map. */
+export function fixedAndCells(ranges: CellRanges): [Ranges, ComputedBinding[]] {
+  const fixed: [string, Range<unknown>][] = [];
+  const cells: ComputedBinding[] = [];
+  for (const [name, range] of Object.entries(ranges))
+    if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
+    else fixed.push([name, range]);
+  return [Object.fromEntries(fixed), cells];
+}
+
+function isCell(range: unknown): range is Cell<Range<unknown>> {
+  if (typeof range !== "object" || range === null || !Object.hasOwn(range, "kind")) return false;
+  const { kind } = range as { readonly kind: unknown };
+  return kind instanceof PartKind && kind.role === "cell";
+}
+
+function membersIn(collection: Range<unknown>): Range<unknown> {
+  return isMap(collection) ? collection.keySeq() : collection;
+}

@@ -8,6 +8,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
 import type { Kept } from "../../src/search/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
@@ -98,7 +99,14 @@ export function explore(
   takeBrokenRule();
   new WorkerProgram(
     model,
-    { memory, worker: 0, options: { ...DEFAULTS, ...options, workers: 1 }, storage, kept, copy: model },
+    {
+      memory,
+      worker: 0,
+      options: { ...DEFAULTS, ...options, workers: 1 },
+      storage,
+      kept,
+      copy: splittingOf(model).declared,
+    },
     {
       growing: () => {},
       causes: () => {},

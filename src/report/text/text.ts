@@ -168,7 +168,13 @@ function lastLines(
   say("Time", [
     `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(result.memory.peakBytes)}${onDisk}${perState}`,
   ]);
-  if (result.slowVariables !== undefined) say("Faster", [fasterModel(result.slowVariables, options)]);
+  if (result.splitVariables !== undefined)
+    say("Split", [`${listed(result.splitVariables)}: read and stored by key`]);
+  if (result.whyWhole !== undefined && result.failure === null)
+    say("Faster", [
+      `Sets and Maps were searched as whole values, which is slow, because of this: ${result.whyWhole.message}`,
+    ]);
+  else if (result.slowVariables !== undefined) say("Faster", [fasterModel(result.slowVariables, options)]);
   if (!good || expected?.met === false)
     lines.push(
       "",

@@ -261,9 +261,14 @@ export class Audit {
     for (const { side, location, field } of run.reads) read.note(side, location, field);
     const beyond = new Recorder();
     /** Notes the reads of a renamed run that the run itself did not make. Returns whether there were any. */
-    const noteUnread = (reads: readonly Read[], { locations }: Renaming): boolean => {
+    const noteUnread = (reads: readonly Read[], renaming: Renaming): boolean => {
+      const { parts } = this.#context;
       const unread = reads
-        .map((one) => ({ ...one, location: locations[one.location]! }))
+        .map(({ side, location, field }) => ({
+          side,
+          location: renaming.locations[location]!,
+          field: parts.renameField(parts.kindAt[location]!, field, renaming),
+        }))
         .filter((one) => !read.has(one));
       for (const { side, location, field } of unread) beyond.note(side, location, field);
       return unread.length > 0;

@@ -3,6 +3,7 @@ import { boundValue, type Instance } from "../../engine/instances.ts";
 import type { Read } from "../../engine/observe.ts";
 import { avalanche } from "../../engine/part-store.ts";
 import type { RenamedInstances, Renaming } from "../../engine/renamings.ts";
+import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
 import type { ObservedValues, Run } from "../../engine/transitions.ts";
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
 import {
@@ -225,17 +226,19 @@ export class AuditedAction implements AuditedRun<Run> {
 
   /**
    * Sorts operations on one part whose order makes no difference: spending a budget, and operations with different
-   * messages on a link without an order. No operation moves across a `clear`.
+   * messages on a link without an order, or with different keys of a bucket. No operation moves across a `clear`.
    */
   #inAnyOrder(location: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
     const { parts, model } = this.#context;
-    const { role } = model.kinds[parts.kindAt[location]!]!;
+    const { role, isBucket } = model.kinds[parts.kindAt[location]!]!;
     if (role === "budget") return codes.sort((a, b) => a - b);
     if (role !== "mailbox") return codes;
     let cleared = 0;
     const keys = codes.map((code) => {
       const { code: name, operand } = parts.operationOf(code);
+      if (isBucket)
+        return { code, cleared, message: parts.member(parts.messageKindAt(location), operand, KEY_OF_ENTRY) };
       if (name === "clear") cleared++;
       return { code, cleared, message: name === "clear" ? -1 : operand };
     });

@@ -9,6 +9,7 @@ import type { IgnoredMessages } from "../../engine/ignored.ts";
 import { type Read, SHAPE } from "../../engine/observe.ts";
 import { avalanche, type PartStore } from "../../engine/part-store.ts";
 import type { Renaming } from "../../engine/renamings.ts";
+import { KEY_POSITION, keyOfField } from "../../engine/split/key-reads.ts";
 import type { Transitions } from "../../engine/transitions.ts";
 import type { Model } from "../../spec/model.ts";
 import type { NamePattern } from "./name-pattern.ts";
@@ -137,10 +138,15 @@ export class Inputs {
     const { kindAt } = this.#parts;
     let high = seed;
     let low = avalanche(seed ^ 0x9e3779b1);
-    for (const [from, side, position, own] of this.#places) {
+    for (const [from, side, ownPosition, own] of this.#places) {
       const location = renaming.locations[from]!;
       const kind = kindAt[from]!;
       const part = this.#parts.rename(kind, own, renaming);
+      const position =
+        ownPosition >= KEY_POSITION && this.#parts.isBucket(kind)
+          ? KEY_POSITION +
+            this.#parts.rename(this.#parts.keyKindOf(kind), ownPosition - KEY_POSITION, renaming)
+          : ownPosition;
       const id = position < 0 ? part : this.#parts.member(kind, part, position);
       const place = side + 2 * (location + kindAt.length * (position + 1));
       // A sum, as runs may read the same places in another order.
@@ -170,11 +176,28 @@ export function placesOf(
   for (const { side, location, field } of reads) {
     // A run that reads the shape of a part also reads a field of it, or all of it.
     if (field === SHAPE) continue;
-    const place = placeOf(parts, location, field, side);
+    const isOfBucket = field !== null && parts.isBucket(parts.kindAt[location]!);
+    const place = placeOf(parts, location, isOfBucket ? "" : field, side);
     places = (places + place) | 0;
-    pattern.addPart(...parts.foundWithKind(states[side]!, location, field), location, place);
+    if (isOfBucket) addBucketRead(parts, states[side]!, { side, location, field }, place, pattern);
+    else pattern.addPart(...parts.foundWithKind(states[side]!, location, field), location, place);
   }
   return places;
+}
+
+/** Adds to `pattern` the entry that a run found in a bucket, the key that it missed there, or the size. */
+function addBucketRead(
+  parts: PartStore,
+  ids: Int32Array,
+  { location, field }: Read,
+  place: number,
+  pattern: NamePattern,
+): void {
+  const key = keyOfField(field);
+  const found = parts.found(ids, location, field);
+  if (key < 0) pattern.addNumber(found, place);
+  else if (found > 0) pattern.addPart(parts.messageKindAt(location), found - 1, location, place);
+  else pattern.addPart(parts.keyKindOf(parts.kindAt[location]!), key, location, place);
 }
 
 /** Returns a hash of a variable and one of its fields, the same for every node. */

@@ -23,6 +23,10 @@ export class NamePattern {
     this.#nameless = (this.#nameless + nameless) | 0;
   }
 
+  addNumber(number: number, salt: number): void {
+    this.#nameless = (this.#nameless + avalanche(salt ^ number)) | 0;
+  }
+
   /** Adds the ids among the values of parameters. */
   addBound(bound: Readonly<Record<string, unknown>>): void {
     const { names } = this.#parts;

@@ -302,23 +302,27 @@ export class SecondOpinion {
   #valuesOf(ids: Int32Array): Parts {
     // Values may be large, so only those of one state and its successors are kept: they are needed together.
     for (const values of this.#values) values.clear();
-    return Array.from(ids, (id, at) => this.#valueOf(this.#engine.parts.kindAt[at]!, id));
+    return Array.from({ length: this.#stepper.model.locationCount }, (_, at) => this.#valueAt(ids, at));
   }
 
-  #valueOf(kind: number, id: number): unknown {
-    const values = this.#values[kind]!;
-    if (!values.has(id)) values.set(id, this.#stepper.codec.decode(this.#engine.parts.bytesOf(kind, id)));
-    return values.get(id);
+  #valueAt(ids: Int32Array, location: number): unknown {
+    const { parts, values } = this.#engine;
+    const known = this.#values[parts.kindAt[location]!]!;
+    const id = ids[location]!;
+    if (!known.has(id) || values.isSplitAt(location))
+      known.set(id, this.#stepper.codec.decode(values.bytesAt(ids, location)));
+    return known.get(id);
   }
 
   /** Returns the ids of parts. A part that the step did not change keeps its id. */
-  #idsOf(values: Parts, before: Parts, known: Int32Array | null): Int32Array {
-    const { parts } = this.#engine;
-    return Int32Array.from(values, (value, at) =>
-      known !== null && value === before[at]
-        ? known[at]!
-        : parts.intern(parts.kindAt[at]!, parts.codec.decode(this.#stepper.codec.encode(value))),
-    );
+  #idsOf(after: Parts, before: Parts, known: Int32Array | null): Int32Array {
+    const { model, parts, values } = this.#engine;
+    const ids = known?.slice() ?? new Int32Array(model.locationCount);
+    after.forEach((value, at) => {
+      if (known === null || value !== before[at])
+        values.put(ids, at, parts.codec.decode(this.#stepper.codec.encode(value)));
+    });
+    return ids;
   }
 
   /** Returns the state without ignored messages, as the search stores it. Properties are evaluated in it. */
@@ -326,9 +330,7 @@ export class SecondOpinion {
     if (this.#engine.model.ignores.length === 0) return values;
     const settled = ids.slice();
     this.#engine.ignored.settle(settled);
-    return values.map((value, at) =>
-      settled[at] === ids[at] ? value : this.#valueOf(this.#engine.parts.kindAt[at]!, settled[at]!),
-    );
+    return values.map((value, at) => (settled[at] === ids[at] ? value : this.#valueAt(settled, at)));
   }
 
   /** Returns the stored state that represents this one, or -1. */

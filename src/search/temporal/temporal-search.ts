@@ -244,12 +244,12 @@ export class TemporalSearch {
     );
     const { start, steps, loopTo, instance } = search.find(path);
     const states = [start, ...steps.map(({ to }) => to)];
-    const stepper = new Stepper(this.#model);
+    const stepper = new Stepper(context.transitions.values.declared);
     const { trace, values } = traceOf(context, stepper, states, steps);
     const run: EndlessRun = {
       states: values,
       steps: steps.map((step) => ({
-        instance: step.instance,
+        instance: stepper.instances[step.instance.declared]!,
         argument: step.outcome.argument,
         fault: step.outcome.fault !== null,
       })),

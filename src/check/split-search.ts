@@ -1,0 +1,62 @@
+/**
+ * A search that splits slow Sets and Maps. It begins on whole values, and anew when the workers want variables split. If
+ * the split search meets what it cannot do, or a broken rule, the search on whole values decides, and the result says why.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Plans } from "../engine/split/plan.ts";
+import { lastStateFile, readManifest } from "../search/checkpoint-file.ts";
+import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
+import { search } from "../search/search.ts";
+import { SplitWanted } from "../search/slow-collections.ts";
+import type { CheckAsk } from "./prepare.ts";
+
+/** Variables are split when they have so many values in one level. To begin anew costs as much as to search these. */
+const VALUES_MIN = 150;
+
+export async function splitSearch(
+  spec: UnloadedSpec,
+  options: SearchOptions,
+  given: SearchHooks,
+): Promise<SearchResult> {
+  // A sample is chosen by the hashes of parts, so a seed would choose other states.
+  if (options.sample !== undefined) return search(spec, options, given);
+  const hooks = { ...given, startedAt: performance.now() };
+  const { checkpoint } = options;
+  if (checkpoint?.resume === true) {
+    const plans = readManifest(checkpoint.directory)?.search?.model.plans;
+    return plans === undefined ? search(spec, options, hooks) : searchBy(plans, spec, options, hooks);
+  }
+  const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
+  return found instanceof SplitWanted ? searchBy(found.plans, spec, anew(options), hooks) : found;
+}
+
+async function searchBy(
+  plans: Plans,
+  spec: UnloadedSpec,
+  options: SearchOptions,
+  hooks: SearchHooks,
+): Promise<SearchResult> {
+  const { file } = ((await spec.ask) as CheckAsk).bundle;
+  const text = readFileSync(file, "utf8");
+  // The parser takes a while to load.
+  const reporting = (await import("./load/comparisons.ts")).reportingComparisons(text);
+  if (reporting === null) return search(spec, anew(options), hooks);
+  writeFileSync(file, reporting);
+  const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
+  writeFileSync(file, text);
+  if (found instanceof SplitWanted) return searchBy(found.plans, spec, anew(options), hooks);
+  if (found.failure?.kind !== "rule") return found;
+  return { ...(await search(spec, anew(options), hooks)), whyWhole: found.failure };
+}
+
+function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {
+  return searching.catch((error) => (error instanceof SplitWanted ? error : Promise.reject(error)));
+}
+
+/** Returns the options of a search that begins where another may have left a checkpoint. */
+function anew(options: SearchOptions): SearchOptions {
+  const { checkpoint } = options;
+  if (checkpoint === undefined) return options;
+  const filesBefore = lastStateFile(checkpoint.directory);
+  return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
+}

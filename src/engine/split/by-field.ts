@@ -1,0 +1,66 @@
+/** A record or value object that holds collections. Each field is split in its own way. */
+import { isRecord } from "immutable";
+import { type RecordType, recordTypeOf } from "../../spec/record-types.ts";
+import { isValueObject, value as valueObject } from "../../spec/value.ts";
+import { fieldOf } from "../observe.ts";
+import { type FieldReader, RecordView, viewOf } from "../record-view.ts";
+import { misfit, type PartReader, type Split, type Write } from "./split.ts";
+
+const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
+
+export class ByField implements Split {
+  readonly #name: string;
+  /** Null for a value object. */
+  readonly #type: RecordType | null;
+  readonly #fields: ReadonlyMap<string, Split>;
+  /** The reader behind each view of the record. */
+  readonly #readers = new WeakMap<FieldReader, PartReader>();
+
+  constructor(name: string, type: RecordType | null, fields: ReadonlyMap<string, Split>) {
+    this.#name = name;
+    this.#type = type;
+    this.#fields = fields;
+  }
+
+  #byField<T>(make: (split: Split) => T): Record<string, T> {
+    return Object.fromEntries([...this.#fields].map(([field, split]) => [field, make(split)]));
+  }
+
+  joined(reader: PartReader): unknown {
+    const fields = this.#byField((split) => split.joined(reader));
+    return this.#type === null ? valueObject(fields) : this.#type.make(fields);
+  }
+
+  view(reader: PartReader): unknown {
+    const type = this.#type;
+    if (type === null) {
+      const fields = this.#byField((split) => ({ enumerable: true, get: () => split.view(reader) }));
+      return Object.freeze(Object.create(VALUE_OBJECT, fields));
+    }
+    const readRecord: FieldReader["readRecord"] = () =>
+      type.make(this.#byField((split) => split.view(reader)));
+    const fields: FieldReader = {
+      readField: (_, field) => this.#fields.get(field)!.view(reader),
+      readRecord,
+      peekRecord: readRecord,
+    };
+    this.#readers.set(fields, reader);
+    return new RecordView(fields, -1, type).record;
+  }
+
+  write(value: unknown, reader: PartReader | null, writes: Write[]): void {
+    const view = viewOf(value);
+    if (view !== undefined && this.#readers.get(view.reader) === reader)
+      for (const [field, made] of view.changed) this.#fields.get(field)!.write(made, reader, writes);
+    else if (this.#fits(value))
+      for (const [field, split] of this.#fields) split.write(fieldOf(value, field), reader, writes);
+    else throw misfit(this.#name, "a value with other fields than it had at first");
+  }
+
+  #fits(value: unknown): boolean {
+    if (this.#type !== null) return isRecord(value) && recordTypeOf(value as never) === this.#type;
+    if (!isValueObject(value)) return false;
+    const fields = Reflect.ownKeys(value);
+    return fields.length === this.#fields.size && fields.every((field) => this.#fields.has(field as string));
+  }
+}

@@ -1,0 +1,71 @@
+/** A Map with few possible keys, such as the ids of servers, in a part for each key. */
+import { Map as ImmutableMap, is } from "immutable";
+import type { PartKind } from "../../spec/part-kind.ts";
+import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
+import { type Entry, isPlainMap, misfit, type PartReader, type Write } from "./split.ts";
+
+/** The part of a key that the Map does not have. */
+const ABSENT = "\u0000absent";
+
+export interface Slot {
+  readonly key: unknown;
+  readonly kind: PartKind;
+  readonly location: number;
+}
+
+export class ByKey implements SplitCollection {
+  readonly isMap = true;
+  readonly #name: string;
+  readonly #slots: readonly Slot[];
+  readonly #byKey: ReadonlyMap<unknown, Slot>;
+
+  /** `slots`: in the order of the encodings of their keys. */
+  constructor(name: string, slots: readonly Slot[]) {
+    this.#name = name;
+    this.#slots = slots;
+    this.#byKey = new Map(slots.map((slot) => [slot.key, slot]));
+  }
+
+  entry(reader: PartReader, key: unknown): Entry | null {
+    const slot = this.#byKey.get(key) ?? this.#slots.find((one) => is(one.key, key));
+    const value = slot === undefined ? ABSENT : reader.part(slot.location);
+    return value === ABSENT ? null : { key, value };
+  }
+
+  size(reader: PartReader): number {
+    return this.#entries(reader).length;
+  }
+
+  #entries(reader: PartReader): [unknown, unknown][] {
+    return this.#slots
+      .map(({ key, location }): [unknown, unknown] => [key, reader.part(location)])
+      .filter(([, value]) => value !== ABSENT);
+  }
+
+  joined(reader: PartReader): unknown {
+    const entries = this.#entries(reader);
+    return ImmutableMap(reader.isReversed ? entries.reverse() : entries);
+  }
+
+  view(reader: PartReader): unknown {
+    return collectionView(this, reader);
+  }
+
+  write(map: unknown, reader: PartReader | null, writes: Write[]): void {
+    const parts = new Map<Slot, unknown>();
+    const put = (key: unknown, entry: Entry | null): void => {
+      const slot = this.#byKey.get(key);
+      if (slot === undefined) throw misfit(this.#name, "another key than those that it had at first");
+      if (entry?.value === ABSENT) throw misfit(this.#name, "the text that stands for no value");
+      parts.set(slot, entry === null ? ABSENT : entry.value);
+    };
+    const changes = changesOf(map, this, reader);
+    if (changes !== null) for (const { key, entry } of changes) put(key, entry);
+    else if (isPlainMap(map)) {
+      for (const { key } of this.#slots) put(key, null);
+      for (const [key, value] of map) put(key, { key, value });
+    } else throw misfit(this.#name, "a value that is no Map");
+    for (const [{ location, kind }, operand] of parts)
+      writes.push({ location, kind, code: "assign", operand });
+  }
+}

@@ -1,0 +1,67 @@
+/** A Set or Map with many possible keys, such as messages, in buckets that list the ids of their entries. */
+import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
+import type { PartKind } from "../../spec/part-kind.ts";
+import { value as valueObject } from "../../spec/value.ts";
+import { bucketOf } from "./buckets.ts";
+import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
+import { type Entry, isPlainMap, isPlainSet, misfit, type PartReader, type Write } from "./split.ts";
+
+export class ByMember implements SplitCollection {
+  readonly isMap: boolean;
+  /** See `bucketOf`. */
+  readonly kinds: readonly PartKind[];
+  readonly #name: string;
+  readonly #locations: readonly number[];
+
+  constructor(name: string, isMap: boolean, kinds: readonly PartKind[]) {
+    this.#name = name;
+    this.isMap = isMap;
+    this.kinds = kinds;
+    this.#locations = kinds.flatMap(({ locations }) => locations);
+  }
+
+  entry(reader: PartReader, key: unknown): Entry | null {
+    return reader.entry(bucketOf(this.kinds, key).location, key);
+  }
+
+  size(reader: PartReader): number {
+    return this.#locations.reduce((sum, location) => sum + reader.size(location), 0);
+  }
+
+  joined(reader: PartReader): unknown {
+    const entries = reader.entries(this.#locations);
+    if (reader.isReversed) entries.reverse();
+    return this.isMap
+      ? ImmutableMap(entries.map(({ key, value }) => [key, value]))
+      : ImmutableSet(entries.map(({ key }) => key));
+  }
+
+  view(reader: PartReader): unknown {
+    return collectionView(this, reader);
+  }
+
+  write(collection: unknown, reader: PartReader | null, writes: Write[]): void {
+    const changes = changesOf(collection, this, reader);
+    if (changes === null) return this.#writeAll(collection, writes);
+    for (const { key, entry } of changes)
+      writes.push({
+        ...bucketOf(this.kinds, key),
+        code: entry === null ? "drop" : "put",
+        operand: valueObject(entry ?? { key, value: null }),
+      });
+  }
+
+  #writeAll(collection: unknown, writes: Write[]): void {
+    if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection)))
+      throw misfit(this.#name, `a value that is no ${this.isMap ? "Map" : "Set"}`);
+    // A bucket is stored as a mailbox is, with one copy of each entry.
+    const buckets = new Map(this.#locations.map((location) => [location, [] as [Entry, 1][]]));
+    for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
+      buckets
+        .get(bucketOf(this.kinds, key).location)!
+        .push([valueObject({ key, value: this.isMap ? value : null }), 1]);
+    for (const kind of this.kinds)
+      for (const location of kind.locations)
+        writes.push({ location, kind, code: "assign", operand: buckets.get(location) });
+  }
+}

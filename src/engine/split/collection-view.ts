@@ -1,0 +1,197 @@
+/**
+ * A Set or Map of a split variable as a spec is given it: an object with Immutable.js's prototype whose content is read
+ * when it is asked for.
+ *
+ * `has` and `get` read one key. `add`, `set`, `remove` and their plural forms read nothing, and return another view that
+ * knows its changes. All other methods are the library's own. They reach the content through the fields `_root` and `_map`,
+ * and these build the whole collection, which is a read of all of it.
+ */
+import { Collection, Map as ImmutableMap, Set as ImmutableSet, is, isKeyed, isSet } from "immutable";
+import { INSPECT } from "../../spec/printing.ts";
+import { SELECTING_METHODS, selection } from "./selection.ts";
+import type { Entry, PartReader, Split } from "./split.ts";
+
+/** A Set or Map that is kept in parts. */
+export interface SplitCollection extends Split {
+  readonly isMap: boolean;
+  entry(reader: PartReader, key: unknown): Entry | null;
+  size(reader: PartReader): number;
+}
+
+/** A key that was set, or removed (`entry` is null). */
+export interface KeyChange {
+  readonly key: unknown;
+  readonly entry: Entry | null;
+}
+
+type AnyMap = ImmutableMap<unknown, unknown>;
+type AnySet = ImmutableSet<unknown>;
+
+const CONTENT = Symbol("the content of a view");
+
+interface View {
+  readonly [CONTENT]: Content;
+}
+
+class Content {
+  readonly split: SplitCollection;
+  readonly reader: PartReader;
+  /** In the order in which they were made. */
+  readonly changes: readonly KeyChange[];
+  #whole: AnyMap | AnySet | null = null;
+
+  constructor(split: SplitCollection, reader: PartReader, changes: readonly KeyChange[]) {
+    this.split = split;
+    this.reader = reader;
+    this.changes = changes;
+  }
+
+  entry(key: unknown): Entry | null {
+    const change = this.changes.findLast((one) => is(one.key, key));
+    return change === undefined ? this.split.entry(this.reader, key) : change.entry;
+  }
+
+  get size(): number {
+    this.reader.assertOpen();
+    if (this.#whole === null && this.changes.length === 0) return this.split.size(this.reader);
+    return this.whole.size;
+  }
+
+  get whole(): AnyMap | AnySet {
+    this.reader.assertOpen();
+    this.#whole ??= this.changes.reduce(changed, this.split.joined(this.reader) as AnyMap | AnySet);
+    return this.#whole;
+  }
+
+  with(changes: readonly KeyChange[]): unknown {
+    return collectionView(this.split, this.reader, [...this.changes, ...changes]);
+  }
+}
+
+function changed(collection: AnyMap | AnySet, { key, entry }: KeyChange): AnyMap | AnySet {
+  if (entry === null) return collection.remove(key);
+  return isSet(collection) ? collection.add(key) : (collection as AnyMap).set(key, entry.value);
+}
+
+const put = (key: unknown, value: unknown): KeyChange => ({ key, entry: { key, value } });
+const added = (key: unknown): KeyChange => put(key, null);
+const removed = (key: unknown): KeyChange => ({ key, entry: null });
+
+/** Returns the members of what a Set is to be joined with. `every` is no read of an order; see order-reads.ts. */
+function membersOf(given: unknown): unknown[] {
+  const members: unknown[] = [];
+  (isSet(given) ? given : Collection.Set(given as Iterable<unknown>)).every((one) => members.push(one) > 0);
+  return members;
+}
+
+/** A method of views. It returns undefined to leave the call to the library. */
+type Method = (content: Content, given: readonly unknown[]) => unknown;
+
+const areObjects = (given: readonly unknown[]): boolean =>
+  given.every((one) => typeof one === "object" && one !== null);
+
+const remove: Method = (content, [key]) => content.with([removed(key)]);
+
+const union: Method = (content, given) =>
+  areObjects(given) ? content.with(given.flatMap(membersOf).map(added)) : undefined;
+
+const SET_METHODS: Readonly<Record<string, Method>> = {
+  has: (content, [key]) => content.entry(key) !== null,
+  add: (content, [key]) => content.with([added(key)]),
+  remove,
+  delete: remove,
+  union,
+  merge: union,
+  concat: union,
+  subtract: (content, given) =>
+    areObjects(given) ? content.with(given.flatMap(membersOf).map(removed)) : undefined,
+};
+
+const MAP_METHODS: Readonly<Record<string, Method>> = {
+  set: (content, [key, value]) => content.with([put(key, value)]),
+  remove,
+  delete: remove,
+  merge(content, given) {
+    if (!given.every(isKeyed)) return undefined;
+    const changes: KeyChange[] = [];
+    for (const entries of given) entries.every((value, key) => changes.push(put(key, value)) > 0);
+    return content.with(changes);
+  },
+};
+
+function selecting(name: string): Method {
+  return ({ split, changes }, given) => (changes.length === 0 ? selection(split, name, given) : undefined);
+}
+
+/** `field`: where the library has the content of such a collection. */
+function prototypeFor(library: object, field: string, methods: Readonly<Record<string, Method>>): object {
+  const all = [
+    ...Object.entries(methods),
+    ...SELECTING_METHODS.map((name) => [name, selecting(name)] as const),
+  ];
+  return Object.create(library, {
+    ...Object.fromEntries(
+      all.map(([name, method]) => [
+        name,
+        {
+          value(this: View, ...given: unknown[]): unknown {
+            return method(this[CONTENT], given) ?? Reflect.apply(Reflect.get(library, name), this, given);
+          },
+        },
+      ]),
+    ),
+    size: {
+      get(this: View): number {
+        return this[CONTENT].size;
+      },
+    },
+    [field]: {
+      get(this: View): unknown {
+        return Reflect.get(this[CONTENT].whole, field);
+      },
+    },
+    [INSPECT]: {
+      value(this: View): unknown {
+        return this[CONTENT].whole;
+      },
+    },
+  });
+}
+
+const SET_VIEW = prototypeFor(ImmutableSet.prototype, "_map", SET_METHODS);
+const MAP_VIEW = Object.defineProperty(prototypeFor(ImmutableMap.prototype, "_root", MAP_METHODS), "get", {
+  value(this: View, key: unknown, otherwise: unknown): unknown {
+    const entry = this[CONTENT].entry(key);
+    return entry === null ? otherwise : entry.value;
+  },
+});
+
+export function collectionView(
+  split: SplitCollection,
+  reader: PartReader,
+  changes: readonly KeyChange[] = [],
+): unknown {
+  const view = Object.create(split.isMap ? MAP_VIEW : SET_VIEW);
+  view[CONTENT] = new Content(split, reader, changes);
+  return view;
+}
+
+function contentOf(value: unknown): Content | undefined {
+  return value instanceof Collection ? (value as Partial<View>)[CONTENT] : undefined;
+}
+
+/** Returns the collection of which a value is a view without changes, or null. */
+export function unchanged(value: unknown): SplitCollection | null {
+  const content = contentOf(value);
+  return content?.changes.length === 0 ? content.split : null;
+}
+
+/** Returns the changes of a view of this collection that this reader gave, in order; null for any other value. */
+export function changesOf(
+  value: unknown,
+  split: Split,
+  reader: PartReader | null,
+): readonly KeyChange[] | null {
+  const content = contentOf(value);
+  return content?.split === split && content.reader === reader ? content.changes : null;
+}

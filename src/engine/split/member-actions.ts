@@ -1,0 +1,82 @@
+/**
+ * Finds the actions that range over the members of a split collection. The search runs such an action for each member, as
+ * it does a delivery for each message, so that a run does not depend on the other members.
+ */
+import { is } from "immutable";
+import type { ActionDefinition } from "../../spec/definitions.ts";
+import { RuleError } from "../../spec/errors.ts";
+import type { State } from "../../spec/state.ts";
+import { Unordered } from "../../spec/unordered.ts";
+import { productOf } from "../instances.ts";
+import { supposedRange } from "../run-spec.ts";
+import { ByMember } from "./by-member.ts";
+import { unchanged } from "./collection-view.ts";
+import { type Selection, selecting, selectionIn } from "./selection.ts";
+import type { Entry, PartReader, Split } from "./split.ts";
+
+/** Returns the action with `members` if its one computed range selects from a collection; else the action itself. */
+export function forEachMember(
+  action: ActionDefinition,
+  splits: ReadonlyMap<number, Split>,
+): ActionDefinition {
+  if (action.computed.length !== 1) return action;
+  const { values } = action.computed[0]!;
+  const [of, ...others] = productOf(action.bindings).map((bound) =>
+    collectionOf(action.name, (state) => values(state, bound), splits),
+  );
+  if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
+  return {
+    ...action,
+    members: {
+      buckets: of.kinds,
+      range(state, bound, member, isWhole) {
+        const entry = member as Entry;
+        if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));
+        const selected = keysIn(
+          selecting(of, entry, () => values(state, bound)),
+          entry,
+        );
+        if (selected?.of !== of)
+          throw new RuleError("has a range that is not always over the same collection");
+        return selected.entry === null ? [] : [entry.key];
+      },
+    },
+  };
+}
+
+/** Returns the selection that a range has returned, if going through it gives keys; else null. */
+function keysIn(range: unknown, entry: Entry | null): Selection | null {
+  const selected = selectionIn(range);
+  if (selected !== undefined) return selected.isKeys || !selected.of.isMap ? selected : null;
+  const of = unchanged(range);
+  return of === null || of.isMap ? null : { of, entry, isKeys: false };
+}
+
+/** Returns the collection from which a range selects before it has read anything, and so in every state; or null. */
+function collectionOf(
+  action: string,
+  range: (state: State) => unknown,
+  splits: ReadonlyMap<number, Split>,
+): object | null {
+  const refuse = (): never => {
+    throw new RuleError("reads the state");
+  };
+  const reader: PartReader = {
+    isReversed: false,
+    part: refuse,
+    entry: refuse,
+    size: refuse,
+    entries: refuse,
+    assertOpen: refuse,
+  };
+  const partAt = (at: number): unknown => splits.get(at)?.view(reader) ?? refuse();
+  return supposedRange(
+    action,
+    partAt,
+    (state) =>
+      keysIn(
+        selecting(null, null, () => range(state)),
+        null,
+      )?.of ?? null,
+  );
+}

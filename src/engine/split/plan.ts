@@ -1,0 +1,93 @@
+/**
+ * Plans how a variable that holds Sets and Maps is split into parts, from values that it has had. A plan decides how fast
+ * a search is, never what it finds: a later value that does not fit it ends the split search.
+ */
+import { type Map as ImmutableMap, type Set as ImmutableSet, isList, isRecord } from "immutable";
+import { type IdSet, isId } from "../../spec/ids.ts";
+import { recordTypeOf } from "../../spec/record-types.ts";
+import { isValueObject } from "../../spec/value.ts";
+import { fieldOf, SHAPE } from "../observe.ts";
+import { idsIn } from "./buckets.ts";
+import { isPlainMap, isPlainSet } from "./split.ts";
+
+/** How a value is split. It is JSON, as threads and checkpoints share it. Id sets are named by their ordinals. */
+export type Plan =
+  | { readonly by: "nothing" }
+  | { readonly by: "id"; readonly set: number }
+  | { readonly by: "key"; readonly keys: readonly (string | number)[] }
+  | { readonly by: "member"; readonly isMap: boolean; readonly buckets: readonly (readonly number[])[] }
+  | {
+      readonly by: "field";
+      /** The name of the record type; null for value objects. */
+      readonly type: string | null;
+      readonly fields: readonly (readonly [string, Plan])[];
+    };
+
+/** The plans of the variables that are split, by the ordinals of these. */
+export type Plans = Readonly<Record<number, Plan>>;
+
+export const UNSPLIT: Plan = { by: "nothing" };
+
+/** A collection has at most so many parts of one kind. */
+const PARTS_MAX = 100;
+
+/** A Set of so few possible ids, numbers or texts has few values, and is faster as one part. */
+const SIMPLE_MEMBERS_MAX = 10;
+
+/** Returns the plan that fits all these values, whatever their order. */
+export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Plan {
+  if (values.every(isPlainMap)) return planForMaps(values, sets);
+  if (values.every(isPlainSet)) return planForSets(values, sets);
+  const [first] = values;
+  if (!isRecord(first) && !isValueObject(first)) return UNSPLIT;
+  const shape = fieldOf(first, SHAPE);
+  if (values.some((value) => fieldOf(value, SHAPE) !== shape)) return UNSPLIT;
+  const type = isRecord(first) ? recordTypeOf(first as never) : null;
+  const fields = (type?.fields ?? Object.keys(first).sort()).map(
+    (field) => [field, planFor([...new Set(values.map((value) => fieldOf(value, field)))], sets)] as const,
+  );
+  if (fields.every(([, plan]) => plan === UNSPLIT)) return UNSPLIT;
+  return { by: "field", type: type?.name ?? null, fields };
+}
+
+function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: readonly IdSet[]): Plan {
+  const keys = [...new Set(maps.flatMap((map) => [...map.keys()]))];
+  if (keys.length === 0) return UNSPLIT;
+  const set = sets.find((one) => keys.every((key) => isId(key) && one.has(key)));
+  if (set !== undefined && set.size <= PARTS_MAX) return { by: "id", set: set.ordinal };
+  const areFixed = keys.length <= PARTS_MAX && maps.every(({ size }) => size === keys.length);
+  if (areFixed && keys.every(isName)) return { by: "key", keys: keys.sort() };
+  return { by: "member", isMap: true, buckets: bucketsFor(keys, sets) };
+}
+
+function isName(key: unknown): key is string | number {
+  return typeof key === "string" || Number.isSafeInteger(key);
+}
+
+function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet[]): Plan {
+  const members = [...new Set(all.flatMap((set) => [...set]))];
+  const areSimple = !members.some((member) => isRecord(member) || isValueObject(member) || isList(member));
+  if (areSimple && members.length <= SIMPLE_MEMBERS_MAX) return UNSPLIT;
+  return { by: "member", isMap: false, buckets: bucketsFor(members, sets) };
+}
+
+/** Returns the owners of buckets: the sets of the first two ids of each key, and no owners for all other keys. */
+function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][] {
+  const found = new Map<string, number[]>([["", []]]);
+  for (const key of keys) {
+    const owners = idsIn(key)
+      .slice(0, 2)
+      .map((id) => sets.find((set) => set.has(id))!);
+    while (owners.reduce((count, { size }) => count * size, 1) > PARTS_MAX) owners.pop();
+    const ordinals = owners.map(({ ordinal }) => ordinal);
+    found.set(ordinals.join(), ordinals);
+  }
+  return [...found.values()].sort((a, b) => b.length - a.length || (a.join() < b.join() ? -1 : 1));
+}
+
+/** Returns a number that is greater for a plan that splits more. */
+export function finenessOf(plan: Plan): number {
+  if (plan.by === "field") return plan.fields.reduce((sum, [, field]) => sum + finenessOf(field), 0);
+  if (plan.by === "member") return plan.buckets.length;
+  return plan.by === "nothing" ? 0 : 1;
+}

@@ -1,0 +1,122 @@
+/**
+ * The model that a search explores when variables are split. It has the variables of the declared model at the same
+ * locations, and behind them the parts of those that are split, whose own locations hold null. Its states correspond one to
+ * one to those of the declared model, in which traces are told.
+ */
+import { Map as ImmutableMap } from "immutable";
+import { type IdSet, membersOf } from "../../spec/ids.ts";
+import { Model } from "../../spec/model.ts";
+import { PartKind } from "../../spec/part-kind.ts";
+import { findRecordType } from "../../spec/record-types.ts";
+import { Codec, compareBytes } from "../codec.ts";
+import { ByField } from "./by-field.ts";
+import { ByKey, type Slot } from "./by-key.ts";
+import { ByMember } from "./by-member.ts";
+import { forEachMember } from "./member-actions.ts";
+import type { Plan, Plans } from "./plan.ts";
+import { inOnePart, type Split } from "./split.ts";
+
+export interface Splitting {
+  readonly declared: Model;
+  readonly plans: Plans;
+  /** By the location of the variable. */
+  readonly splits: ReadonlyMap<number, Split>;
+}
+
+const splittings = new WeakMap<Model, Splitting>();
+
+/** Returns how a model is split; of a declared one, that nothing is. */
+export function splittingOf(model: Model): Splitting {
+  return splittings.get(model) ?? { declared: model, plans: {}, splits: new Map() };
+}
+
+export function splitModel(declared: Model, plans: Plans = {}): Model {
+  if (Object.keys(plans).length === 0) return declared;
+  const parts = new AddedParts(declared);
+  const splits = new Map<number, Split>();
+  for (const kind of declared.kinds) {
+    const plan = plans[kind.ordinal];
+    if (plan !== undefined) splits.set(kind.firstLocation, parts.splitOf(kind, kind.name, plan));
+  }
+  const model = Object.assign(copyOf(declared), {
+    kinds: parts.kinds,
+    locationCount: parts.locationCount,
+    actions: declared.actions.map((action) => forEachMember(action, splits)),
+  });
+  splittings.set(model, { declared, plans, splits });
+  return model;
+}
+
+/** Returns an object with the fields and methods of a model that is sealed. */
+function copyOf(model: Model): Model {
+  const members = Object.getOwnPropertyNames(Model.prototype).map((name) => {
+    const member: unknown = Reflect.get(model, name);
+    return [name, typeof member === "function" ? member.bind(model) : member];
+  });
+  return { ...model, ...Object.fromEntries(members) };
+}
+
+class AddedParts {
+  readonly kinds: PartKind[];
+  locationCount: number;
+  readonly #sets: readonly IdSet[];
+
+  constructor({ kinds, locationCount, idSets }: Model) {
+    this.kinds = [...kinds];
+    this.locationCount = locationCount;
+    this.#sets = idSets;
+  }
+
+  /** Adds the parts of a value in the variable `of`. `name`: the path to that value. */
+  splitOf(of: PartKind, name: string, plan: Plan): Split {
+    switch (plan.by) {
+      case "nothing":
+        return inOnePart(this.#add(of, name, []));
+      case "id": {
+        const kind = this.#add(of, name, [plan.set]);
+        const slots = membersOf(kind.owners[0]!).map((key) => ({ key, kind, location: kind.locate([key]) }));
+        return this.#byKey(name, slots);
+      }
+      case "key": {
+        const slots = plan.keys.map((key) => {
+          const kind = this.#add(of, `${name}[${key}]`, []);
+          return { key, kind, location: kind.firstLocation };
+        });
+        return this.#byKey(name, slots);
+      }
+      case "member": {
+        const kinds = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
+        return new ByMember(name, plan.isMap, kinds);
+      }
+      case "field": {
+        const fields = new Map(
+          plan.fields.map(([field, inner]) => [field, this.splitOf(of, `${name}.${field}`, inner)]),
+        );
+        const type = plan.type === null ? undefined : findRecordType(plan.type, [...fields.keys()]);
+        return new ByField(name, type ?? null, fields);
+      }
+    }
+  }
+
+  #byKey(name: string, slots: Slot[]): Split {
+    const codec = new Codec(this.#sets);
+    slots.sort((a, b) => compareBytes(codec.encode(a.key), codec.encode(b.key)));
+    return new ByKey(name, slots);
+  }
+
+  #add(partOf: PartKind, name: string, owners: readonly number[], isBucket = false): PartKind {
+    const kind = new PartKind(this.kinds.length, this.locationCount, {
+      name,
+      partOf,
+      owners: owners.map((ordinal) => this.#sets[ordinal]!),
+      feature: partOf.feature,
+      place: partOf.place,
+      ...(isBucket
+        ? { role: "mailbox", network: "set", initial: () => ImmutableMap() }
+        : { role: owners.length === 0 ? "cell" : "perNode", initial: () => null }),
+    });
+    this.kinds.push(kind);
+    this.locationCount += kind.locationCount;
+    return kind;
+  }
+}

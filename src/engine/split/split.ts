@@ -1,0 +1,67 @@
+/**
+ * A value that the search keeps in several parts. by-key.ts, by-member.ts and by-field.ts each split one kind of value.
+ */
+import { type Map as ImmutableMap, type Set as ImmutableSet, isMap, isOrdered, isSet } from "immutable";
+import { RuleError } from "../../spec/errors.ts";
+import type { PartKind } from "../../spec/part-kind.ts";
+
+/** A member of a Set, whose value is null, or an entry of a Map. */
+export interface Entry {
+  readonly key: unknown;
+  readonly value: unknown;
+}
+
+/** The parts of one state. Those of an observed run note what is read. */
+export interface PartReader {
+  /** Whether collections are to be filled in the opposite order, for the audit. */
+  readonly isReversed: boolean;
+  part(location: number): unknown;
+  /** Returns the entry of a key in a bucket, or null. */
+  entry(location: number, key: unknown): Entry | null;
+  size(location: number): number;
+  /** Returns all entries of some buckets, in the order of their encodings. */
+  entries(locations: readonly number[]): Entry[];
+  /** Throws when the run is over. */
+  assertOpen(): void;
+}
+
+/** A change of one part. `put` and `drop` change one entry of a bucket. */
+export interface Write {
+  readonly location: number;
+  readonly kind: PartKind;
+  readonly code: "assign" | "put" | "drop";
+  readonly operand: unknown;
+}
+
+export interface Split {
+  /** Returns the value as the spec declared it. */
+  joined(reader: PartReader): unknown;
+  /** Returns an object that behaves as that value does, and reads only the parts that it is asked about. */
+  view(reader: PartReader): unknown;
+  /** Adds the writes that store a value. Of a view that `reader` gave, these are its changes alone. */
+  write(value: unknown, reader: PartReader | null, writes: Write[]): void;
+}
+
+/** Returns the split that keeps a value in one part. */
+export function inOnePart(kind: PartKind): Split {
+  const location = kind.firstLocation;
+  const read = (reader: PartReader): unknown => reader.part(location);
+  return {
+    joined: read,
+    view: read,
+    write: (operand, _, writes) => void writes.push({ location, kind, code: "assign", operand }),
+  };
+}
+
+/** Returns the error that ends a split search, which is then repeated on whole values. */
+export function misfit(name: string, what: string): RuleError {
+  return new RuleError(`gives ${name} ${what}`);
+}
+
+export function isPlainMap(value: unknown): value is ImmutableMap<unknown, unknown> {
+  return isMap(value) && !isOrdered(value);
+}
+
+export function isPlainSet(value: unknown): value is ImmutableSet<unknown> {
+  return isSet(value) && !isOrdered(value);
+}

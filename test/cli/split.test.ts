@@ -1,0 +1,54 @@
+import { spawnSync } from "node:child_process";
+import { dirname, join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { ROOT, Scratch } from "./binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+/** Writes a spec whose states are the 2^11 subsets of 11 messages. `more` stands in line 8. */
+function specWith(more: string): string {
+  return scratch.write(
+    "spec.ts",
+    `import { defineSpec, value } from "dscheck";
+    import { Range, Set } from "immutable";
+    export default defineSpec({ name: "subsets", parameters: {}, model(m) {
+      const sent = m.cell("sent", Set());
+      const message = (n) => value({ n });
+      m.action("Send", { n: Range(0, 11) }, (s, { n }) => s.update(sent, (all) => all?.add(message(n)) ?? null));
+      m.reachable("All", (s) => s.get(sent)?.size === 11);
+      ${more} } });`,
+  );
+}
+
+function run(...words: string[]): string {
+  const { stdout, stderr } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), ...words], {
+    encoding: "utf8",
+  });
+  return (stdout + stderr).replaceAll(/\s+/g, " ");
+}
+
+test("a comparison by identity has the search repeated on whole values, which find the violation", () => {
+  const report = run(
+    specWith(
+      `m.invariant("Lacks", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) !== s.get(sent));`,
+    ),
+  );
+  expect(report).toMatch(/VIOLATED.*Lacks/);
+  expect(report).toMatch(/Faster Sets and Maps were searched as whole values.*spec\.ts:8: Lacks: compares/);
+});
+
+test("so has a value that does not fit", () => {
+  const report = run(specWith(`m.action("End", (s) => s.get(sent)?.size === 11 && s.set(sent, null));`));
+  expect(report).toContain("2,049 distinct");
+  expect(report).toContain("action End: gives sent a value that is no Set");
+});
+
+test("a split search goes on from its checkpoint", () => {
+  const file = specWith("");
+  const checkpoint = ["--checkpoint", join(dirname(file), "checkpoint")];
+  expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/STOPPED.*Split sent:/);
+  const report = run("resume", checkpoint[1]!);
+  expect(report).toMatch(/22,529 generated, 2,048 distinct.*Split sent:/);
+  expect(report).not.toContain("anew");
+});

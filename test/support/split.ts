@@ -1,0 +1,160 @@
+/** Searches in this thread that split variables as early as they can, and random models of Sets and Maps for them. */
+import { is, List, Map, Set } from "immutable";
+import type { Plans } from "../../src/engine/split/plan.ts";
+import { splitModel } from "../../src/engine/split/split-model.ts";
+import type { SearchOptions } from "../../src/search/result.ts";
+import { SplitWanted } from "../../src/search/slow-collections.ts";
+import type { Id } from "../../src/spec/ids.ts";
+import { Record } from "../../src/spec/immutable.ts";
+import type { Model } from "../../src/spec/model.ts";
+import type { State, StateView } from "../../src/spec/state.ts";
+import { changed, value } from "../../src/spec/value.ts";
+import { type Explored, explore, modelOf } from "./engine.ts";
+
+/** Throws a RuleError where the command would search whole values again. */
+export function exploreSplit(
+  model: Model,
+  options: Partial<SearchOptions> = {},
+  plans: Plans = {},
+): Explored {
+  try {
+    return explore(splitModel(model, plans), { splitFrom: 1, ...options });
+  } catch (error) {
+    if (error instanceof SplitWanted) return exploreSplit(model, options, error.plans);
+    throw error;
+  }
+}
+
+/** Returns the part of a result that must not depend on splitting. */
+export function found({ generated, levels, actions, properties, reached, bounds, violations }: Explored) {
+  return { generated, levels, actions, properties, reached, bounds, violations };
+}
+
+const Server = Record({ term: 0, vote: null as Id | null }, "SplitServer");
+type Message = { readonly type: number; readonly from: Id | null; readonly to: Id };
+const START = {
+  servers: Map<Id, ReturnType<typeof Server>>(),
+  messages: Set<Message>(),
+  bag: Map<unknown, number>(),
+  named: Map<string, Id | null>({ a: null, b: null }),
+};
+type Fields = typeof START;
+const World = Record(START, "SplitWorld");
+
+interface Variables {
+  get<F extends keyof Fields>(s: StateView, field: F): Fields[F];
+  change<F extends keyof Fields>(s: State, field: F, make: (old: Fields[F]) => Fields[F]): State;
+}
+
+/** Declares the collections as cells, as fields of a record, or as fields of a value object. */
+function variables(m: Model, start: Fields, form: number): Variables {
+  if (form === 0) {
+    const cells = Object.fromEntries(
+      Object.entries(start).map(([name, one]) => [name, m.cell(name, one as never)]),
+    );
+    return {
+      get: (s, field) => s.get(cells[field]!),
+      change: (s, field, make) => s.update(cells[field]!, make as never),
+    };
+  }
+  if (form === 1) {
+    const world = m.cell("world", World(start));
+    return {
+      get: (s, field) => s.get(world).get(field),
+      change: (s, field, make) => s.update(world, (all) => all.update(field, make)),
+    };
+  }
+  const world = m.cell<Fields>("world", value(start));
+  return {
+    get: (s, field) => s.get(world)[field],
+    change: (s, field, make) => s.update(world, (all) => changed(all, { [field]: make(all[field]) })),
+  };
+}
+
+export function randomCollections(seed: number): Model {
+  let random = Math.imul(seed + 1, 0x9e3779b1);
+  const pick = <T>(all: readonly T[]): T => {
+    random = (Math.imul(random, 1664525) + 1013904223) | 0;
+    return all[(random >>> 12) % all.length]!;
+  };
+  return modelOf((m) => {
+    const nodes = m.scalarset("nodes", pick([2, 2, 3]));
+    const servers = Map<Id, ReturnType<typeof Server>>(nodes.toMap(() => Server()));
+    const { get, change } = variables(m, { ...START, servers }, pick([0, 1, 2]));
+    const steps = m.budget("steps", 5 - nodes.size);
+    const reply = ({ type, from, to }: Message): Message =>
+      value({ type: 1 - type, from: to, to: from ?? to });
+    const tests: readonly ((s: StateView, x: Message) => boolean)[] = [
+      () => true,
+      (s, x) => !get(s, "messages").has(x),
+      (s, x) => !get(s, "messages").includes(reply(x)),
+      (s, x) => !nodes.every((to) => get(s, "messages").has(changed(x, { to }))),
+      (s) => get(s, "messages").size < 2,
+      (s, x) => get(s, "messages").add(x).size !== 2,
+      (s, x) => get(s, "messages").every((one) => one.to !== x.to || one.type === 0),
+      (s, x) => get(s, "bag").get(x, 0) < 1,
+      (s, x) => !get(s, "bag").has(List([x.to, x.type])),
+      (s) => get(s, "bag").isEmpty(),
+      (s, x) => get(s, "servers").getIn([x.to, "term"]) !== 1,
+      (s) => get(s, "servers").count(({ vote }) => vote !== null) < 2,
+      (s) => get(s, "servers").size === nodes.size,
+      (s, x) => get(s, "named").get("a") !== x.to,
+    ];
+    const effects: readonly ((s: State, x: Message) => State)[] = [
+      (s, x) => change(s, "messages", (all) => all.add(reply(x))),
+      (s, x) => change(s, "messages", (all) => all.delete(x)),
+      (s, x) =>
+        change(s, "messages", (all) =>
+          all
+            .add(x)
+            .subtract([x, reply(x)])
+            .add(changed(x, { from: null })),
+        ),
+      (s, x) => change(s, "messages", (all) => all.union(nodes.map((to) => changed(x, { to })))),
+      (s, x) => change(s, "messages", (all) => all.filter((one) => one.to !== x.to)),
+      (s) => change(s, "messages", () => Set()),
+      (s, x) => change(s, "bag", (all) => all.update(x, 0, (copies) => copies + 1)),
+      (s, x) => change(s, "bag", (all) => all.remove(x).merge(Map([[List([x.to, x.type]), 0]]))),
+      (s) => change(s, "bag", (all) => all.set(get(s, "messages"), 1)),
+      (s, x) => change(s, "servers", (all) => all.update(x.to, Server(), (one) => one.set("vote", x.from))),
+      (s, x) =>
+        change(s, "servers", (all) => all.set(x.to, all.get(x.from ?? x.to, Server()).set("term", 1))),
+      (s) => change(s, "servers", (all) => all.map((one) => one.set("term", 1 - one.term))),
+      (s, x) => change(s, "servers", (all) => all.delete(x.to)),
+      (s, x) => change(s, "named", (all) => all.set("b", all.get("a", null)).set("a", x.to)),
+    ];
+    const step = () => {
+      const [test, first, second] = [pick(tests), pick(effects), pick(effects)];
+      return (s: State, x: Message) => test(s, x) && second(first(s.spend(steps), x), x);
+    };
+    const ends = { from: nodes, to: nodes };
+    const sent = (given: Omit<Message, "type">): Message => value({ ...given, type: 0 });
+    const [begin, take, answer] = [step(), step(), step()];
+    m.action("Send", ends, (s, given) => change(s.spend(steps), "messages", (all) => all.add(sent(given))));
+    m.action("Begin", ends, (s, given) => begin(s, sent(given)));
+    m.action("Take", {}, { x: (s) => get(s, "messages") }, (s, { x }) => take(s, x));
+    const [selected, safe, stays, goal] = [pick(tests), pick(tests), pick(tests), pick(tests)];
+    m.action(
+      "Answer",
+      { i: nodes },
+      {
+        x: (s, { i }) =>
+          get(s, "messages")
+            .filter((x) => x.to === i)
+            .filter((x) => selected(s, x)),
+      },
+      (s, { x }) => answer(s, x),
+    );
+    m.action("Forget", {}, { key: (s) => get(s, "bag").keySeq() }, (s, { key }) =>
+      change(s, "bag", (all) => all.delete(key)),
+    );
+    m.invariant("Safe", ends, (s, given) => safe(s, sent(given)) || goal(s, sent(given)));
+    m.stepProperty(
+      "Stays",
+      ends,
+      (before, after, given) => stays(after, sent(given)) || is(get(before, "bag"), get(after, "bag")),
+    );
+    m.fair(pick(["weak", "strong"] as const), "Forget");
+    m.infinitelyOften("Again", ends, (s, given) => goal(s, sent(given)));
+  });
+}
