@@ -39,7 +39,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
     if (best !== null) return best;
     // Actions of Next can always be taken in turns, unless a constraint refuses their steps.
     const hasFairRun =
-      others.length === 0 && fairness.every(({ taken }) => taken.shortcut !== undefined) && !graph.standsFor.includes(-1);
+      others.length === 0 && fairness.every(({ enabled }) => enabled.shortcut !== undefined) && !graph.standsFor.includes(-1);
     return hasFairRun || search(assumed, graph, truths, claims[0]!.place) !== null ? "holds" : "vacuous";
   };
 }

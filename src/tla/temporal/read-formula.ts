@@ -80,14 +80,15 @@ export class FormulaReader {
   fairnessOf({ term, given }: Case): Fairness | null {
     if (!isOperation(term, "WF") && !isOperation(term, "SF")) return null;
     const { place, operator } = term;
-    const [action, subscript, ofInstance] = term.args as readonly [Term, Term, Term?];
+    const [action, subscript] = term.args as readonly [Term, Term];
     const taken = this.#stepAtom(action, subscript);
     const { shortcut } = taken;
-    const enabled = this.#stateAtom(ofInstance ?? operation("ENABLED", [operation("<<A>>_v", [action, subscript], place)], place));
+    const enabled = this.#stateAtom({ ...term, operator: "ENABLED", args: [operation("<<A>>_v", [action, subscript], place)] });
     return {
       name: this.#nameOf(action) ?? `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
       strength: operator === "WF" ? "weak" : "strong",
-      enabled: shortcut === undefined ? enabled : { ...enabled, shortcut },
+      // Within an instance, ENABLED chooses next values for the variables of that module.
+      enabled: shortcut === undefined || (term.own?.length ?? 0) > 0 ? enabled : { ...enabled, shortcut },
       taken,
     };
   }

@@ -39,13 +39,14 @@ export class TermNumbers {
       case "value":
         return textOf(term.value);
       case "variable":
+      case "mapped":
         return this.#numberOf(term.variable);
       case "local":
         return this.#names.get(term.local) ?? this.#numberOf(term.local);
       case "call":
         return this.#ofDefinition(term.definition);
       case "operator":
-        return term.operator;
+        return [term.operator, term.own?.map((variable) => this.#numberOf(variable))];
       case "native":
         return this.#numberOf(term.native);
       case "binder":

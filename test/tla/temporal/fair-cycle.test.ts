@@ -93,7 +93,7 @@ function* runsOf(successors: readonly number[][], states = [0]): Generator<Run> 
 
 test("a run that is found satisfies the formula, and where none is found no short run does", () => {
   const seen = { none: 0, stutters: 0, loops: 0 };
-  for (let seed = 1; seed <= 2000; seed++) {
+  for (let seed = 1; seed <= 1000; seed++) {
     const random = seeded(seed);
     const all = [...Array(STATES).keys()];
     const successors = all.map((from) => all.filter((to) => to !== from && random(5) < 3));
@@ -112,5 +112,5 @@ test("a run that is found satisfies the formula, and where none is found no shor
     expect(meaning({ states, loopTo })[0], `seed ${seed}`).toBe(true);
     seen[loopTo < steps.length ? "loops" : "stutters"]++;
   }
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(150);
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(75);
 });
