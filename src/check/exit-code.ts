@@ -32,7 +32,8 @@ export function codeOfKind(kind: ViolationKind): number {
 }
 
 /** Returns the exit code of a violation. An error in a temporal property has a code of its own; one in a formula of TLA+ has not. */
-function codeOf({ kind, property }: Violation, { properties }: SearchResult): number {
+function codeOf({ kind, property, isInitial }: Violation, { properties }: SearchResult): number {
+  if (isInitial === true) return EXIT.step;
   const declared = properties.find(({ name }) => name === property);
   return kind === "property-error" && declared !== undefined && isTemporal(declared.kind) && declared.kind !== "temporal"
     ? EXIT.temporalThrew

@@ -300,6 +300,7 @@ function describe(
   const violation: Violation = {
     kind: error instanceof AssertionFailure && finding.kind === "action-error" ? "assertion" : finding.kind,
     property: finding.name,
+    ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
     ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
     instance,
     message: error?.message ?? "",

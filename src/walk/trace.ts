@@ -136,6 +136,8 @@ export interface Violation {
   readonly reads: readonly ReadValue[];
   /** The line that threw; else where the property or action is declared. */
   readonly location: Place | null;
+  /** Set where an initial state violates a formula of TLA+ that says nothing of later ones. The kind is `invariant`. */
+  readonly isInitial?: true;
   /** Of a temporal property: how the run goes on for ever. */
   readonly ending?: Ending;
   /** By what earlier steps changed; left out where that is not known, as of a deadlock. */

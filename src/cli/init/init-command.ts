@@ -14,10 +14,13 @@ import { print, width } from "../terminal.ts";
 import { type Dependency, ownDependency } from "./dependency.ts";
 import { type InitFile, initFiles, type Project, packageManager } from "./init-files.ts";
 import { startOf } from "./start.ts";
+import { tlaStart } from "./tla-start.ts";
+import { documentPath } from "../../check/documents.ts";
 
 export async function initCommand({ spec: given, values }: Arguments): Promise<number> {
-  const start = await startOf(values.get("pattern")?.[0]);
   const named = resolve(given ?? ".");
+  const pattern = values.get("pattern")?.[0];
+  const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));
   if (existsSync(named) && !statSync(named).isDirectory())
     throw new UserError(EXIT.option, `${given}: is a file; name the directory of the project`);
   attempt(given ?? ".", () => mkdirSync(named, { recursive: true }));
@@ -48,7 +51,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   if (written.some(({ path }) => path === start.spec))
     steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, "a counterexample"]);
   steps.push([`${run} dscheck ci`, "all checks of dscheck.config.ts"]);
-  const end = ["", `Commit ${lockFile} with the rest: CI installs what it names.`];
+  const end = ["", `Commit ${lockFile} with the rest: CI installs what it names.`, `For specs in TLA+ see ${documentPath("TLA.md")}`];
   await print(`${[...toldFiles(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
 }

@@ -267,7 +267,7 @@ function isError({ kind }: Violation): boolean {
 }
 
 const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) => string>> = {
-  invariant: ({ property }) => `invariant ${property}`,
+  invariant: ({ property, isInitial }) => `${isInitial === true ? "property" : "invariant"} ${property}`,
   step: ({ property }) => `step property ${property}`,
   temporal: ({ property }) => `temporal property ${property}`,
   deadlock: () => "no action is enabled",

@@ -125,7 +125,7 @@ export function headline(violation: Violation): string {
   const which = instance === "" ? property : `${property}${instance}`;
   switch (kind) {
     case "invariant":
-      return `Invariant ${which} is violated${when}${place}`;
+      return `${violation.isInitial === true ? "Property" : "Invariant"} ${which} is violated${when}${place}`;
     case "step":
       return `Step property ${which} is violated${steps > 0 ? ` by step ${steps}` : ""}${place}`;
     case "temporal":

@@ -1,0 +1,41 @@
+/** `dscheck init` in a project that has TLA+ models: their checks take the place of a first spec. */
+import { readdirSync } from "node:fs";
+import { join, posix } from "node:path";
+import type { Start } from "./start.ts";
+
+/** How many directories deep models are looked for. */
+const DEPTH_MAX = 3;
+
+/** Returns null if the project has no module with a configuration of its name. */
+export function tlaStart(directory: string): Start | null {
+  const specs = modelsIn(directory, ".", 0);
+  const [first] = specs;
+  if (first === undefined) return null;
+  const config = `import { defineConfig } from "dscheck";
+
+// What \`npx dscheck ci\` checks: each module with the .cfg of its name. A check may have config: "Other.cfg", and
+// parameters: { N: 4 } in place of constants. An action that may never happen is named by allow: { neverEnabled: ["Crash"] }.
+export default defineConfig({
+  checks: [
+${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],
+});
+`;
+  return { spec: first, files: [], config, firstCheck: [first] };
+}
+
+function modelsIn(root: string, path: string, depth: number): string[] {
+  const names = namesIn(join(root, path));
+  return names.flatMap((name) => {
+    if (name.endsWith(".tla")) return names.includes(name.replace(/tla$/, "cfg")) ? [posix.join(path, name)] : [];
+    return depth === DEPTH_MAX || /^\.|^node_modules$|\.toolbox$/.test(name) ? [] : modelsIn(root, posix.join(path, name), depth + 1);
+  });
+}
+
+/** Returns none for a file, and for a directory that cannot be read. */
+function namesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory).sort();
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,106 @@
+/** Temporal formulas, action constraints and views: TLC's results, and what dscheck says beyond them. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { EXIT } from "../../../src/check/errors.ts";
+import { codeOfKind } from "../../../src/check/exit-code.ts";
+import type { Model } from "../../../src/spec/model.ts";
+import { specOfTla } from "../../../src/tla/spec.ts";
+import { type Explored, explore } from "../../support/engine.ts";
+import { CASES, filesOf, lamp, mutex, SERVED, STRONG, type TlaCase, viewed, WEAK } from "./cases.ts";
+
+const RECORDED: Record<string, string> = JSON.parse(readFileSync(new URL("recorded.json", import.meta.url), "utf8"));
+
+function modelOf(one: TlaCase): Model {
+  const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
+  const spec = specOfTla({ modules, config: config! });
+  return spec.instantiate(spec.resolve({}));
+}
+
+function searched(one: TlaCase): Explored {
+  return explore(modelOf(one), { trustsView: one.trustsView === true, statesMax: 10_000 });
+}
+
+test.each(Object.entries(CASES))("as in TLC: %s", (name, one) => {
+  const { violations, generated, distinct, properties } = searched(one);
+  const [first] = violations;
+  const code = first && (first.isInitial === true ? EXIT.step : codeOfKind(first.kind));
+  // TLC has the code of an invariant for any formula that a finite run violates.
+  const recorded = name === "safety with two boxes fails" ? `exit code ${EXIT.step}` : RECORDED[name];
+  expect(first === undefined ? `${generated} generated, ${distinct} distinct` : `exit code ${code}`).toBe(recorded);
+  expect(properties.filter(({ verdict }) => verdict === "undecided")).toEqual([]);
+});
+
+describe("liveness", () => {
+  test("a loop says why it is fair", () => {
+    const { trace, ending } = searched(lamp(WEAK, "<>(n = 2)")).violations[0]!;
+    expect(trace.map(({ action }) => action)).toEqual([null, "Blink", "Blink"]);
+    expect(ending).toEqual({
+      loopTo: 0,
+      fair: [
+        { name: "Blink", strength: "weak", takenAt: 1, impossibleAt: null },
+        { name: "Count", strength: "weak", takenAt: null, impossibleAt: 0 },
+      ],
+    });
+  });
+
+  test.each([
+    ["\\A p \\in Proc : SF_pc(Step(p))", "holds"],
+    ["\\A p \\in Proc : WF_pc(Step(p))", "violated"],
+  ])("symmetry leaves the verdict as it is under %s", (fairness, verdict) => {
+    expect(searched(mutex(fairness, SERVED, "SYMMETRY Alike"))).toMatchObject({ distinct: 7, properties: [{ verdict }] });
+  });
+
+  test.each(["a fair action that Next never takes", "a constraint does not disable a fair action"])(
+    "a property is vacuous where no run is fair: %s",
+    (name) => expect(searched(CASES[name]!).properties).toMatchObject([{ verdict: "vacuous" }]),
+  );
+
+  test("the parts of a refinement are one property", () => {
+    expect(searched(CASES["a refinement holds"]!).properties).toEqual([{ name: "P", kind: "temporal", verdict: "holds" }]);
+  });
+
+  test.each([
+    ["[]on -+-> []on", "-+->"],
+    ["\\EE y : [](y = n)", "\\EE"],
+    ["[](\\A k \\in 0..n : <>(n > k))", "not constant"],
+    ["[](n < 3) /\\ <>Count", "an action in a temporal formula"],
+  ])("%s is refused with its line", (property, construct) => {
+    expect(modelOf(lamp(STRONG, property)).properties).toMatchObject([
+      { refusal: { message: expect.stringContaining(construct), at: { line: 10 } } },
+    ]);
+  });
+});
+
+describe("a view", () => {
+  test("hides no violation unless it is trusted", () => {
+    const { trustsView: _, ...untrusted } = CASES["a view that hides a violation"]!;
+    expect(searched(untrusted).violations).toMatchObject([{ property: "I" }]);
+  });
+
+  test.each([
+    "h < 9 /\\ h' = h + 1",
+    "h' = h + 1 /\\ h' < 9",
+    "h' = 1 /\\ UNCHANGED h",
+    "h' \\in h..3",
+    "\\E k \\in h..3 : h' = k",
+    "IF h < 3 THEN h' = h + 1 ELSE FALSE",
+    "CASE h < 3 -> h' = h + 1 [] OTHER -> FALSE",
+    "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
+    "h' = IF Assert(h < 9, \"large\") THEN h + 1 ELSE 0",
+  ])("is in doubt where an action has %s", (next) => {
+    expect(modelOf(viewed(next)).dialect!.view!.doubt).toBe("Next depends on h, which it leaves out");
+  });
+
+  test("is in doubt where an invariant reads what it leaves out", () => {
+    expect(modelOf(viewed("h' = h + 1", "x", "h < 7")).dialect!.view!.doubt).toMatch(/^I depends on h/);
+  });
+
+  test("leaves the hidden variables in a trace", () => {
+    expect(searched(CASES["a violation under a view"]!).violations[0]!.trace.at(-1)!.state).toEqual({ x: 2, h: 2 });
+  });
+
+  test("counts the 10 multisets of three counters, also if the hidden variable has names", () => {
+    const { text, config } = CASES["a view under symmetry"]!;
+    expect(searched({ text: text.replace("(last, 0)", "(last, p)"), config }).distinct).toBe(10);
+  });
+});
