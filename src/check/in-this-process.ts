@@ -15,21 +15,24 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "../search/result.ts";
-import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
+import { search, NeverLoaded, RefusedSpec } from "../search/search.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { type Bundle, bundle, displayPath, sourcePlace } from "./load/bundle.ts";
+import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
 import type { CheckAsk } from "./prepare.ts";
 import { searchedSpec } from "./same-spec.ts";
 import { simulate } from "./simulate.ts";
+import { splitSearch } from "./split-search.ts";
 import { packageVersion } from "./version.ts";
+import { withTlaAdvice } from "./load/tla-advice.ts";
+import { isTla } from "./load/tla-files.ts";
 
 export interface FinishedRun {
   readonly run: RunInfo;
@@ -56,11 +59,11 @@ export async function checkHere(
   path: string,
   options: CheckedOptions,
   hooks: SearchHooks,
-  searchWith: SearchWith = search,
+  searchWith: SearchWith = isTla(path) ? search : splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const { checkpoint } = options.search;
-  const bundling = bundle(path);
+  const bundling = bundleSpec(path, options.files);
   try {
     const kept = checkpoint === undefined ? null : await keeping(path, bundling, options, checkpoint);
     const search = (given: CheckedOptions, told: SearchHooks) =>
@@ -204,9 +207,12 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const { failure } = result;
+  const advised = <T extends { readonly message: string }>(told: T | null): T | null =>
+    told === null || !isTla(run.file) ? told : { ...told, message: withTlaAdvice(told.message) };
+  const failure = advised(result.failure);
   return {
     ...result,
+    stopped: advised(result.stopped),
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
     specWarnings: result.specWarnings.map((warning) => ({
@@ -214,6 +220,7 @@ function withSourcePlaces(
       location: sourcePlace(warning.location, bundled),
     })),
     failure: failure === null ? null : placedFailure(failure, bundled),
+    ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
   };
 }
 

@@ -40,7 +40,15 @@ import { type Id, IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet, type Or
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "./networks/index.ts";
 import { takeOrderRead, watchOrderReads } from "./order-reads.ts";
 import { PartKind, type PartKindOptions } from "./part-kind.ts";
-import type { ElementOf, OneOfEach, Range, Ranges } from "./ranges.ts";
+import {
+  type CellRanges,
+  type ElementOf,
+  fixedAndCells,
+  type OneOfEach,
+  type OneOfEachCell,
+  type Range,
+  type Ranges,
+} from "./ranges.ts";
 import type { Outcome, State, StateView } from "./state.ts";
 import { noteDeclaring, Unordered } from "./unordered.ts";
 import type {
@@ -54,6 +62,7 @@ import type {
   PerNode,
   PerPair,
 } from "./variables.ts";
+import { type Dialect } from "./dialect.ts";
 
 export type { OneOfEach, Range, Ranges };
 
@@ -177,6 +186,8 @@ export class Model {
   readonly givenSteps: string[] = [];
   /** The sets that initial states have arranged, once those are made. @internal */
   readonly arrangedSets = new Set<IdSet>();
+  /** Null unless the spec is written in TLA+. @internal */
+  dialect: Dialect | null = null;
   #locationCount = 0;
   #picksByOrder = false;
   /** Set when the spec's model function has returned. */
@@ -467,6 +478,10 @@ export class Model {
 
   /** What whoever checks the model adds to its faults, when all else is declared. Throws a ParameterError. @internal */
   addFaults(spec: string, budgets: Readonly<Partial<Record<StandardFaultName, number>>>): void {
+    if (this.dialect !== null)
+      throw new ParameterError(
+        `${spec} cannot have the fault ${Object.keys(budgets)[0]}: a spec in TLA+ has its faults as actions; write one, and bound it with a constant`,
+      );
     const nodes = this.#nodes();
     for (const name of Object.keys(budgets) as StandardFaultName[]) {
       const lack =
@@ -481,7 +496,7 @@ export class Model {
   /** The faults that can be added to the model. @internal */
   possibleFaults(): StandardFaultName[] {
     const nodes = this.#nodes();
-    if (nodes === null) return [];
+    if (nodes === null || this.dialect !== null) return [];
     const surroundings = this.#surroundings(nodes);
     return STANDARD_FAULT_NAMES.filter((name) => STANDARD_FAULTS[name].lacks(surroundings) === null);
   }
@@ -615,6 +630,13 @@ export class Model {
     run: (state: State, bound: OneOfEach<R>) => Outcome,
     options?: ActionOptions,
   ): void;
+  /** The same, where a range is a cell: `{ message: messages }` has each member of a Set, or each key of a Map. */
+  action<R extends CellRanges>(
+    name: string,
+    ranges: R,
+    run: (state: State, bound: OneOfEachCell<R>) => Outcome,
+    options?: ActionOptions,
+  ): void;
   /** The same, with further parameters that range over sets computed from the state. */
   action<R extends Ranges, C extends ComputedRanges<R>>(
     name: string,
@@ -635,15 +657,19 @@ export class Model {
       ActionOptions | undefined,
     ];
     checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
+    const [fixed, cells] = fixedAndCells(ranges);
     this.#addAction({
       name,
-      bindings: bindingsOf(name, ranges),
-      computed: Object.entries(computed).map(
-        ([parameter, values]): ComputedBinding => ({
-          name: parameter,
-          values: values as ComputedBinding["values"],
-        }),
-      ),
+      bindings: bindingsOf(name, fixed),
+      computed: [
+        ...cells,
+        ...Object.entries(computed).map(
+          ([parameter, values]): ComputedBinding => ({
+            name: parameter,
+            values: values as ComputedBinding["values"],
+          }),
+        ),
+      ],
       receive: null,
       fault: faultKind(name, options?.fault),
       meaning: options?.meaning ?? "",
@@ -967,7 +993,7 @@ export class Model {
       if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
       fair.add(name);
     }
-    const temporal = this.properties.find(({ kind }) => isTemporal(kind));
+    const temporal = this.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal !== undefined && fair.size === 0)
       throw new SpecError(
         `${temporal.name} says what happens in the end, but nothing has to happen; say with m.fair() which actions go on`,

@@ -1,0 +1,74 @@
+/**
+ * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
+ * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
+ */
+import type { Call, Dialect, Shown } from "../spec/dialect.ts";
+import { PIECE, type TlaModel } from "./model/tla-model.ts";
+import { same } from "./values/order.ts";
+import { textOf } from "./values/text.ts";
+import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
+
+type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
+
+const FIELD = /^\w*[A-Za-z]\w*$/;
+
+/** Returns how states are printed, and has the actions and properties of the model printed in TLA+. */
+export function declareNotation(tla: TlaModel): Printing {
+  const { model, program } = tla;
+  const modelValues = [...program.modelValues];
+  const shown = (value: Value): Shown => shownValue(value, modelValues);
+  const callOf =
+    (name: string) =>
+    (bound: Readonly<Record<string, unknown>>): Call => {
+      const given = Object.keys(bound).filter((key) => key !== PIECE).map((key) => [key, tla.fromStored(bound[key])] as const);
+      return {
+        name,
+        text: given.length === 0 ? "" : `(${given.map(([, value]) => textOf(value)).join(", ")})`,
+        arguments: Object.fromEntries(given.map(([key, value]) => [key, shown(value)])),
+      };
+    };
+  for (const [at, action] of model.actions.entries())
+    model.actions[at] = { ...action, call: callOf(tla.actions.find(({ name }) => name === action.name)!.definitionName) };
+  for (const [at, property] of model.properties.entries()) model.properties[at] = { ...property, call: callOf(property.name) };
+  return {
+    modelValues,
+    variables: program.variables.map(({ name }) => ({ name, owners: [] })),
+    idSets: [],
+    stateOf: (partAt) => {
+      const values = tla.join(partAt);
+      return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));
+    },
+    partOf: (partAt, location) => {
+      const path = tla.pathAt(location);
+      if (path === null) return null;
+      let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]!];
+      for (const key of path.keys) {
+        const inner = value instanceof Mapping ? value.values[keysOf(value).findIndex((one) => same(one, key))] : undefined;
+        if (inner === undefined) break;
+        [what, value] = [what + (isField(key) ? `.${key.text}` : `[${textOf(key)}]`), inner];
+      }
+      return { what, value: shown(value) };
+    },
+    expression: (text) => {
+      const valueIn = tla.stateFunction(program.expression({ file: "the expression", text }));
+      return (state) => shown(valueIn(state));
+    },
+  };
+}
+
+function shownValue(value: Value, modelValues: readonly string[]): Shown {
+  if (typeof value !== "object") return value;
+  if (value instanceof Atom)
+    return value.isModelValue || !modelValues.includes(value.text) ? value.text : { "#unserializable": textOf(value) };
+  const shown = (inner: Value): Shown => shownValue(inner, modelValues);
+  if (value instanceof FiniteSet) return { "#set": value.members.map(shown) };
+  const { keys } = value;
+  const values = value.values.map(shown);
+  if (keys === null) return values;
+  if (keys.every(isField)) return Object.fromEntries(keys.map(({ text }, at) => [text, values[at]!]));
+  return { "#map": keys.map((key, at) => [shown(key), values[at]!]) };
+}
+
+function isField(key: Value): key is Atom {
+  return isString(key) && FIELD.test(key.text);
+}

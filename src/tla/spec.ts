@@ -1,0 +1,107 @@
+/** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
+import { Spec } from "../spec/define-spec.ts";
+import type { Remark } from "../spec/dialect.ts";
+import { AssumptionError, ParameterError } from "../spec/errors.ts";
+import type { Model } from "../spec/model.ts";
+import { type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
+import { TlaError } from "./errors.ts";
+import { declareModel } from "./model/declare.ts";
+import { declareNotation } from "./notation.ts";
+import { loadProgram, type Program } from "./program.ts";
+import type { SourceText } from "./sources.ts";
+import { parseConfig } from "./syntax/config.ts";
+import { declareActionConstraints } from "./temporal/action-constraints.ts";
+import { variablesOf } from "./temporal/closed.ts";
+import { declareProperties } from "./temporal/properties.ts";
+import { hiddenVariables, viewOf } from "./temporal/view.ts";
+
+export interface TlaSources {
+  /** The root module comes first. */
+  readonly modules: readonly SourceText[];
+  readonly config: SourceText;
+}
+
+/** For tests. */
+export interface TlaOptions {
+  /** False: each variable is one part. */
+  readonly cut?: boolean;
+  /** False: PROPERTY is left out. */
+  readonly properties?: boolean;
+}
+
+export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
+  const { file } = sources.modules[0]!;
+  const parameters = parametersOf(sources.config);
+  const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
+    const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
+    const constants = Object.fromEntries(changed.map((name) => [name, String(values[name])]));
+    try {
+      declare(declared, programOf(sources, constants), options);
+    } catch (error) {
+      throw withExitCode(error, sources);
+    }
+  };
+  return new Spec({ name: nameOf(file).replace(/\.tla$/i, ""), parameters, model }, { file, line: 1, column: 1 });
+}
+
+function nameOf(file: string): string {
+  return file.replace(/^.*[\\/]/, "");
+}
+
+function parametersOf(config: SourceText): Record<string, Parameter> {
+  const plain = parseConfig(config).constants.filter(({ module, args }) => module === null && args.length === 0);
+  return Object.fromEntries(
+    plain.map(({ name, text, replacement, place }) => {
+      const parameter = { type: "constant", default: "", meaning: `${nameOf(place.file)}:${place.line}` } as const;
+      const value = replacement === null ? readParameter(name, parameter, text) : `<-${replacement.name}`;
+      return [name, { ...parameter, default: value as number | string }];
+    }),
+  );
+}
+
+/** A thread declares its model twice, the second time for the second opinion. */
+let last: { readonly key: string; readonly program: Program } | null = null;
+
+function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
+  const key = JSON.stringify([sources, constants]);
+  if (last?.key === key) return last.program;
+  const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
+  program.checkAssumptions();
+  last = { key, program };
+  return program;
+}
+
+function declare(model: Model, program: Program, { cut = true, properties = true }: TlaOptions): void {
+  const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
+  if (properties) declareProperties(tla);
+  declareActionConstraints(tla);
+  model.dialect = {
+    ...declareNotation(tla),
+    checksDeadlock: program.checksDeadlock,
+    view: viewOf(tla),
+    unused: unusedIn(program),
+  };
+}
+
+function unusedIn({ alias, subscript, variables }: Program): Remark[] {
+  const remarks: Remark[] = [];
+  if (alias !== null)
+    remarks.push({ name: "ALIAS", message: `ALIAS ${alias.name} is not applied: traces show the variables`, location: alias.place });
+  const named = subscript && variablesOf(subscript);
+  const free = variables.find((variable) => named?.includes(variable) === false);
+  if (free !== undefined)
+    remarks.push({
+      name: free.name,
+      message: `The subscript of the next-state relation lacks ${free.name}, which may therefore change at any time; as in TLC, such steps are not explored`,
+      location: subscript!.place,
+    });
+  return remarks;
+}
+
+/** Returns an error whose class gives the right exit code: a false assumption and a wrong `--set` have their own. */
+function withExitCode(error: unknown, { modules, config }: TlaSources): unknown {
+  if (!(error instanceof TlaError)) return error;
+  const { refusal, message, place } = error;
+  if (refusal === "assumption") return Object.assign(new AssumptionError(message), { at: place });
+  return error;
+}
