@@ -25,12 +25,18 @@ export function collectModules(root: SourceText, read: (module: string) => Sourc
     sources.push(source);
     asked.add(module.name);
     for (const { name } of imports) {
-      const found = asked.has(name) || LIBRARY.get(name)?.isStandard ? null : read(name);
+      const found = asked.has(name) || LIBRARY.get(name)?.isStandard ? null : (appended(root, name) ?? read(name));
       if (found !== null) visit(found, name);
     }
   };
   visit(root, null);
   return sources;
+}
+
+/** As in TLC, a module may stand in the root's file, below the root. The lines above it are emptied. */
+function appended({ file, text }: SourceText, name: string): SourceText | null {
+  const at = text.search(new RegExp(`^-{4,}[ \\t]*MODULE[ \\t]+${name}\\b`, "m"));
+  return at < 0 ? null : { file, text: text.slice(0, at).replace(/[^\r\n]+/g, "") + text.slice(at) };
 }
 
 /**
