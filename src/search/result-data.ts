@@ -72,6 +72,11 @@ function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   return [...joined.values()];
 }
 
+/** The same for the parts of a constraint. */
+function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
+  return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
+}
+
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
@@ -111,7 +116,7 @@ export class ResultData {
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]!),
       properties: joinedByName(this.#properties()),
-      bounds: this.#bounds(),
+      bounds: model.dialect === null ? this.#bounds() : joinedBounds(this.#bounds()),
       undecided: this.#undecided(),
       reached: checks.all
         .filter((check) => check.kind === "reachable" && check.property!.expected)

@@ -6,7 +6,8 @@ import type { Call, Dialect, Shown } from "../spec/dialect.ts";
 import { PIECE, type TlaModel } from "./model/tla-model.ts";
 import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
-import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
+import { Atom, FiniteSet, isString, keysOf, Mapping, type Value } from "./values/value.ts";
+import { membersOf, nameOfId } from "../spec/ids.ts";
 
 type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
 
@@ -33,7 +34,7 @@ export function declareNotation(tla: TlaModel): Printing {
   return {
     modelValues,
     variables: program.variables.map(({ name }) => ({ name, owners: [] })),
-    idSets: [],
+    idSets: model.idSets.filter((set) => !set.ordered).map((set) => ({ name: set.name, ordered: false, members: membersOf(set).map(nameOfId) })),
     stateOf: (partAt) => {
       const values = tla.join(partAt);
       return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));

@@ -9,7 +9,7 @@ import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
-import { parseConfig } from "./syntax/config.ts";
+import { parseConfig, parseConfigValue } from "./syntax/config.ts";
 import { declareActionConstraints } from "./temporal/action-constraints.ts";
 import { variablesOf } from "./temporal/closed.ts";
 import { declareProperties } from "./temporal/properties.ts";
@@ -34,11 +34,12 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
   const parameters = parametersOf(sources.config);
   const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
     const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
-    const constants = Object.fromEntries(changed.map((name) => [name, String(values[name])]));
+    const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
     try {
       declare(declared, programOf(sources, constants), options);
     } catch (error) {
-      throw withExitCode(error, sources);
+      if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
+      throw Object.assign(new AssumptionError(error.message), { at: error.at });
     }
   };
   return new Spec({ name: nameOf(file).replace(/\.tla$/i, ""), parameters, model }, { file, line: 1, column: 1 });
@@ -75,6 +76,7 @@ function declare(model: Model, program: Program, { cut = true, properties = true
   const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
   if (properties) declareProperties(tla);
   declareActionConstraints(tla);
+  if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
   model.dialect = {
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
@@ -98,10 +100,16 @@ function unusedIn({ alias, subscript, variables }: Program): Remark[] {
   return remarks;
 }
 
-/** Returns an error whose class gives the right exit code: a false assumption and a wrong `--set` have their own. */
-function withExitCode(error: unknown, { modules, config }: TlaSources): unknown {
-  if (!(error instanceof TlaError)) return error;
-  const { refusal, message, place } = error;
-  if (refusal === "assumption") return Object.assign(new AssumptionError(message), { at: place });
-  return error;
+/** Returns the text of a value that the user has set. Throws a ParameterError if a configuration could not have it. */
+function valueText(name: string, value: ParameterValue): string {
+  const text = String(value);
+  const wrong = (why: string): Error => new ParameterError(`constant ${name}: ${text} ${why}`);
+  if (text === "true" || text === "false") throw wrong(`would be a model value; write ${text.toUpperCase()}`);
+  try {
+    parseConfigValue({ file: name, text });
+  } catch (error) {
+    if (!(error instanceof TlaError)) throw error;
+    throw wrong(`is no value (${error.message}); write it as in a .cfg, such as 4, TRUE, "text" or {a, b}`);
+  }
+  return text;
 }

@@ -158,7 +158,9 @@ export function readValues(
   by: ReadBy,
 ): ReadValue[] {
   const last = states.length - 1;
-  return (stepper.model.dialect === null ? reads : wholeParts(reads))
+  const { dialect } = stepper.model;
+  const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
+  return (dialect === null ? reads : wholeParts(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
     .map(({ side, location, field }) => {
       const isBeforeStep = by === "step" && side === 0;

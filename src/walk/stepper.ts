@@ -308,9 +308,10 @@ export class Stepper {
 
   /** Names of the constraints that exclude a state; one that throws does. */
   constraintsBroken(parts: Parts): string[] {
-    return this.model.constraints
+    const names = this.model.constraints
       .filter((of) => ask({ kind: "constraint", of }, {}, partsOf(parts)) !== true)
       .map(({ name }) => name);
+    return [...new Set(names)];
   }
 
   // --- telling ---------------------------------------------------------------------------------------

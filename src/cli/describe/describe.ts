@@ -105,6 +105,8 @@ function inOwnTerms(described: Description, model: Model): Description {
     parameters: described.parameters.filter(({ name, value }) => name !== value),
     ids: idSets.map(({ name, members, ordered }) => ({ name, members, interchangeable: !ordered })),
     variables: variables.map((one) => ({ ...one, network: null, persistent: [], feature: null })),
+    bounds: [...new Map(described.bounds.map((one) => [one.name, one])).values()],
+    actions: described.actions.map((one) => ({ ...one, parameters: one.parameters.filter(({ name }) => !name.startsWith("#")) })),
     properties: byName(model.properties).map(({ ordinal, refusal }) => ({
       ...described.properties[ordinal]!,
       parameters: [],

@@ -76,8 +76,8 @@ class Declaring {
     this.#add(property, { kind: "temporal", decide: decider(this.#assumed, claims) });
   }
 
-  refuse(property: Named, { message, place }: TlaError): void {
-    this.#add(property, { kind: "temporal", refusal: new UnsupportedError(message, place) });
+  refuse(property: Named, { message, at }: TlaError): void {
+    this.#add(property, { kind: "temporal", refusal: new UnsupportedError(message, at) });
   }
 
   #add({ name, place }: Named, fields: Partial<PropertyDefinition>, declare = (): void => this.#tla.model.invariant(UNNAMED, () => true)): void {

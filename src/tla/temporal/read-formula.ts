@@ -3,7 +3,7 @@ import { TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
+import { enablingOf, isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { type Case, casesOf, variablesOf } from "./closed.ts";
 import { type Atom, always, and, eventually, type Fairness, type Formula, fair, holds, not, or, type Shortcut } from "./formula.ts";
@@ -83,7 +83,7 @@ export class FormulaReader {
     const [action, subscript] = term.args as readonly [Term, Term];
     const taken = this.#stepAtom(action, subscript);
     const { shortcut } = taken;
-    const enabled = this.#stateAtom({ ...term, operator: "ENABLED", args: [operation("<<A>>_v", [action, subscript], place)] });
+    const enabled = this.#stateAtom(enablingOf(term));
     return {
       name: this.#nameOf(action) ?? `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
       strength: operator === "WF" ? "weak" : "strong",
