@@ -1,9 +1,10 @@
 /** Errors as data, so that one thread or process can throw what another has caught. */
+
+import { ownPlaceOf } from "../spec/call-site.ts";
+import { messageOf, SpecError } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";
 import { EXIT, InternalError, oneLine, UserError } from "./errors.ts";
 import { exitCodeOfError } from "./exit-code.ts";
-import { ownPlaceOf } from "../spec/call-site.ts";
-import { SpecError, messageOf } from "../spec/errors.ts";
 import { displayPath } from "./load/bundle.ts";
 
 export interface ErrorData {

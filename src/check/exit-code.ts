@@ -35,7 +35,10 @@ export function codeOfKind(kind: ViolationKind): number {
 function codeOf({ kind, property, isInitial }: Violation, { properties }: SearchResult): number {
   if (isInitial === true) return EXIT.step;
   const declared = properties.find(({ name }) => name === property);
-  return kind === "property-error" && declared !== undefined && isTemporal(declared.kind) && declared.kind !== "temporal"
+  return kind === "property-error" &&
+    declared !== undefined &&
+    isTemporal(declared.kind) &&
+    declared.kind !== "temporal"
     ? EXIT.temporalThrew
     : CODE_OF_VIOLATION[kind];
 }

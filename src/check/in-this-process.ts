@@ -15,7 +15,7 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "../search/result.ts";
-import { search, NeverLoaded, RefusedSpec } from "../search/search.ts";
+import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
@@ -24,6 +24,8 @@ import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
+import { withTlaAdvice } from "./load/tla-advice.ts";
+import { isTla } from "./load/tla-files.ts";
 import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
 import type { CheckAsk } from "./prepare.ts";
@@ -31,8 +33,6 @@ import { searchedSpec } from "./same-spec.ts";
 import { simulate } from "./simulate.ts";
 import { splitSearch } from "./split-search.ts";
 import { packageVersion } from "./version.ts";
-import { withTlaAdvice } from "./load/tla-advice.ts";
-import { isTla } from "./load/tla-files.ts";
 
 export interface FinishedRun {
   readonly run: RunInfo;

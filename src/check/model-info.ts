@@ -4,16 +4,16 @@
  */
 import { capital } from "../report/layout.ts";
 import { type Declared, onIt, type RunInfo } from "../report/run-info.ts";
+import type { PropertyDefinition } from "../spec/definitions.ts";
+import { appliedView, type Remark, type View } from "../spec/dialect.ts";
 import { membersOf, nameOfId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { commandFor } from "./check-words.ts";
 import { type Bundle, sourcePlace } from "./load/bundle.ts";
 import type { LoadedFile } from "./load/load-spec.ts";
+import { storedFiles } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
 import { packageVersion } from "./version.ts";
-import { appliedView, type Remark, type View } from "../spec/dialect.ts";
-import { storedFiles } from "./load/tla-files.ts";
-import { type PropertyDefinition } from "../spec/definitions.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,

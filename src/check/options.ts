@@ -3,10 +3,14 @@
  * An option that is unknown, has no value that it could take, or would have no effect is an error: a run
  * that ignores what it was told gives a verdict on another question.
  */
+
+import type { TlaFiles } from "../report/run-info.ts";
 import type { CheckpointOptions, SearchOptions } from "../search/result.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import { isTemporal } from "../spec/definitions.ts";
+import { appliedView } from "../spec/dialect.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
+import { UnsupportedError } from "../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
 import type { Model } from "../spec/model.ts";
 import { positiveNumber, wholeNumber } from "../spec/numbers.ts";
@@ -17,9 +21,6 @@ import { type Expectation, OUTCOMES } from "./exit-code.ts";
 import { DEFAULT_SHARE, memoryLimitBytes, parseMemory } from "./memory.ts";
 import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 import { processorCount } from "./processors.ts";
-import { type TlaFiles } from "../report/run-info.ts";
-import { appliedView } from "../spec/dialect.ts";
-import { UnsupportedError } from "../spec/errors.ts";
 
 /** Defaults for a simulation, which may have no end of its own. */
 const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
@@ -147,7 +148,9 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
   if (!options.search.symmetry && model.idSets.every((set) => set.ordered))
-    throw wrongOption(`${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`);
+    throw wrongOption(
+      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
+    );
   const temporal = model.properties.filter(
     ({ name, kind }) => isTemporal(kind) && (options.search.properties?.includes(name) ?? true),
   );
@@ -164,7 +167,9 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect }: Chec
   const label = (key: keyof CheckOptions): string => labelOf(key, caller);
   const { dialect } = model;
   if (search.trustsView === true && dialect?.view == null)
-    throw wrongOption(`${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`);
+    throw wrongOption(
+      `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
+    );
   const view = appliedView(dialect, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)
     throw wrongOption(

@@ -10,10 +10,10 @@ import { ENGINE } from "../formats.ts";
 import { wordsFor } from "./check-words.ts";
 import { codeHash, environmentHashes, hashOf, toolHash } from "./content-hash.ts";
 import { type BundleFile, displayPath, isOpen } from "./load/bundle.ts";
+import { isTla, storedFiles } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
 import { shellCommand } from "./shell.ts";
 import { packageVersion } from "./version.ts";
-import { isTla, storedFiles } from "./load/tla-files.ts";
 
 /** The search that a stored result or checkpoint belongs to. */
 export interface SearchedSpec {
@@ -47,7 +47,10 @@ export async function searchedSpec(
   bundled: BundleFile,
   options: CheckedOptions,
 ): Promise<SearchedSpec> {
-  const words = wordsFor({ ...options, given: { ...options.given, ...storedFiles(path, options.files) } }, false);
+  const words = wordsFor(
+    { ...options, given: { ...options.given, ...storedFiles(path, options.files) } },
+    false,
+  );
   if (options.expect !== null) words.push("--expect", options.expect.text);
   const directory = dirname(path);
   return {

@@ -16,9 +16,9 @@ import {
 } from "../check/option-table.ts";
 import type { RawOptions } from "../check/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
+import type { CiCheck } from "./ci/ci-check.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
-import { type CiCheck } from "./ci/ci-check.ts";
 
 /** The options that a check in a configuration can have, by the names that `check()` has for them. */
 const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "faults" | "counts" | "allow">[] =
@@ -34,9 +34,17 @@ export const CHECK_FIELDS: readonly string[] = [
 ];
 
 /** Returns the options of a check as `check()` takes them. */
-export function optionsOf(check: { readonly [K in keyof CheckConfig]?: unknown } & Pick<CiCheck, "files">): RawOptions {
+export function optionsOf(
+  check: { readonly [K in keyof CheckConfig]?: unknown } & Pick<CiCheck, "files">,
+): RawOptions {
   const { parameters = {}, faults } = check;
-  return { expect: "holds", ...given(check), ...check.files, set: parameters, ...(faults === undefined ? {} : { faults }) };
+  return {
+    expect: "holds",
+    ...given(check),
+    ...check.files,
+    set: parameters,
+    ...(faults === undefined ? {} : { faults }),
+  };
 }
 
 /** Returns the options of a check that decide its result and its exit code. */

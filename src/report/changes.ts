@@ -7,8 +7,9 @@
  * traces are compared by that.
  */
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
-import { fieldText,
+import {
   commonItems,
+  fieldText,
   format,
   listItems,
   type MESSAGE_WORDS,
@@ -316,7 +317,8 @@ function compareItems(path: string, before: readonly Itf[], after: readonly Itf[
   const isShorter =
     before.length !== after.length || removed.length + added.length + replaced.length < differing;
   if (!moves || !isShorter) return comparePositions(path, before, after, changes);
-  for (const at of replaced) compare(`${path}[${position(at)}]`, before[at], after[at], changes, compareItems);
+  for (const at of replaced)
+    compare(`${path}[${position(at)}]`, before[at], after[at], changes, compareItems);
   changes.push({
     path,
     added: added.map((at) => after[at]!),

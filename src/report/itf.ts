@@ -126,13 +126,18 @@ function formatTla(value: Itf, tla: Notation): string {
   const text = (inner: Itf): string => formatTla(inner, tla);
   const map = mapEntries(value);
   if (map !== null)
-    return map.length === 0 ? "<<>>" : `(${map.map(([key, item]) => `${text(key)} :> ${text(item)}`).join(" @@ ")})`;
+    return map.length === 0
+      ? "<<>>"
+      : `(${map.map(([key, item]) => `${text(key)} :> ${text(item)}`).join(" @@ ")})`;
   const set = setMembers(value);
   if (set !== null) return `{${set.map(text).join(", ")}}`;
   const items = listItems(value) ?? tupleItems(value);
   if (items !== null) return `<<${items.map(text).join(", ")}>>`;
   const fields = Object.entries(value as ItfFields);
-  return scalarText(value as ItfFields) ?? `[${fields.map(([field, item]) => `${field} |-> ${text(item)}`).join(", ")}]`;
+  return (
+    scalarText(value as ItfFields) ??
+    `[${fields.map(([field, item]) => `${field} |-> ${text(item)}`).join(", ")}]`
+  );
 }
 
 /** Returns the name of a field as it stands in a path. */

@@ -2,7 +2,7 @@
 import type { PropertyResult, SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
-import { type Notation } from "./notation.ts";
+import type { Notation } from "./notation.ts";
 
 /** What a model declares, for reports that list it or draw it. */
 export interface Declared {
@@ -80,7 +80,11 @@ export interface RunInfo {
   /** Set for a spec in TLA+; relative to its directory. */
   readonly files?: TlaFiles;
   /** Set for a spec in TLA+: warnings about its configuration. */
-  readonly remarks?: readonly { readonly name: string; readonly message: string; readonly location: Place | null }[];
+  readonly remarks?: readonly {
+    readonly name: string;
+    readonly message: string;
+    readonly location: Place | null;
+  }[];
   /** The name of the VIEW, if one was applied. */
   readonly view?: string;
   /** All parameter values, in the order of their declaration. */

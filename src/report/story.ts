@@ -7,8 +7,8 @@ import { changesOf, isSetChange } from "./changes.ts";
 import { undone } from "./endless.ts";
 import { format, formatMessage } from "./itf.ts";
 import { listed, plural } from "./layout.ts";
-import type { RunInfo } from "./run-info.ts";
 import { inNotation } from "./notation.ts";
+import type { RunInfo } from "./run-info.ts";
 
 /** Values that are told, and characters of one. */
 const VALUES_MAX = 4;
@@ -31,9 +31,10 @@ export function storyOf(
   const causes = violation.causes ?? [];
   const meanings = new Map(run.declared?.actions.map(({ name, meaning }) => [name, meaning ?? ""]));
   const faultAt = (step: number): string => faultText(violation, step, run.budgets);
-  return inNotation(run, () => [decidingValues(causes, faultAt), ...faults(violation, causes, faultAt, meanings)]).filter(
-    (text) => text !== "",
-  );
+  return inNotation(run, () => [
+    decidingValues(causes, faultAt),
+    ...faults(violation, causes, faultAt, meanings),
+  ]).filter((text) => text !== "");
 }
 
 /** `, a fault (restart)`: by the budget that it is of. */

@@ -2,9 +2,9 @@
 import type { ReadValue, TraceMessage, TraceStep, Violation } from "../walk/trace.ts";
 import { untoldChanges } from "./changes.ts";
 import { format, formatMessage } from "./itf.ts";
+import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 import { changeText } from "./text/trace-text.ts";
-import { inNotation } from "./notation.ts";
 
 export interface ToldChange {
   /** `server[n1].role` */
@@ -16,10 +16,12 @@ export interface ToldChange {
 /** What a step changed besides the messages that it sent and received. */
 export function toldChanges(step: TraceStep, before: TraceStep | undefined, run: RunInfo): ToldChange[] {
   if (before === undefined) return [];
-  return inNotation(run, () => untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
-    path: change.path,
-    text: changeText(change),
-  })));
+  return inNotation(run, () =>
+    untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
+      path: change.path,
+      text: changeText(change),
+    })),
+  );
 }
 
 /** `n1->n2 RequestVote {term: 1}`, with the network's name where there are several. */
@@ -45,7 +47,9 @@ export function toldReads({ reads }: Violation, run: RunInfo): ToldRead[] {
     const side = (wanted: ReadValue["side"]): ReadValue | undefined =>
       reads.find((read) => read.what === what && read.side === wanted);
     const [before, after] = [side("before"), side("after")];
-    const values = [before, after].filter((read) => read !== undefined).map(({ value }) => inNotation(run, () => format(value)));
+    const values = [before, after]
+      .filter((read) => read !== undefined)
+      .map(({ value }) => inNotation(run, () => format(value)));
     return {
       what,
       value: [...new Set(values)].join(" -> "),

@@ -217,7 +217,11 @@ function argumentBytes(
 }
 
 /** Orders states by the encodings of their parts. */
-export function compareByContent({ transitions: { values } }: Pick<TraceContext, "transitions">, a: Int32Array, b: Int32Array): number {
+export function compareByContent(
+  { transitions: { values } }: Pick<TraceContext, "transitions">,
+  a: Int32Array,
+  b: Int32Array,
+): number {
   for (let at = 0; at < values.declared.locationCount; at++) {
     if (a[at] === b[at] && !values.isSplitAt(at)) continue;
     const order = compareBytes(values.bytesAt(a, at), values.bytesAt(b, at));

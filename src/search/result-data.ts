@@ -5,11 +5,11 @@ import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/spec-war
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
 import { isTemporal } from "../spec/definitions.ts";
+import { appliedView } from "../spec/dialect.ts";
 import type { AuditedShare } from "./audit/audit-plan.ts";
 import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 import { CONSTRAINT_BIT } from "./temporal/fair-steps.ts";
-import { appliedView } from "../spec/dialect.ts";
 
 /** A cell or history makes a search slow if it has at least so many values, and one for so many states. */
 const SLOW_VALUES_MIN = 20_000;
@@ -123,12 +123,16 @@ export class ResultData {
         .map((check) => ({ property: check.name, steps: findings.seenAt(check) })),
       actions: this.#coverage(),
       symmetry: parts.names.sets.map((set) => set.name),
-      specWarnings: model.dialect !== null ? [] : specWarningsIn(
-        values.declared,
-        (kind) => (values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX)),
-        (kind) => transitions.groups.isRead(kind),
-        (action) => transitions.refused.everMissedMessage(action),
-      ),
+      specWarnings:
+        model.dialect !== null
+          ? []
+          : specWarningsIn(
+              values.declared,
+              (kind) =>
+                values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX),
+              (kind) => transitions.groups.isRead(kind),
+              (action) => transitions.refused.everMissedMessage(action),
+            ),
       whyNever: model.dialect === null ? this.#whyNever() : {},
       slowVariables: model.kinds
         .filter(
@@ -227,7 +231,8 @@ export class ResultData {
 
   /** Returns why a property could not be false, whatever its function says; null if it could. */
   #neverAsked(check: Check): string | null {
-    if (check.kind === "temporal") return "no run that the search allows satisfies the fairness of the specification";
+    if (check.kind === "temporal")
+      return "no run that the search allows satisfies the fairness of the specification";
     const empty = check.property!.bindings.find(({ values }) => values.length === 0);
     if (empty !== undefined) return `its range ${empty.name} has no members`;
     if (check.kind !== "step") return null;
@@ -247,7 +252,9 @@ export class ResultData {
     const view = appliedView(this.#engine.model.dialect, this.#options.trustsView);
     return [
       // A view that is applied on trust may leave out states that matter.
-      ...(view?.doubt == null ? [] : [{ name: `VIEW ${view.name}`, kind: "constraint" as const, limit: null, hit: true }]),
+      ...(view?.doubt == null
+        ? []
+        : [{ name: `VIEW ${view.name}`, kind: "constraint" as const, limit: null, hit: true }]),
       ...this.#engine.model.bounds.map(({ name, limit }) => ({
         name,
         kind: "bound" as const,

@@ -50,7 +50,8 @@ export class ViewFilter {
         return its.length === key.length && its.every((word, at) => word === key[at]);
       });
       if (other === state) continue;
-      const stays = other >= first && compareByContent(this.#engine, this.#load(state), this.#load(other)) < 0;
+      const stays =
+        other >= first && compareByContent(this.#engine, this.#load(state), this.#load(other)) < 0;
       if (stays) this.#index.replace(state);
       const hole = stays ? other : state;
       table.roots.pairs.fill(-1, 2 * hole, 2 * hole + 2);
@@ -69,7 +70,8 @@ export class ViewFilter {
     const { parts, space, memory } = this.#engine;
     const { hidden } = this.#view;
     const ids = this.#load(state);
-    if (hidden === null) return Int32Array.from(viewKey(this.#engine, this.#view, ids), (letter) => letter.codePointAt(0)!);
+    if (hidden === null)
+      return Int32Array.from(viewKey(this.#engine, this.#view, ids), (letter) => letter.codePointAt(0)!);
     this.#blanks ??= hidden.map((location) => parts.intern(parts.kindAt[location]!, 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]!] = this.#blanks[at]!;
     if (space.canonicalizer.nameCount === 0) return ids;

@@ -26,6 +26,7 @@ import { CONTROL, headerOf, type MemoryNeeds, type SharedMemory, STATS } from ".
 import { PairTable } from "../engine/store/pair-table.ts";
 import { Savepoint } from "../engine/store/savepoint.ts";
 import type { Transitions } from "../engine/transitions.ts";
+import { appliedView } from "../spec/dialect.ts";
 import { RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { runningCopy } from "../spec/record-types.ts";
@@ -63,12 +64,11 @@ import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 import { finerPlans, SplitWanted, STORED_MAX } from "./slow-collections.ts";
 import { mute } from "./spec-console.ts";
+import { FormulaSearch } from "./temporal/formula-search.ts";
 import { Nodes } from "./temporal/nodes.ts";
 import { TemporalSearch } from "./temporal/temporal-search.ts";
 import { growing } from "./unbounded.ts";
-import { FormulaSearch } from "./temporal/formula-search.ts";
 import { ViewFilter } from "./view-filter.ts";
-import { appliedView } from "../spec/dialect.ts";
 
 export type { Outcomes };
 
@@ -229,7 +229,10 @@ export class WorkerProgram {
     this.#resultData = new ResultData(engine, options);
     const view = appliedView(model.dialect, options.trustsView);
     this.#viewFilter = view && new ViewFilter(engine, view);
-    this.#temporal = model.dialect === null ? new TemporalSearch(model, memory, this.#space, engine) : new FormulaSearch(engine, view);
+    this.#temporal =
+      model.dialect === null
+        ? new TemporalSearch(model, memory, this.#space, engine)
+        : new FormulaSearch(engine, view);
     this.#marking = new Marking(this.#space, memory, this.#transitions, this.#checks, this.#findings);
     const together = options.others === "together" ? options.workers : 1;
     this.#barrier = new Barrier(memory.control, together, worker);
@@ -314,7 +317,8 @@ export class WorkerProgram {
     if (phase === PHASE.mark) return this.#space.run(this.#marking);
     if (ON_DISK.has(phase)) return this.#workOnDisk(phase);
     const { rank } = this.#barrier;
-    if (phase === PHASE.view) return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]!) : undefined;
+    if (phase === PHASE.view)
+      return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]!) : undefined;
     const target = this.#target;
     if (this.#temporal instanceof FormulaSearch)
       return this.#show(this.#temporal.work(phase, rank, target, () => this.#traceContext()));

@@ -1,10 +1,10 @@
 /** What a spec declares, as data: actions, properties, predicates, and where they stand in the source. */
 import type { SourceLocation } from "./call-site.ts";
+import type { Call, Decide } from "./dialect.ts";
+import type { UnsupportedError } from "./errors.ts";
 import type { FaultKind } from "./faults/kinds.ts";
 import type { PartKind } from "./part-kind.ts";
 import type { Outcome, State, StateView } from "./state.ts";
-import { type Call, type Decide } from "./dialect.ts";
-import { type UnsupportedError } from "./errors.ts";
 
 export type { SourceLocation };
 
@@ -88,7 +88,13 @@ export interface ActionDefinition {
  * Of what happens in the end, if whoever is declared fair goes on: see Model.eventually and the methods after it.
  * `temporal` is any formula of TLA+.
  */
-export const TEMPORAL_KINDS = ["eventually", "leadsTo", "infinitelyOften", "eventuallyAlways", "temporal"] as const;
+export const TEMPORAL_KINDS = [
+  "eventually",
+  "leadsTo",
+  "infinitelyOften",
+  "eventuallyAlways",
+  "temporal",
+] as const;
 export type TemporalKind = (typeof TEMPORAL_KINDS)[number];
 
 export type PropertyKind = "invariant" | "step" | "reachable" | TemporalKind;

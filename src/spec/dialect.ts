@@ -22,7 +22,10 @@ export interface Dialect {
   /** Returns the values of the spec's own variables. */
   readonly stateOf: (partAt: (location: number) => unknown) => Readonly<Record<string, Shown>>;
   /** Returns the name and the value of the part at a location; null if it belongs to no variable of the spec. */
-  readonly partOf: (partAt: (location: number) => unknown, location: number) => { what: string; value: Shown } | null;
+  readonly partOf: (
+    partAt: (location: number) => unknown,
+    location: number,
+  ) => { what: string; value: Shown } | null;
   /** Compiles an expression that a user asks about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;

@@ -23,6 +23,7 @@ import {
   type TemporalKind,
   type Transport,
 } from "./definitions.ts";
+import type { Dialect } from "./dialect.ts";
 import { didYouMean } from "./did-you-mean.ts";
 import { ParameterError, RuleError, SpecError } from "./errors.ts";
 import type { AppliedFault } from "./faults/applied.ts";
@@ -62,7 +63,6 @@ import type {
   PerNode,
   PerPair,
 } from "./variables.ts";
-import { type Dialect } from "./dialect.ts";
 
 export type { OneOfEach, Range, Ranges };
 

@@ -3,11 +3,11 @@
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
 import type { Call, Dialect, Shown } from "../spec/dialect.ts";
+import { membersOf, nameOfId } from "../spec/ids.ts";
 import { PIECE, type TlaModel } from "./model/tla-model.ts";
 import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isString, keysOf, Mapping, type Value } from "./values/value.ts";
-import { membersOf, nameOfId } from "../spec/ids.ts";
 
 type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
 
@@ -21,7 +21,9 @@ export function declareNotation(tla: TlaModel): Printing {
   const callOf =
     (name: string) =>
     (bound: Readonly<Record<string, unknown>>): Call => {
-      const given = Object.keys(bound).filter((key) => key !== PIECE).map((key) => [key, tla.fromStored(bound[key])] as const);
+      const given = Object.keys(bound)
+        .filter((key) => key !== PIECE)
+        .map((key) => [key, tla.fromStored(bound[key])] as const);
       return {
         name,
         text: given.length === 0 ? "" : `(${given.map(([, value]) => textOf(value)).join(", ")})`,
@@ -29,12 +31,18 @@ export function declareNotation(tla: TlaModel): Printing {
       };
     };
   for (const [at, action] of model.actions.entries())
-    model.actions[at] = { ...action, call: callOf(tla.actions.find(({ name }) => name === action.name)!.definitionName) };
-  for (const [at, property] of model.properties.entries()) model.properties[at] = { ...property, call: callOf(property.name) };
+    model.actions[at] = {
+      ...action,
+      call: callOf(tla.actions.find(({ name }) => name === action.name)!.definitionName),
+    };
+  for (const [at, property] of model.properties.entries())
+    model.properties[at] = { ...property, call: callOf(property.name) };
   return {
     modelValues,
     variables: program.variables.map(({ name }) => ({ name, owners: [] })),
-    idSets: model.idSets.filter((set) => !set.ordered).map((set) => ({ name: set.name, ordered: false, members: membersOf(set).map(nameOfId) })),
+    idSets: model.idSets
+      .filter((set) => !set.ordered)
+      .map((set) => ({ name: set.name, ordered: false, members: membersOf(set).map(nameOfId) })),
     stateOf: (partAt) => {
       const values = tla.join(partAt);
       return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));
@@ -44,7 +52,10 @@ export function declareNotation(tla: TlaModel): Printing {
       if (path === null) return null;
       let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]!];
       for (const key of path.keys) {
-        const inner = value instanceof Mapping ? value.values[keysOf(value).findIndex((one) => same(one, key))] : undefined;
+        const inner =
+          value instanceof Mapping
+            ? value.values[keysOf(value).findIndex((one) => same(one, key))]
+            : undefined;
         if (inner === undefined) break;
         [what, value] = [what + (isField(key) ? `.${key.text}` : `[${textOf(key)}]`), inner];
       }
@@ -60,7 +71,9 @@ export function declareNotation(tla: TlaModel): Printing {
 function shownValue(value: Value, modelValues: readonly string[]): Shown {
   if (typeof value !== "object") return value;
   if (value instanceof Atom)
-    return value.isModelValue || !modelValues.includes(value.text) ? value.text : { "#unserializable": textOf(value) };
+    return value.isModelValue || !modelValues.includes(value.text)
+      ? value.text
+      : { "#unserializable": textOf(value) };
   const shown = (inner: Value): Shown => shownValue(inner, modelValues);
   if (value instanceof FiniteSet) return { "#set": value.members.map(shown) };
   const { keys } = value;

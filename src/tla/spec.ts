@@ -42,7 +42,10 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
       throw Object.assign(new AssumptionError(error.message), { at: error.at });
     }
   };
-  return new Spec({ name: nameOf(file).replace(/\.tla$/i, ""), parameters, model }, { file, line: 1, column: 1 });
+  return new Spec(
+    { name: nameOf(file).replace(/\.tla$/i, ""), parameters, model },
+    { file, line: 1, column: 1 },
+  );
 }
 
 function nameOf(file: string): string {
@@ -50,10 +53,16 @@ function nameOf(file: string): string {
 }
 
 function parametersOf(config: SourceText): Record<string, Parameter> {
-  const plain = parseConfig(config).constants.filter(({ module, args }) => module === null && args.length === 0);
+  const plain = parseConfig(config).constants.filter(
+    ({ module, args }) => module === null && args.length === 0,
+  );
   return Object.fromEntries(
     plain.map(({ name, text, replacement, place }) => {
-      const parameter = { type: "constant", default: "", meaning: `${nameOf(place.file)}:${place.line}` } as const;
+      const parameter = {
+        type: "constant",
+        default: "",
+        meaning: `${nameOf(place.file)}:${place.line}`,
+      } as const;
       const value = replacement === null ? readParameter(name, parameter, text) : `<-${replacement.name}`;
       return [name, { ...parameter, default: value as number | string }];
     }),
@@ -88,7 +97,11 @@ function declare(model: Model, program: Program, { cut = true, properties = true
 function unusedIn({ alias, subscript, variables }: Program): Remark[] {
   const remarks: Remark[] = [];
   if (alias !== null)
-    remarks.push({ name: "ALIAS", message: `ALIAS ${alias.name} is not applied: traces show the variables`, location: alias.place });
+    remarks.push({
+      name: "ALIAS",
+      message: `ALIAS ${alias.name} is not applied: traces show the variables`,
+      location: alias.place,
+    });
   const named = subscript && variablesOf(subscript);
   const free = variables.find((variable) => named?.includes(variable) === false);
   if (free !== undefined)

@@ -2,8 +2,9 @@
  * Two states as one tree in which what differs is marked: each node is a value before and after a step, and its
  * children are made when asked for. Lists are aligned, so that an item taken off the front does not mark the rest.
  */
-import { fieldText,
+import {
   commonItems,
+  fieldText,
   format,
   listItems,
   mapEntries,
@@ -12,8 +13,8 @@ import { fieldText,
   setMembers,
   tupleItems,
 } from "../report/itf.ts";
-import type { Itf, ItfState } from "../walk/trace.ts";
 import { position } from "../report/notation.ts";
+import type { Itf, ItfState } from "../walk/trace.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 

@@ -5,9 +5,9 @@
 import type { CheckReport, ReportedChange, ReportedStep, ReportedViolation } from "../report/formats/json.ts";
 import { format, listItems, mapEntries, ownerText, recordFields, setMembers } from "../report/itf.ts";
 import { grouped, plural } from "../report/layout.ts";
+import { inNotation } from "../report/notation.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
-import { inNotation } from "../report/notation.ts";
 
 /** Says in one line what is wrong with a file, and what to do. */
 export class ReportFileError extends Error {}

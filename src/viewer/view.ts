@@ -4,12 +4,12 @@
  */
 import { computed, effect, signal } from "@preact/signals";
 import { repeats } from "../report/endless.ts";
+import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram.ts";
 import { linesOf } from "./lines.ts";
 import { addressOf, carriedIn, type LinkTarget, targetOf } from "./link.ts";
 import { LINK, type ShownTrace, type TraceSource } from "./source.ts";
-import { useNotation } from "../report/notation.ts";
 
 export type Theme = "light" | "dark" | "system";
 

@@ -16,7 +16,7 @@ import { partsOf, type Read, Recorder, SHAPE } from "../engine/observe.ts";
 import { ask, type Question, runAction, supposing } from "../engine/run-spec.ts";
 import type { Channel, Mailbox } from "../spec/part-kind.ts";
 import { isValueObject, value } from "../spec/value.ts";
-import { shownAt, isEqual, valueAt } from "./evaluate.ts";
+import { isEqual, shownAt, valueAt } from "./evaluate.ts";
 import { messageToItf } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { Cause, Effect } from "./trace.ts";

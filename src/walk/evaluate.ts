@@ -181,7 +181,9 @@ export function readValues(
 
 /** Returns a read of each part of which something was read. */
 function wholeParts(reads: readonly Read[]): Read[] {
-  return [...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values()];
+  return [
+    ...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values(),
+  ];
 }
 
 /** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */

@@ -189,7 +189,8 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"]): Parts {
 function successorFor(stepper: Stepper, parts: Parts, wanted: ScenarioStep, step: number): Successor {
   const { successors, errors } = evaluated("a history", () => stepper.expand(parts));
   const named = successors.filter(
-    ({ text, instance, argument }) => (wanted.nameOnly === true ? actionName(instance, argument) : text) === wanted.action,
+    ({ text, instance, argument }) =>
+      (wanted.nameOnly === true ? actionName(instance, argument) : text) === wanted.action,
   );
   if (named.length === 0)
     throw new ScenarioError(step, {

@@ -19,14 +19,18 @@ export function actionName({ action }: Instance, argument: unknown): string {
 }
 
 export function callText(instance: Instance, argument: unknown): string {
-  if (instance.action.receive === null) return boundText(argument as Record<string, unknown>, instance.action);
+  if (instance.action.receive === null)
+    return boundText(argument as Record<string, unknown>, instance.action);
   const { from, to } = argument as { from?: unknown; to: unknown };
   const ends = [from, to].filter(isId).map(nameOfId);
   return `(${ends.join("->")})`;
 }
 
 /** Values of parameters: `(n1, n2)`, or empty. */
-export function boundText(bound: Readonly<Record<string, unknown>>, of: { readonly name: string; readonly call?: ActionDefinition["call"] } | null = null): string {
+export function boundText(
+  bound: Readonly<Record<string, unknown>>,
+  of: { readonly name: string; readonly call?: ActionDefinition["call"] } | null = null,
+): string {
   if (of?.call !== undefined) return of.call(bound).text;
   const values = Object.values(bound).map(toItfName);
   return values.length === 0 ? "" : `(${values.join(", ")})`;

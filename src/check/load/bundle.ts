@@ -96,7 +96,10 @@ export function specPath(spec: string | URL): string {
   if (stat.isDirectory())
     throw new UserError(EXIT.spec, `${shown}: is a directory; name the spec file in it`);
   if (extname(path) === ".cfg")
-    throw new UserError(EXIT.spec, `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`);
+    throw new UserError(
+      EXIT.spec,
+      `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`,
+    );
   if (!EXTENSIONS.includes(extname(path).toLowerCase()) && !isTla(path))
     throw new UserError(
       EXIT.spec,

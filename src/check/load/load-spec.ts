@@ -6,12 +6,12 @@ import { ParameterError, SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { documentPath } from "../documents.ts";
+import { placedError } from "../error-data.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { type Bundle, bundle, bundleSpec, displayPath, specPath } from "./bundle.ts";
 import { withoutChance, withoutChanceNow } from "./chance.ts";
-import { placedError } from "../error-data.ts";
-import { type TlaFiles } from "./tla-files.ts";
+import type { TlaFiles } from "./tla-files.ts";
 
 export interface LoadedFile {
   readonly spec: Spec;

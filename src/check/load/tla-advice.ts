@@ -6,7 +6,10 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     "CHOOSE among the members of a symmetry set does that; remove SYMMETRY from the configuration",
   ],
   [/, or declare them with orderedIds\(\)/, ""],
-  [/range over the whole scalarset/, "quantify over the whole set, or remove SYMMETRY from the configuration"],
+  [
+    /range over the whole scalarset/,
+    "quantify over the whole set, or remove SYMMETRY from the configuration",
+  ],
   [/the scalarsets /, "the symmetry sets "],
   [/what m\.initial\(\) is given must return at least one/, "no state satisfies the initial predicate"],
   [/\bm\.initial\b/, "the initial predicate"],

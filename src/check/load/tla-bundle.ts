@@ -62,17 +62,26 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
     try {
       return { file, text: decoded(readFileSync(file)) };
     } catch (error) {
-      throw new UserError(EXIT.spec, `${displayPath(file)}: cannot be read (${(error as NodeJS.ErrnoException).code})`);
+      throw new UserError(
+        EXIT.spec,
+        `${displayPath(file)}: cannot be read (${(error as NodeJS.ErrnoException).code})`,
+      );
     }
   };
   const [root, configuration] = [read(path), read(config)];
   if (root === null) throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);
   if (configuration === null)
     throw files.config === undefined
-      ? new UserError(EXIT.spec, `${displayPath(path)}: there is no ${basename(config)} beside it; ${remedyFor(path)}`)
+      ? new UserError(
+          EXIT.spec,
+          `${displayPath(path)}: there is no ${basename(config)} beside it; ${remedyFor(path)}`,
+        )
       : new UserError(EXIT.option, `--config ${files.config}: there is no such file`);
   const moduleNamed = (name: string): SourceText | null =>
-    [dirname(path), ...library].reduce<SourceText | null>((found, directory) => found ?? read(join(directory, `${name}.tla`)), null);
+    [dirname(path), ...library].reduce<SourceText | null>(
+      (found, directory) => found ?? read(join(directory, `${name}.tla`)),
+      null,
+    );
   try {
     return [configuration, ...collectModules(root, moduleNamed)];
   } catch (error) {

@@ -8,7 +8,16 @@ import { checkOptions, type RawOptions, wrongOption } from "../options.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { CLAIM_FORMS, parseClaim } from "./run-replay.ts";
 
-const OPTIONS: readonly (keyof ReplayOptions)[] = ["nodes", "set", "faults", "initial", "steps", "expect", "config", "library"];
+const OPTIONS: readonly (keyof ReplayOptions)[] = [
+  "nodes",
+  "set",
+  "faults",
+  "initial",
+  "steps",
+  "expect",
+  "config",
+  "library",
+];
 const FIELDS: readonly string[] = ["action", "message", "arguments", "choice"];
 
 export async function replayFor(spec: string | URL, options: ReplayOptions): Promise<Replay> {

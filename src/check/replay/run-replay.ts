@@ -4,6 +4,7 @@ import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReplayFinding, ReplayReport } from "../../report/formats/replay-json.ts";
 import { replayedSteps } from "../../report/formats/replay-json.ts";
 import type { ReportInput } from "../../report/kinds.ts";
+import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -26,16 +27,22 @@ import type { Violation } from "../../walk/trace.ts";
 import { withRelevance } from "../../walk/trace-step.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
-import { specPath, placeInSpec, sourcePlace } from "../load/bundle.ts";
+import { placeInSpec, sourcePlace, specPath } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { dialectInfo, declaredBy, meaningsOf, placed } from "../model-info.ts";
+import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
+import { declaredBy, dialectInfo, meaningsOf, placed } from "../model-info.ts";
 import { optionWords, parameterWords } from "../option-table.ts";
-import { type CheckedOptions, type Caller, checkOptions, givenParameters, type RawOptions, wrongOption } from "../options.ts";
+import {
+  type Caller,
+  type CheckedOptions,
+  checkOptions,
+  givenParameters,
+  type RawOptions,
+  wrongOption,
+} from "../options.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { useNotation } from "../../report/notation.ts";
-import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 
 /** A part of a scenario that an error may be about: a parameter, the initial state (0) or a step, the claim. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -92,7 +99,10 @@ export async function runReplay(
     useNotation(declaredBy(model).notation);
     checkNames(spec, model, request);
     const replayed = takeSteps(new Stepper(model), request);
-    const run = { ...runInfo(loaded, model, parameters, commandFor(request, options)), ...dialectInfo(loaded.file, model, parameters, { ...options, files }) };
+    const run = {
+      ...runInfo(loaded, model, parameters, commandFor(request, options)),
+      ...dialectInfo(loaded.file, model, parameters, { ...options, files }),
+    };
     return assembled(run, loaded, model, replayed, request, overridden);
   } finally {
     loaded.dispose();
@@ -100,7 +110,10 @@ export async function runReplay(
 }
 
 /** Returns the further files of a spec in TLA+: those of the options, else those of the scenario. */
-export function filesOf({ spec, files = {} }: Pick<ReplayRequest, "spec" | "files">, options: CheckedOptions): TlaFiles {
+export function filesOf(
+  { spec, files = {} }: Pick<ReplayRequest, "spec" | "files">,
+  options: CheckedOptions,
+): TlaFiles {
   return { ...restoredFiles(specPath(spec), files), ...options.files };
 }
 

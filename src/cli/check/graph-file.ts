@@ -4,14 +4,14 @@ import { dirname, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import { declaredBy } from "../../check/model-info.ts";
 import { checkAgainstModel, checkOptions, givenParameters } from "../../check/options.ts";
 import { packageVersion } from "../../check/version.ts";
+import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { exploreGraph } from "./graph.ts";
-import { useNotation } from "../../report/notation.ts";
-import { declaredBy } from "../../check/model-info.ts";
 
 /** Largest number of states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;

@@ -4,6 +4,7 @@ import { commandFor } from "../../check/check-words.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, type RawOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -13,7 +14,6 @@ import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { type Budgets, DEADLOCK, minimalFaults } from "./minimal-faults.ts";
 import { minimalFaultsText } from "./minimal-faults-text.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 
 /** Each combination is a search, so their number is limited. */
 const COMBINATIONS_MAX = 1_000;

@@ -4,11 +4,11 @@
  */
 import { checkpointIn } from "../../check/checkpoints.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { type Arguments, parseArguments } from "../arguments.ts";
-import { checkCommand } from "./check-command.ts";
 import { restoredFiles } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options.ts";
+import { type Arguments, parseArguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
+import { checkCommand } from "./check-command.ts";
 
 export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
   const directory = given.spec!;

@@ -73,7 +73,9 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   const specWarnings =
     input === null
       ? []
-      : warningsOf(input.run, input.result).filter(({ kind }) => kind === "slip" || kind === "stuck" || kind === "configuration");
+      : warningsOf(input.run, input.result).filter(
+          ({ kind }) => kind === "slip" || kind === "stuck" || kind === "configuration",
+        );
   for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
   for (const text of unusedAllowances) say(`${place}: ${text}`);
   if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);

@@ -5,6 +5,7 @@ import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle, displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionWords } from "../../check/option-table.ts";
 import { checkOptions } from "../../check/options.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -13,7 +14,6 @@ import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 import { type CheckConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
-import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
@@ -153,7 +153,15 @@ class Reader {
       readonly expect: string;
     };
     const files = mapFiles(foundFiles(path, valid, dirname(this.#file)), displayPath);
-    return { ...valid, ...(Object.keys(files).length === 0 ? {} : { files }), index, path, name: nameOf(valid), place: this.#shown(spec), at: this.#place(spec) };
+    return {
+      ...valid,
+      ...(Object.keys(files).length === 0 ? {} : { files }),
+      index,
+      path,
+      name: nameOf(valid),
+      place: this.#shown(spec),
+      at: this.#place(spec),
+    };
   }
 
   #object(given: unknown, what: string, fields: readonly string[]): Readonly<Record<string, unknown>> {

@@ -6,6 +6,7 @@ import { interruptible } from "../../check/interrupt.ts";
 import { type BundleFile, bundle, displayPath, specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, wrongOption } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import { logLine } from "../../report/printable.ts";
@@ -26,7 +27,6 @@ import { conformText } from "./conform-text.ts";
 import type { Judged } from "./conform-thread.ts";
 import { STANDARD_INPUT } from "./json-lines.ts";
 import type { Setup, SubjectInfo } from "./subject.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 
 /** Time to explain where a search has stopped. */
 const GRACE_MS = 3000;

@@ -2,6 +2,7 @@
 
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { byName, declaredBy } from "../../check/model-info.ts";
 import { checkOptions, givenParameters, type RawOptions } from "../../check/options.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { Binding, SourceLocation } from "../../spec/definitions.ts";
@@ -10,7 +11,6 @@ import { membersOf, nameOfId } from "../../spec/ids.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
-import { byName, declaredBy } from "../../check/model-info.ts";
 
 interface Place {
   readonly file: string;
@@ -106,7 +106,10 @@ function inOwnTerms(described: Description, model: Model): Description {
     ids: idSets.map(({ name, members, ordered }) => ({ name, members, interchangeable: !ordered })),
     variables: variables.map((one) => ({ ...one, network: null, persistent: [], feature: null })),
     bounds: [...new Map(described.bounds.map((one) => [one.name, one])).values()],
-    actions: described.actions.map((one) => ({ ...one, parameters: one.parameters.filter(({ name }) => !name.startsWith("#")) })),
+    actions: described.actions.map((one) => ({
+      ...one,
+      parameters: one.parameters.filter(({ name }) => !name.startsWith("#")),
+    })),
     properties: byName(model.properties).map(({ ordinal, refusal }) => ({
       ...described.properties[ordinal]!,
       parameters: [],

@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options.ts";
 import { temporaryDirectory } from "../../check/temporary-directory.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
@@ -22,7 +23,6 @@ import { type CheckedVersion, type VersionSource, VersionThread } from "./diff-v
 import type { ExploredVersion, SpecCode } from "./diff-worker.ts";
 import { type Inclusion, inclusionInParts } from "./inclusion.ts";
 import { checkObservation, type Observation, parseObservation } from "./observation.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;

@@ -11,12 +11,12 @@ import { type Link, type Path, parseLink } from "../../explore/api.ts";
 import { BackgroundSearch } from "../../explore/background-search.ts";
 import type { LiveModel } from "../../explore/server.ts";
 import { Session } from "../../explore/session.ts";
+import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { SpecSources } from "./spec-sources.ts";
-import { useNotation } from "../../report/notation.ts";
 
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;

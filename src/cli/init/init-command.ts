@@ -5,6 +5,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
+import { documentPath } from "../../check/documents.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { shellWord } from "../../check/shell.ts";
 import { columns } from "../../report/layout.ts";
@@ -15,7 +16,6 @@ import { type Dependency, ownDependency } from "./dependency.ts";
 import { type InitFile, initFiles, type Project, packageManager } from "./init-files.ts";
 import { startOf } from "./start.ts";
 import { tlaStart } from "./tla-start.ts";
-import { documentPath } from "../../check/documents.ts";
 
 export async function initCommand({ spec: given, values }: Arguments): Promise<number> {
   const named = resolve(given ?? ".");
@@ -51,7 +51,11 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   if (written.some(({ path }) => path === start.spec))
     steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, "a counterexample"]);
   steps.push([`${run} dscheck ci`, "all checks of dscheck.config.ts"]);
-  const end = ["", `Commit ${lockFile} with the rest: CI installs what it names.`, `For specs in TLA+ see ${documentPath("TLA.md")}`];
+  const end = [
+    "",
+    `Commit ${lockFile} with the rest: CI installs what it names.`,
+    `For specs in TLA+ see ${documentPath("TLA.md")}`,
+  ];
   await print(`${[...toldFiles(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
 }

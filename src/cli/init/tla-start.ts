@@ -26,8 +26,11 @@ ${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],
 function modelsIn(root: string, path: string, depth: number): string[] {
   const names = namesIn(join(root, path));
   return names.flatMap((name) => {
-    if (name.endsWith(".tla")) return names.includes(name.replace(/tla$/, "cfg")) ? [posix.join(path, name)] : [];
-    return depth === DEPTH_MAX || /^\.|^node_modules$|\.toolbox$/.test(name) ? [] : modelsIn(root, posix.join(path, name), depth + 1);
+    if (name.endsWith(".tla"))
+      return names.includes(name.replace(/tla$/, "cfg")) ? [posix.join(path, name)] : [];
+    return depth === DEPTH_MAX || /^\.|^node_modules$|\.toolbox$/.test(name)
+      ? []
+      : modelsIn(root, posix.join(path, name), depth + 1);
   });
 }
 

@@ -4,6 +4,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { processorCount } from "../../check/processors.ts";
@@ -16,7 +17,6 @@ import { mutate } from "./mutate.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { mutationText } from "./mutation-text.ts";
 import { readMutants } from "./read-mutants.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");

@@ -81,15 +81,17 @@ export function helpLines(width: number, isTla = false): string[] {
     "",
     "Everything else is an expression about the present state:",
     ...columns(
-      isTla ? TLA_EXPRESSIONS : [
-        ["server[n1].role", "a variable, as traces print it"],
-        ["s.get(server, n1)", "the same, as the spec has it"],
-        ["net.filter((m) => m.to === n2)", "the messages on their way; net[n2] are those to n2"],
-        ["nodes.every((i) => ...)", "an id set; p has the parameters"],
-        ["ElectionSafety", "whether an invariant holds, or a goal is reached"],
-        ["old = server[n1]", "keeps a value under a name"],
-        ["(state)", "a variable that is named as a command"],
-      ],
+      isTla
+        ? TLA_EXPRESSIONS
+        : [
+            ["server[n1].role", "a variable, as traces print it"],
+            ["s.get(server, n1)", "the same, as the spec has it"],
+            ["net.filter((m) => m.to === n2)", "the messages on their way; net[n2] are those to n2"],
+            ["nodes.every((i) => ...)", "an id set; p has the parameters"],
+            ["ElectionSafety", "whether an invariant holds, or a goal is reached"],
+            ["old = server[n1]", "keeps a value under a name"],
+            ["(state)", "a variable that is named as a command"],
+          ],
       "  ",
       width,
     ),

@@ -2,6 +2,7 @@
 import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../explore/api.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { columns, hang, hangProse, plural } from "../../report/layout.ts";
+import { useNotation } from "../../report/notation.ts";
 import { logLine } from "../../report/printable.ts";
 import {
   changeText,
@@ -13,7 +14,6 @@ import {
   whyLines,
 } from "../../report/text/trace-text.ts";
 import type { Itf, TraceMessage, TraceStep, Violation, ViolationKind } from "../../walk/trace.ts";
-import { useNotation } from "../../report/notation.ts";
 
 type Run = ModelAnswer["run"];
 
@@ -187,7 +187,8 @@ export class ReplText {
     const owned = this.#run.declared.variables.find(
       ({ name, owners }) => name === variable && owners.length > 0,
     );
-    if (owned === undefined || this.#run.declared.notation !== undefined) return hang("", format(value), width);
+    if (owned === undefined || this.#run.declared.notation !== undefined)
+      return hang("", format(value), width);
     return stateLines({ [owned.name]: steps.at(-1)!.state[owned.name]! }, this.#run, width, "");
   }
 }

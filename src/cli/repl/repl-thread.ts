@@ -52,7 +52,11 @@ export async function open(beginning: Beginning): Promise<Opened> {
   const ofScenario = Object.entries(request.parameters)
     .filter(([name]) => !given.some((one) => one.name === name))
     .map(([name, value]) => ({ name, value, by: "set" as const }));
-  options = { ...beginning.options, files: filesOf(request, beginning.options), parameters: [...ofScenario, ...given] };
+  options = {
+    ...beginning.options,
+    files: filesOf(request, beginning.options),
+    parameters: [...ofScenario, ...given],
+  };
   const loaded = await loadLiveModel(String(request.spec), options, "repl", (spec) =>
     checkParameters(spec, request),
   );
@@ -66,7 +70,8 @@ function use(loaded: LoadedModel, path: Path): Opened {
   model = loaded;
   const { run, spec } = loaded;
   const { dialect } = loaded.model;
-  expressions = dialect === null ? new Expressions(namesOf(loaded.model, run.parameters)) : tlaExpressions(dialect, run);
+  expressions =
+    dialect === null ? new Expressions(namesOf(loaded.model, run.parameters)) : tlaExpressions(dialect, run);
   return {
     run,
     set: Object.entries(run.parameters)
@@ -108,7 +113,8 @@ export interface Evaluated {
 
 export async function evaluate(path: Path, text: string): Promise<Evaluated> {
   const question = await expressions!.compile(text);
-  const shown = (answer: unknown): Itf => (model!.model.dialect === null ? toItf(printable(answer)) : (answer as Itf));
+  const shown = (answer: unknown): Itf =>
+    model!.model.dialect === null ? toItf(printable(answer)) : (answer as Itf);
   const value = asked(() => model!.session.ask(path, (state) => shown(inCall(question)(state))));
   return { value, names: expressions!.names };
 }

@@ -10,7 +10,10 @@ export function tlaExpressions(
   { declared, parameters }: Pick<RunInfo, "declared" | "parameters">,
 ): Pick<Expressions, "names" | "compile"> {
   return {
-    names: [...[...declared.variables, ...declared.properties].map(({ name }) => name), ...Object.keys(parameters)],
+    names: [
+      ...[...declared.variables, ...declared.properties].map(({ name }) => name),
+      ...Object.keys(parameters),
+    ],
     compile: async (text) => {
       const evaluate = asUser(() => dialect.expression(text));
       return ({ state }) => asUser(() => evaluate(state));

@@ -14,7 +14,9 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   await checkTargets(targets);
   const fullStates = given.flags.has("full-states");
   const { nodes, set, faults, config, library } = rawOptions(given);
-  const overrides = Object.entries({ nodes, set, faults, config, library }).filter(([, value]) => value !== undefined);
+  const overrides = Object.entries({ nodes, set, faults, config, library }).filter(
+    ([, value]) => value !== undefined,
+  );
   interruptible();
   const thread = new SpecThread<typeof import("./replay-file.ts")>(
     new URL("./replay-file.js", import.meta.url),

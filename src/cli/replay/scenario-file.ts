@@ -84,7 +84,10 @@ class Reader {
   #files(fields: ReadonlyMap<string, Node | null>): NonNullable<ReplayRequest["files"]> {
     const pathIn = (name: string, value: Itf): string => {
       if (typeof value === "string" && value !== "") return value;
-      throw this.#wrong(fields.get(name)!, `${name}: ${JSON.stringify(value)} is not a path; write it relative to the spec`);
+      throw this.#wrong(
+        fields.get(name)!,
+        `${name}: ${JSON.stringify(value)} is not a path; write it relative to the spec`,
+      );
     };
     const [config, library] = [fields.get("config"), fields.get("library")];
     const directories = library === undefined ? [] : [this.#value(library)].flat();

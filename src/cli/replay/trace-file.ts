@@ -107,7 +107,12 @@ class Reader {
     const name = typeof meta.name === "string" ? meta.name : String(property).replace(/\(.*$/s, "");
     const claim = failed ? claimOf(kind, name) : null;
     return {
-      ...this.#common({ file: source, config: meta.config, library: typeof meta.library === "string" ? meta.library.split("\n") : undefined, parameters: parametersOf(parameters) }),
+      ...this.#common({
+        file: source,
+        config: meta.config,
+        library: typeof meta.library === "string" ? meta.library.split("\n") : undefined,
+        parameters: parametersOf(parameters),
+      }),
       scenario: { initial: isState(states[0]), steps },
       claim: claim === null ? null : parseClaim(claim),
     };

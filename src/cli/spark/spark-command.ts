@@ -5,6 +5,7 @@ import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
@@ -16,7 +17,6 @@ import { reportTargets, writeFailedReports, writeReports } from "../check/report
 import { terminalText } from "../check/terminal-text.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 
 /**
  * Memory of a process that expands states, unless --max-memory gives another amount. There is one for each task that

@@ -20,7 +20,9 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
       source: run.file,
-      ...Object.fromEntries(Object.entries(run.files ?? {}).map(([name, paths]) => [name, [paths].flat().join("\n")])),
+      ...Object.fromEntries(
+        Object.entries(run.files ?? {}).map(([name, paths]) => [name, [paths].flat().join("\n")]),
+      ),
       description: `Created by dscheck ${run.version}: ${run.command}`,
       status: "violation",
       property: violation.property + violation.instance,

@@ -16,11 +16,11 @@ import type {
   ViolationKind,
 } from "../../walk/trace.ts";
 import { changesByPosition, changesOf, isSetChange, type ListChanges, listChangesIn } from "../changes.ts";
+import { inNotation } from "../notation.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
-import { inNotation } from "../notation.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
 
@@ -158,7 +158,11 @@ export function checkReport(
     command: run.command,
     parameters: run.parameters,
     symmetry: result.symmetry,
-    model: { idSets: run.declared.idSets, variables: run.declared.variables, ...(run.declared.notation && { notation: run.declared.notation }) },
+    model: {
+      idSets: run.declared.idSets,
+      variables: run.declared.variables,
+      ...(run.declared.notation && { notation: run.declared.notation }),
+    },
     workers: result.workers,
     verdict: result.verdict,
     states: result.states,
@@ -167,7 +171,9 @@ export function checkReport(
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
-    violations: result.violations.map((violation) => inNotation(run, () => reportedViolation(violation, run, fullStates))),
+    violations: result.violations.map((violation) =>
+      inNotation(run, () => reportedViolation(violation, run, fullStates)),
+    ),
     reached: result.reached,
     coverage: result.coverage,
     audit: result.audit ?? null,

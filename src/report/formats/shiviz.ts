@@ -14,10 +14,10 @@ import { untoldChanges } from "../changes.ts";
 import { afterLast } from "../endless.ts";
 import { format, formatMessage, mapEntries, same, tupleItems } from "../itf.ts";
 import { followMessages, isTransport, type MessageCopy } from "../messages.ts";
+import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { changeText } from "../text/trace-text.ts";
-import { inNotation } from "../notation.ts";
 
 /** What ShiViz must be told to read such a log; it is also what it is told by default. */
 export const SHIVIZ_EXPRESSION = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
@@ -135,9 +135,11 @@ function told(run: RunInfo, trace: readonly TraceStep[], number: number): string
   if (number === 0) return "0 initial state";
   const step = trace[number]!;
   const sent = step.sent.map(({ message, from, to }) => `sent ${formatMessage(message, from, to)} to ${to}`);
-  const changes = inNotation(run, () => untoldChanges(trace[number - 1]!.state, step.state, run.networks, step)
-    .filter(({ path }) => !run.budgets.includes(path))
-    .map((change) => `${change.path}: ${changeText(change)}`));
+  const changes = inNotation(run, () =>
+    untoldChanges(trace[number - 1]!.state, step.state, run.networks, step)
+      .filter(({ path }) => !run.budgets.includes(path))
+      .map((change) => `${change.path}: ${changeText(change)}`),
+  );
   const what = [...sent, ...changes];
   const title = `${number} ${step.action}${step.fault ? " (fault)" : ""}`;
   // One line: the expression takes one for the event.

@@ -17,7 +17,9 @@ type Json = boolean | number | string | readonly Json[] | { readonly [field: str
 
 /** The whole file, with one line for each state and each step. */
 export function tlcTrace(run: RunInfo, { trace, ending }: Violation): string {
-  const names = new Set(run.declared.notation?.modelValues ?? run.declared.idSets.flatMap(({ members }) => members));
+  const names = new Set(
+    run.declared.notation?.modelValues ?? run.declared.idSets.flatMap(({ members }) => members),
+  );
   const values = new Values(names);
   const last = trace.length - 1;
   const isLoop = ending !== undefined && repeats(ending, last);

@@ -4,11 +4,11 @@
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
+import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
 import { toldLines } from "./replay-json.ts";
-import { inNotation } from "../notation.ts";
 
 /** Not written as one word: packing replaces that one by the place of this module. */
 const OWN_URL = ["import", "meta", "url"].join(".");
@@ -55,7 +55,12 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
       : ["    steps: [", ...trace.slice(1).map((step) => `      ${stepLiteral(step)},`), "    ],"]),
     ...(claim === null ? [] : [`    expect: ${text(claim)},`]),
     "  });",
-    ...trace.slice(1).flatMap((step, at) => stepLines(step, inNotation(run, () => toldLines(step, trace[at]!, run.networks)))),
+    ...trace.slice(1).flatMap((step, at) =>
+      stepLines(
+        step,
+        inNotation(run, () => toldLines(step, trace[at]!, run.networks)),
+      ),
+    ),
     ...failing,
     ...(claim === null
       ? []

@@ -188,7 +188,8 @@ function lastLines(
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
 
 function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
-  if (declared.notation !== undefined) return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
+  if (declared.notation !== undefined)
+    return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
   const ignore = "Drop messages that can do nothing any more, with m.ignore, and see";
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
 }
@@ -368,7 +369,10 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   for (const { property, reductions } of run.selected?.added ?? [])
     texts.push(`${property} among them, which was not selected: ${onIt(reductions)}`);
-  if (!run.deadlockChecked) texts.push(`deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`);
+  if (!run.deadlockChecked)
+    texts.push(
+      `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
+    );
   if (result.audit !== undefined) {
     const { audited, runs } = result.audit;
     texts.push(
@@ -376,7 +380,10 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     );
   }
   if (!run.audited) texts.push("purity and symmetry were not audited (--no-audit)");
-  const opinion = run.view === undefined ? secondOpinion(result) : `states with the same VIEW ${run.view} count as one; no second opinion`;
+  const opinion =
+    run.view === undefined
+      ? secondOpinion(result)
+      : `states with the same VIEW ${run.view} count as one; no second opinion`;
   if (opinion !== null) texts.push(opinion);
   return texts;
 }

@@ -20,10 +20,10 @@ import {
   setMembers,
 } from "../itf.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
+import { inNotation, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import type { Paint } from "./style.ts";
-import { inNotation, notation } from "../notation.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -171,7 +171,9 @@ function legend({ trace, property, causes, ending }: Violation, origin: Origin):
   const faults = trace.filter((step) => step.fault).length;
   const marked = trace.some((step) => step.relevant && step.step > 0);
   return [
-    notation() !== undefined ? `${what}; only what changed is shown.` : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
+    notation() !== undefined
+      ? `${what}; only what changed is shown.`
+      : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
     ...(marked
       ? [
           causes === undefined

@@ -74,7 +74,9 @@ export class FormulaSearch {
       kind: "temporal",
       property: name,
       instance: "",
-      message: closes ? message : `${message} The loop returns to a state with the same VIEW, not to the same state.`.trim(),
+      message: closes
+        ? message
+        : `${message} The loop returns to a state with the same VIEW, not to the same state.`.trim(),
       trace: traceOf(context, new Stepper(context.model), states, steps).trace,
       reads: [],
       location: this.#checks.find((check) => check.name === name)!.property!.location,

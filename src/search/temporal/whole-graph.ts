@@ -58,7 +58,8 @@ export class WholeGraph {
   /** Returns the graph for a property. Errors of tests are reported under its name. */
   graphFor(property: PropertyDefinition): StateGraph {
     const { parts, transitions } = this.#engine;
-    const partAt = (state: number, location: number): number => this.#ids.items[state * this.#width + location]!;
+    const partAt = (state: number, location: number): number =>
+      this.#ids.items[state * this.#width + location]!;
     const of = { ...property };
     return {
       initial: this.#initial,
@@ -86,11 +87,14 @@ export class WholeGraph {
   /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
   follow(path: EndlessPath): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
     const view = this.#view;
-    const keyOf = (ids: Int32Array): string => (view === null ? ids.join() : viewKey(this.#engine, view, ids));
+    const keyOf = (ids: Int32Array): string =>
+      view === null ? ids.join() : viewKey(this.#engine, view, ids);
     const states = [this.#idsOf(path.start)];
     const steps = path.steps.map((step) => {
       const wanted = keyOf(this.#idsOf(this.#made.items[step]!));
-      const found = this.#stepsFrom(states.at(-1)!).filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
+      const found = this.#stepsFrom(states.at(-1)!).filter(
+        ({ to }) => keyOf(to) === wanted && this.#isInside(to),
+      );
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
@@ -119,7 +123,11 @@ export class WholeGraph {
     for (const instance of transitions.instances)
       for (const { outcomes, error } of transitions.knownRunsOf(instance, ids)) {
         if (error !== null)
-          throw new EvaluationError("action", `action ${instance.action.name} threw: ${error.message}`, error);
+          throw new EvaluationError(
+            "action",
+            `action ${instance.action.name} threw: ${error.message}`,
+            error,
+          );
         for (const outcome of outcomes) {
           const to = transitions.applyTo(outcome.steps, ids);
           if (to !== null) steps.push({ instance, outcome, to });
@@ -151,6 +159,8 @@ export class WholeGraph {
 
   #isInside(ids: Int32Array): boolean {
     const { checks } = this.#engine;
-    return checks.all.every((check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0);
+    return checks.all.every(
+      (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
+    );
   }
 }

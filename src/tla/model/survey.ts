@@ -28,7 +28,13 @@ const surveys = new WeakMap<Program, Survey>();
 export function surveyOf(program: Program): Survey {
   const { init, next, variables } = program;
   if (init === null || next === null)
-    return { actions: [], sample: [], shapes: variables.map(() => WHOLE), domains: [], initialStates: () => [variables.map(() => false)] };
+    return {
+      actions: [],
+      sample: [],
+      shapes: variables.map(() => WHOLE),
+      domains: [],
+      initialStates: () => [variables.map(() => false)],
+    };
   const known = surveys.get(program);
   if (known !== undefined) return known;
   const solve = program.compiler.solver(init, [], "initial");

@@ -22,7 +22,10 @@ export function declareActionConstraints(tla: TlaModel): void {
       run: (state, argument) =>
         statesIn(action.run(state, argument)).map((next) =>
           // A walk by hand goes on from a rejected step, so the cell is set by every step.
-          next.set(rejectedBy, tests.findIndex((test) => !test(state, next))),
+          next.set(
+            rejectedBy,
+            tests.findIndex((test) => !test(state, next)),
+          ),
         ),
     };
 }

@@ -1,11 +1,12 @@
 /** Takes apart terms that have no free names, as the formulas of a configuration are. */
+
+import { TlaError } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { substitute, unfolded } from "../terms/substitute.ts";
 import { isOperation, type Local, literal, type Term, type TermOf, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
-import { TlaError } from "../errors.ts";
 
 /** The body of a quantifier for some values of its names. */
 export interface Case {
@@ -21,11 +22,20 @@ export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): C
     if (set === null || levelOf(set) !== LEVEL.constant) return null;
     rows = rows.flatMap((row) => {
       const range = program.constant(withValues(set, row));
-      if (!(range instanceof FiniteSet)) throw new TlaError("meaning", set.place, `${textOf(range)} is no set`);
+      if (!(range instanceof FiniteSet))
+        throw new TlaError("meaning", set.place, `${textOf(range)} is no set`);
       return range.members.map((member) => {
-        const values = !isTuple ? [member] : member instanceof Mapping && member.keys === null ? member.values : [];
+        const values = !isTuple
+          ? [member]
+          : member instanceof Mapping && member.keys === null
+            ? member.values
+            : [];
         if (values.length !== locals.length)
-          throw new TlaError("meaning", set.place, `${textOf(member)} is no tuple of ${locals.length} values`);
+          throw new TlaError(
+            "meaning",
+            set.place,
+            `${textOf(member)} is no tuple of ${locals.length} values`,
+          );
         return [...row, ...locals.map((local, at) => [local, values[at]!] as const)];
       });
     });

@@ -33,13 +33,16 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       const lasso = search(and([assumed, not(formula)]), graph, truths, place);
       if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
       const run = new Run(graph, lasso);
-      if (!run.satisfies(assumed) || run.satisfies(formula)) throw new Error("a run that should violate a temporal formula does not");
+      if (!run.satisfies(assumed) || run.satisfies(formula))
+        throw new Error("a run that should violate a temporal formula does not");
       best = { ...lasso, message, fair: run.whyFair(fairness) };
     }
     if (best !== null) return best;
     // Actions of Next can always be taken in turns, unless a constraint refuses their steps.
     const hasFairRun =
-      others.length === 0 && fairness.every(({ enabled }) => enabled.shortcut !== undefined) && !graph.standsFor.includes(-1);
+      others.length === 0 &&
+      fairness.every(({ enabled }) => enabled.shortcut !== undefined) &&
+      !graph.standsFor.includes(-1);
     return hasFairRun || search(assumed, graph, truths, claims[0]!.place) !== null ? "holds" : "vacuous";
   };
 }
@@ -49,7 +52,10 @@ function search(formula: Formula, graph: StateGraph, truths: Truths, place: Plac
     return runSatisfying(formula, graph, truths);
   } catch (error) {
     if (!(error instanceof TooLarge)) throw error;
-    throw new UnsupportedError("this temporal formula has too many cases to be decided; quantify over a smaller set", place);
+    throw new UnsupportedError(
+      "this temporal formula has too many cases to be decided; quantify over a smaller set",
+      place,
+    );
   }
 }
 

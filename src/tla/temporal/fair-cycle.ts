@@ -83,7 +83,8 @@ class CycleSearch {
 
   /** `givenUp`: formulas <>[]p whose cycles have been looked at. */
   #split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
-    for (const component of this.#components.of(nodes, passes)) this.#judge({ nodes: component, passes }, givenUp);
+    for (const component of this.#components.of(nodes, passes))
+      this.#judge({ nodes: component, passes }, givenUp);
   }
 
   #judge(region: Region, givenUp: readonly Formula[]): void {

@@ -89,7 +89,9 @@ export function isNow(formula: Formula): boolean {
 /** Whether the set of steps that a run takes infinitely often decides a formula: it is made of []<>p and <>[]p. */
 export function isLimit(formula: Formula): boolean {
   if ("of" in formula) return formula.of.every(isLimit);
-  return "body" in formula && "body" in formula.body && formula.op !== formula.body.op && isNow(formula.body.body);
+  return (
+    "body" in formula && "body" in formula.body && formula.op !== formula.body.op && isNow(formula.body.body)
+  );
 }
 
 /** Returns the p of []<>p or <>[]p. */
@@ -98,7 +100,12 @@ export function coreOf(formula: Formula): Formula {
 }
 
 /** Evaluates a formula by its definition, at each position of a run that returns from its last position to `loopTo`. */
-export function truthAlong(formula: Formula, length: number, loopTo: number, isTrue: (atom: Atom, at: number) => boolean): (at: number) => boolean {
+export function truthAlong(
+  formula: Formula,
+  length: number,
+  loopTo: number,
+  isTrue: (atom: Atom, at: number) => boolean,
+): (at: number) => boolean {
   if (formula.op === "atom") return (at) => isTrue(formula.atom, at) === formula.is;
   if ("of" in formula) {
     const all = formula.of.map((one) => truthAlong(one, length, loopTo, isTrue));

@@ -6,5 +6,7 @@ export function locationsOf(tla: TlaModel, variables: readonly Variable[]): numb
   const kinds = new Set(variables.flatMap((variable) => tla.kindsOf(variable)));
   const others = tla.program.variables.filter((variable) => !variables.includes(variable));
   if (others.some((variable) => tla.kindsOf(variable).some((kind) => kinds.has(kind)))) return null;
-  return [...kinds].flatMap(({ firstLocation, locationCount }) => Array.from({ length: locationCount }, (_, at) => firstLocation + at));
+  return [...kinds].flatMap(({ firstLocation, locationCount }) =>
+    Array.from({ length: locationCount }, (_, at) => firstLocation + at),
+  );
 }

@@ -59,8 +59,10 @@ class Declaring {
       else if (body !== null && isOperation(unfolded(body), "[A]_v")) steps.push(unfolded(body));
       else others.push(conjunct);
     }
-    const invariant = (all: readonly Term[]) => () => tla.invariant(UNNAMED, operation("and", all, place), place);
-    if (initial.length > 0 || conjuncts.length === 0) this.#add(property, { isInitial: true }, invariant(initial));
+    const invariant = (all: readonly Term[]) => () =>
+      tla.invariant(UNNAMED, operation("and", all, place), place);
+    if (initial.length > 0 || conjuncts.length === 0)
+      this.#add(property, { isInitial: true }, invariant(initial));
     if (states.length > 0) this.#add(property, {}, invariant(states));
     if (steps.length > 0) {
       const test = tla.stepPredicate(operation("and", steps.map(stutteringFirst), place));
@@ -80,11 +82,16 @@ class Declaring {
     this.#add(property, { kind: "temporal", refusal: new UnsupportedError(message, at) });
   }
 
-  #add({ name, place }: Named, fields: Partial<PropertyDefinition>, declare = (): void => this.#tla.model.invariant(UNNAMED, () => true)): void {
+  #add(
+    { name, place }: Named,
+    fields: Partial<PropertyDefinition>,
+    declare = (): void => this.#tla.model.invariant(UNNAMED, () => true),
+  ): void {
     const { properties } = this.#tla.model;
     const count = properties.length;
     placing(place, declare);
-    for (let at = count; at < properties.length; at++) properties[at] = { ...properties[at]!, name, ...fields };
+    for (let at = count; at < properties.length; at++)
+      properties[at] = { ...properties[at]!, name, ...fields };
   }
 
   #readAssumed(): Assumed {

@@ -6,7 +6,19 @@ import { unfolded } from "../terms/substitute.ts";
 import { enablingOf, isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { type Case, casesOf, variablesOf } from "./closed.ts";
-import { type Atom, always, and, eventually, type Fairness, type Formula, fair, holds, not, or, type Shortcut } from "./formula.ts";
+import {
+  type Atom,
+  always,
+  and,
+  eventually,
+  type Fairness,
+  type Formula,
+  fair,
+  holds,
+  not,
+  or,
+  type Shortcut,
+} from "./formula.ts";
 import { locationsOf } from "./locations.ts";
 import { Subactions } from "./subactions.ts";
 
@@ -23,7 +35,8 @@ export class FormulaReader {
     if (levelOf(whole) !== LEVEL.temporal) return [{ term: whole, given }];
     const term = this.#chosen(whole);
     if (isOperation(term, "and")) return term.args.flatMap((one) => this.conjunctsOf(one, given));
-    if (term.kind !== "binder" || term.binder !== "\\A" || levelOf(term) !== LEVEL.temporal) return [{ term, given }];
+    if (term.kind !== "binder" || term.binder !== "\\A" || levelOf(term) !== LEVEL.temporal)
+      return [{ term, given }];
     return this.#casesOf(term).flatMap((one) => this.conjunctsOf(one.term, [...given, ...one.given]));
   }
 
@@ -56,8 +69,14 @@ export class FormulaReader {
     if (term.kind === "operator") return this.#ofOperator(term);
     if (term.kind === "unsupported") throw unsupported(term.place, term.construct, term.remedy);
     if (term.kind !== "binder")
-      throw unsupported(term.place, term.kind === "call" ? `the recursive temporal operator ${term.definition.name}` : "a temporal formula within a value");
-    if (term.binder !== "\\A" && term.binder !== "\\E") throw unsupported(term.place, `${term.binder} of a temporal formula`);
+      throw unsupported(
+        term.place,
+        term.kind === "call"
+          ? `the recursive temporal operator ${term.definition.name}`
+          : "a temporal formula within a value",
+      );
+    if (term.binder !== "\\A" && term.binder !== "\\E")
+      throw unsupported(term.place, `${term.binder} of a temporal formula`);
     return (term.binder === "\\A" ? and : or)(this.#casesOf(term).map((one) => this.formulaOf(one.term)));
   }
 
@@ -67,12 +86,17 @@ export class FormulaReader {
     if (operator === "[]" || operator === "<>") {
       const body = unfolded(args[0]!);
       if (operator === "<>")
-        return eventually(isOperation(body, "<<A>>_v") ? holds(this.#stepAtom(body.args[0]!, body.args[1]!)) : this.formulaOf(args[0]!));
+        return eventually(
+          isOperation(body, "<<A>>_v")
+            ? holds(this.#stepAtom(body.args[0]!, body.args[1]!))
+            : this.formulaOf(args[0]!),
+        );
       if (!isOperation(body, "[A]_v")) return always(this.formulaOf(args[0]!));
       return always(not(holds(this.#stepAtom(operation("~", [body.args[0]!], place), body.args[1]!))));
     }
     const connect = CONNECTIVES[operator];
-    if (connect === undefined) throw unsupported(place, `${operator === "case" ? "CASE" : operator} of temporal formulas`);
+    if (connect === undefined)
+      throw unsupported(place, `${operator === "case" ? "CASE" : operator} of temporal formulas`);
     return connect(...args.map((one) => this.formulaOf(one)));
   }
 
@@ -85,7 +109,9 @@ export class FormulaReader {
     const { shortcut } = taken;
     const enabled = this.#stateAtom(enablingOf(term));
     return {
-      name: this.#nameOf(action) ?? `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
+      name:
+        this.#nameOf(action) ??
+        `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
       strength: operator === "WF" ? "weak" : "strong",
       // Within an instance, ENABLED chooses next values for the variables of that module.
       enabled: shortcut === undefined || (term.own?.length ?? 0) > 0 ? enabled : { ...enabled, shortcut },
@@ -97,7 +123,10 @@ export class FormulaReader {
     if (action.kind !== "call") return null;
     const args = action.args.map((one) => unfolded(one));
     if (!args.every((one) => one.kind === "value")) return null;
-    return action.definition.name + (args.length === 0 ? "" : `(${args.map(({ value }) => textOf(value)).join(", ")})`);
+    return (
+      action.definition.name +
+      (args.length === 0 ? "" : `(${args.map(({ value }) => textOf(value)).join(", ")})`)
+    );
   }
 
   #stateAtom(term: Term): Atom {
@@ -114,12 +143,17 @@ export class FormulaReader {
     const isOfAction = this.#subactions.instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };
     const variables = variablesOf(subscript);
-    const changes: Shortcut["changes"] = (variables && locationsOf(this.#tla, variables)) ?? { isStep: true, test: this.#tla.stepPredicate(change) };
+    const changes: Shortcut["changes"] = (variables && locationsOf(this.#tla, variables)) ?? {
+      isStep: true,
+      test: this.#tla.stepPredicate(change),
+    };
     return { isStep: true, test, shortcut: { isOfAction, changes } };
   }
 }
 
-const CONNECTIVES: Readonly<Partial<Record<TermOf<"operator">["operator"], (...args: Formula[]) => Formula>>> = {
+const CONNECTIVES: Readonly<
+  Partial<Record<TermOf<"operator">["operator"], (...args: Formula[]) => Formula>>
+> = {
   and: (...all) => and(all),
   or: (...all) => or(all),
   "~": not,

@@ -30,7 +30,12 @@ export class Subactions {
     const tla = this.#tla;
     return ({ action: { name }, bound }) => {
       const { parameters } = tla.actions.find((one) => one.name === name)!;
-      return keys.has(keyOf(name, parameters.map((parameter) => tla.fromStored(bound[parameter.name]))));
+      return keys.has(
+        keyOf(
+          name,
+          parameters.map((parameter) => tla.fromStored(bound[parameter.name])),
+        ),
+      );
     };
   }
 
@@ -44,7 +49,8 @@ export class Subactions {
   #disjunctsOf(term: Term): readonly Term[] | null {
     const inner = unfold(term);
     if (inner !== null) return [inner];
-    if (term.kind === "binder" && term.binder === "\\E") return casesOf(term, this.#tla.program)?.map((one) => one.term) ?? null;
+    if (term.kind === "binder" && term.binder === "\\E")
+      return casesOf(term, this.#tla.program)?.map((one) => one.term) ?? null;
     return isOperation(term, "or") || (isOperation(term, "and") && term.args.length === 1) ? term.args : null;
   }
 }

@@ -59,7 +59,12 @@ export class Tableau {
     for (let way = ways.pop(); way !== undefined; way = ways.pop()) {
       const { open, seen, now, next } = way;
       const otherwise = (first: readonly Formula[], later: readonly Formula[]): void => {
-        ways.push({ open: [...first, ...open], seen: new Set(seen), now: [...now], next: [...next, ...later] });
+        ways.push({
+          open: [...first, ...open],
+          seen: new Set(seen),
+          now: [...now],
+          next: [...next, ...later],
+        });
       };
       for (let formula = open.shift(); formula !== undefined; formula = open.shift()) {
         if (seen.has(formula)) continue;

@@ -70,7 +70,8 @@ export class Truths {
     const isChange: Truth =
       "test" in changes
         ? this.of(changes)
-        : (state, step) => changes.some((location) => partAt(state, location) !== partAt(made[step]!, location));
+        : (state, step) =>
+            changes.some((location) => partAt(state, location) !== partAt(made[step]!, location));
     const compared = [0, 0];
     return (state, step) => {
       let answer = false;
@@ -101,7 +102,8 @@ export class Truths {
           this.#nodeCount++;
         }
         const next = edges.get(key)!;
-        if (typeof next !== "object" || next.read !== read) throw new Error("a formula reads different parts of equal states");
+        if (typeof next !== "object" || next.read !== read)
+          throw new Error("a formula reads different parts of equal states");
         [edges, key] = [next.next, found(read)];
       }
       edges.set(key, answer);

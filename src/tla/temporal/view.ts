@@ -34,14 +34,21 @@ export function viewOf(tla: TlaModel): View | null {
 
 function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[]): string | null {
   const { invariants, constraints, actionConstraints, properties, temporal } = program;
-  const doubt = (reader: string, { name }: Variable): string => `${reader} depends on ${name}, which it leaves out`;
+  const doubt = (reader: string, { name }: Variable): string =>
+    `${reader} depends on ${name}, which it leaves out`;
   for (const { definitionName, term } of actions) {
     const reads: Variable[] = [];
     assignedBy(term, hidden, reads);
     if (reads[0] !== undefined) return doubt(definitionName, reads[0]);
   }
   const fairness = properties.length === 0 ? [] : temporal.map((term) => ({ name: "fairness", term }));
-  for (const { name, term } of [...invariants, ...constraints, ...actionConstraints, ...properties, ...fairness]) {
+  for (const { name, term } of [
+    ...invariants,
+    ...constraints,
+    ...actionConstraints,
+    ...properties,
+    ...fairness,
+  ]) {
     const [read] = mentioned(term, hidden);
     if (read !== undefined) return doubt(name, read);
   }
@@ -60,7 +67,9 @@ function termsIn(term: Term): Term[] {
 }
 
 function mentioned(term: Term, hidden: readonly Variable[]): Variable[] {
-  return termsIn(term).flatMap((one) => (one.kind === "variable" && hidden.includes(one.variable) ? [one.variable] : []));
+  return termsIn(term).flatMap((one) =>
+    one.kind === "variable" && hidden.includes(one.variable) ? [one.variable] : [],
+  );
 }
 
 /** Returns the hidden variables to which an action may give values. Adds to `reads` those that it uses for anything else. */
@@ -94,7 +103,9 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
     case "\\in": {
       const target = primedIn(term);
       if (target === null || !hidden.includes(target)) return read(term);
-      const asserts = termsIn(args[1]!).some((one) => one.kind === "native" && one.native.name.startsWith("Assert"));
+      const asserts = termsIn(args[1]!).some(
+        (one) => one.kind === "native" && one.native.name.startsWith("Assert"),
+      );
       // A set may be empty.
       if (operator === "\\in" || asserts) read(args[1]!);
       return [target];

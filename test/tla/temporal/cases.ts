@@ -10,8 +10,13 @@ export interface TlaCase {
 }
 
 export function filesOf({ text, config, abstract }: TlaCase): Record<string, string> {
-  const module = (name: string, body: string): string => `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====\n`;
-  return { "M.cfg": config, "M.tla": module("M", text), ...(abstract && { "Abs.tla": module("Abs", abstract) }) };
+  const module = (name: string, body: string): string =>
+    `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====\n`;
+  return {
+    "M.cfg": config,
+    "M.tla": module("M", text),
+    ...(abstract && { "Abs.tla": module("Abs", abstract) }),
+  };
 }
 
 const OF_PROPERTY = "SPECIFICATION Spec PROPERTY P CHECK_DEADLOCK FALSE";
@@ -102,7 +107,12 @@ export const CASES: Readonly<Record<string, TlaCase>> = {
   "[][A]_v fails": lamp("", "[][n' > n]_vars"),
   "a constraint does not disable a fair action": lamp(STRONG, "<>(n = 2)", "CONSTRAINT C", "C == n < 2"),
   "a violation within a constraint": lamp(WEAK, "<>(n = 2)", "CONSTRAINT C", "C == n < 2"),
-  "an action constraint does not disable a fair action": lamp(WEAK, "[]<>~on", "ACTION_CONSTRAINT C", "C == n = 1 => on'"),
+  "an action constraint does not disable a fair action": lamp(
+    WEAK,
+    "[]<>~on",
+    "ACTION_CONSTRAINT C",
+    "C == n = 1 => on'",
+  ),
   "a step of two actions is a step of each": {
     text: "VARIABLE x\nA == x' = 1 - x\nB == x' = (x + 1) % 2\nSpec == x = 0 /\\ [][A \\/ B]_x /\\ WF_x(A)\nP == WF_x(B)",
     config: OF_PROPERTY,

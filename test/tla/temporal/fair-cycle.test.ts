@@ -2,7 +2,16 @@
 import { expect, test } from "vitest";
 import type { StateGraph } from "../../../src/spec/dialect.ts";
 import { runSatisfying } from "../../../src/tla/temporal/fair-cycle.ts";
-import { type Atom, always, and, eventually, type Formula, holds, not, or } from "../../../src/tla/temporal/formula.ts";
+import {
+  type Atom,
+  always,
+  and,
+  eventually,
+  type Formula,
+  holds,
+  not,
+  or,
+} from "../../../src/tla/temporal/formula.ts";
 import { Truths } from "../../../src/tla/temporal/truths.ts";
 
 const STATES = 4;
@@ -39,7 +48,10 @@ function atomOf(random: Random, isStep: boolean): Written {
   ];
 }
 
-const negation = ([formula, meaning]: Written): Written => [not(formula), (run) => meaning(run).map((is) => !is)];
+const negation = ([formula, meaning]: Written): Written => [
+  not(formula),
+  (run) => meaning(run).map((is) => !is),
+];
 
 const later = ([formula, meaning]: Written, isAlways: boolean): Written => [
   isAlways ? always(formula) : eventually(formula),
@@ -62,7 +74,11 @@ function formulaOf(random: Random, depth: number, isLimit: boolean): Written {
   }
   const inner = (): Written => formulaOf(random, depth - 1, isLimit);
   const kind = random(isLimit ? 3 : 6);
-  return kind < 3 ? joined(inner(), inner(), kind > 0) : kind === 3 ? negation(inner()) : later(inner(), kind === 4);
+  return kind < 3
+    ? joined(inner(), inner(), kind > 0)
+    : kind === 3
+      ? negation(inner())
+      : later(inner(), kind === 4);
 }
 
 function graphOf(successors: readonly number[][]): StateGraph {
@@ -97,17 +113,26 @@ test("a run that is found satisfies the formula, and where none is found no shor
     const random = seeded(seed);
     const all = [...Array(STATES).keys()];
     const successors = all.map((from) => all.filter((to) => to !== from && random(5) < 3));
-    const [formula, meaning] = joined(formulaOf(random, random(4), true), formulaOf(random, random(5), false), true);
+    const [formula, meaning] = joined(
+      formulaOf(random, random(4), true),
+      formulaOf(random, random(5), false),
+      true,
+    );
     const graph = graphOf(successors);
     const lasso = runSatisfying(formula, graph, new Truths(graph));
     if (lasso === null) {
-      expect([...runsOf(successors)].find((run) => meaning(run)[0]), `seed ${seed}`).toBeUndefined();
+      expect(
+        [...runsOf(successors)].find((run) => meaning(run)[0]),
+        `seed ${seed}`,
+      ).toBeUndefined();
       seen.none++;
       continue;
     }
     const { start, steps, loopTo } = lasso;
     const states = [start, ...steps.map((step) => graph.made[step]!)];
-    expect(states.every((state, at) => (at === 0 ? state === 0 : successors[states[at - 1]!]!.includes(state)))).toBe(true);
+    expect(
+      states.every((state, at) => (at === 0 ? state === 0 : successors[states[at - 1]!]!.includes(state))),
+    ).toBe(true);
     if (loopTo < steps.length) expect(states.pop()).toBe(states[loopTo]);
     expect(meaning({ states, loopTo })[0], `seed ${seed}`).toBe(true);
     seen[loopTo < steps.length ? "loops" : "stutters"]++;

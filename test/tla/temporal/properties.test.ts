@@ -8,7 +8,9 @@ import { specOfTla } from "../../../src/tla/spec.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { CASES, filesOf, lamp, mutex, SERVED, STRONG, type TlaCase, viewed, WEAK } from "./cases.ts";
 
-const RECORDED: Record<string, string> = JSON.parse(readFileSync(new URL("recorded.json", import.meta.url), "utf8"));
+const RECORDED: Record<string, string> = JSON.parse(
+  readFileSync(new URL("recorded.json", import.meta.url), "utf8"),
+);
 
 function modelOf(one: TlaCase): Model {
   const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
@@ -26,7 +28,9 @@ test.each(Object.entries(CASES))("as in TLC: %s", (name, one) => {
   const code = first && (first.isInitial === true ? EXIT.step : codeOfKind(first.kind));
   // TLC has the code of an invariant for any formula that a finite run violates.
   const recorded = name === "safety with two boxes fails" ? `exit code ${EXIT.step}` : RECORDED[name];
-  expect(first === undefined ? `${generated} generated, ${distinct} distinct` : `exit code ${code}`).toBe(recorded);
+  expect(first === undefined ? `${generated} generated, ${distinct} distinct` : `exit code ${code}`).toBe(
+    recorded,
+  );
   expect(properties.filter(({ verdict }) => verdict === "undecided")).toEqual([]);
 });
 
@@ -47,7 +51,10 @@ describe("liveness", () => {
     ["\\A p \\in Proc : SF_pc(Step(p))", "holds"],
     ["\\A p \\in Proc : WF_pc(Step(p))", "violated"],
   ])("symmetry leaves the verdict as it is under %s", (fairness, verdict) => {
-    expect(searched(mutex(fairness, SERVED, "SYMMETRY Alike"))).toMatchObject({ distinct: 7, properties: [{ verdict }] });
+    expect(searched(mutex(fairness, SERVED, "SYMMETRY Alike"))).toMatchObject({
+      distinct: 7,
+      properties: [{ verdict }],
+    });
   });
 
   test.each(["a fair action that Next never takes", "a constraint does not disable a fair action"])(
@@ -56,7 +63,9 @@ describe("liveness", () => {
   );
 
   test("the parts of a refinement are one property", () => {
-    expect(searched(CASES["a refinement holds"]!).properties).toEqual([{ name: "P", kind: "temporal", verdict: "holds" }]);
+    expect(searched(CASES["a refinement holds"]!).properties).toEqual([
+      { name: "P", kind: "temporal", verdict: "holds" },
+    ]);
   });
 
   test.each([
@@ -86,7 +95,7 @@ describe("a view", () => {
     "IF h < 3 THEN h' = h + 1 ELSE FALSE",
     "CASE h < 3 -> h' = h + 1 [] OTHER -> FALSE",
     "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
-    "h' = IF Assert(h < 9, \"large\") THEN h + 1 ELSE 0",
+    'h\' = IF Assert(h < 9, "large") THEN h + 1 ELSE 0',
   ])("is in doubt where an action has %s", (next) => {
     expect(modelOf(viewed(next)).dialect!.view!.doubt).toBe("Next depends on h, which it leaves out");
   });
@@ -96,7 +105,10 @@ describe("a view", () => {
   });
 
   test("leaves the hidden variables in a trace", () => {
-    expect(searched(CASES["a violation under a view"]!).violations[0]!.trace.at(-1)!.state).toEqual({ x: 2, h: 2 });
+    expect(searched(CASES["a violation under a view"]!).violations[0]!.trace.at(-1)!.state).toEqual({
+      x: 2,
+      h: 2,
+    });
   });
 
   test("counts the 10 multisets of three counters, also if the hidden variable has names", () => {

@@ -9,7 +9,16 @@ const JAR = process.env.TLA2TOOLS;
 function resultOf(one: TlaCase): string {
   const scratch = new Scratch();
   for (const [name, text] of Object.entries(filesOf(one))) scratch.write(name, text);
-  const words = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp", JAR!, "tlc2.TLC", "-noGenerateSpecTE", "M"];
+  const words = [
+    "-XX:+UseSerialGC",
+    "-XX:TieredStopAtLevel=1",
+    "-Xmx128m",
+    "-cp",
+    JAR!,
+    "tlc2.TLC",
+    "-noGenerateSpecTE",
+    "M",
+  ];
   const { status, stdout } = spawnSync("java", words, { cwd: scratch.directory, encoding: "utf8" });
   scratch.remove();
   const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
