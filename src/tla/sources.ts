@@ -25,7 +25,8 @@ export function collectModules(root: SourceText, read: (module: string) => Sourc
     sources.push(source);
     asked.add(module.name);
     for (const { name } of imports) {
-      const found = asked.has(name) || LIBRARY.get(name)?.isStandard ? null : (appended(root, name) ?? read(name));
+      const found =
+        asked.has(name) || LIBRARY.get(name)?.isStandard ? null : (appended(root, name) ?? read(name));
       if (found !== null) visit(found, name);
     }
   };

@@ -34,12 +34,19 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interrupt
 const totals = { exact: 0, refused: 0, different: 0, unfinished: 0 };
 for (const example of examplesIn(checkout)) {
   if (!(example.seconds <= RECORDED_SECONDS_MAX) || !new RegExp(values.only).test(example.name)) continue;
-  const run = await measuredRun(commandFor(example, values["max-seconds"]), { cwd: ".", signal: interrupt.signal });
+  const run = await measuredRun(commandFor(example, values["max-seconds"]), {
+    cwd: ".",
+    signal: interrupt.signal,
+  });
   const [outcome, detail] = judge(example, run);
   totals[outcome]++;
   console.log(`${outcome.padEnd(10)} ${run.cpuSeconds.toFixed(1).padStart(5)} s  ${example.name}  ${detail}`);
 }
-console.log(Object.entries(totals).map(([outcome, count]) => `${count} ${outcome}`).join(", "));
+console.log(
+  Object.entries(totals)
+    .map(([outcome, count]) => `${count} ${outcome}`)
+    .join(", "),
+);
 process.exitCode = totals.different + totals.unfinished > 0 || totals.exact === 0 ? 1 : 0;
 
 /**
@@ -52,7 +59,8 @@ function judge({ result, distinct, generated }, { code, output }) {
   const counts = `${states?.distinct} distinct, ${states?.generated} generated`;
   if (code === 150) return ["refused", error.message];
   if (verdict === "stopped") return ["unfinished", counts];
-  if (!EXIT_CODES[result]?.includes(code ?? -1)) return ["different", `exit code ${code} for "${result}" ${error?.message ?? ""}`];
+  if (!EXIT_CODES[result]?.includes(code ?? -1))
+    return ["different", `exit code ${code} for "${result}" ${error?.message ?? ""}`];
   // A model that has assumptions alone is recorded with 0 states, and one that fails mostly without counts.
   if (!distinct || result !== "success") return ["exact", result];
   if (states.distinct === distinct && states.generated === generated) return ["exact", counts];

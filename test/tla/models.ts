@@ -64,45 +64,83 @@ const TURNING = "v' = [v EXCEPT ![1 + (t % 2)] = t % 3]";
 const TAGGED = '[tag |-> IF t % 2 = 0 THEN "a" ELSE "b", n |-> t % 8]';
 
 export const MODELS: Readonly<Record<string, TlaCase>> = {
-  "each true disjunct of a guard gives a successor": counters(raw`Next == (x >= 0 \/ x >= 1) /\ (\E k \in 1..3 : k > x) /\ Up /\ y' = y`),
-  "a guard after the last assignment counts once": counters(raw`Next == Up /\ y' = y /\ (x >= 0 \/ x >= 1) /\ \E k \in 1..3 : k > x`),
+  "each true disjunct of a guard gives a successor": counters(
+    raw`Next == (x >= 0 \/ x >= 1) /\ (\E k \in 1..3 : k > x) /\ Up /\ y' = y`,
+  ),
+  "a guard after the last assignment counts once": counters(
+    raw`Next == Up /\ y' = y /\ (x >= 0 \/ x >= 1) /\ \E k \in 1..3 : k > x`,
+  ),
   "a guard under \\A, => and IF multiplies": counters(
     raw`Next == (\A k \in 1..2 : k > 0 => (x >= 0 \/ x >= k)) /\ (IF x = 0 \/ y = 0 THEN TRUE \/ TRUE ELSE TRUE) /\ Up /\ y' = y`,
   ),
-  "a constant definition and a negation count once": counters(raw`Yes == TRUE \/ TRUE Next == Yes /\ ~ ~ (x >= 0 \/ y >= 0) /\ Up /\ y' = y`),
+  "a constant definition and a negation count once": counters(
+    raw`Yes == TRUE \/ TRUE Next == Yes /\ ~ ~ (x >= 0 \/ y >= 0) /\ Up /\ y' = y`,
+  ),
   "a function in a guard counts its disjuncts": counters(
     raw`Next == LET f[k \in 0..2] == k = 0 \/ (x >= 0 /\ \E j \in 0..(k - 1) : f[j]) IN f[x] /\ Up /\ y' = y`,
   ),
-  "an argument that was computed counts once": counters(raw`Op(p) == p = TRUE /\ p /\ Up Next == Op(x >= 0 \/ y >= 0) /\ y' = y`),
-  "a second equation is a test": counters(raw`Next == x' \in 0..2 /\ x' \in 1..5 /\ y' \in 0..x' /\ (y' = 1 \/ UNCHANGED y)`),
+  "an argument that was computed counts once": counters(
+    raw`Op(p) == p = TRUE /\ p /\ Up Next == Op(x >= 0 \/ y >= 0) /\ y' = y`,
+  ),
+  "a second equation is a test": counters(
+    raw`Next == x' \in 0..2 /\ x' \in 1..5 /\ y' \in 0..x' /\ (y' = 1 \/ UNCHANGED y)`,
+  ),
   "arguments are passed by name": counters(
     raw`Set(v, e) == v' = e Do(A, B(_)) == A /\ B(y) Grew(v) == v' > v
 Next == Do(Set(x, (x + 1) % 4), LAMBDA v : Set(v, IF Grew(x + 1) THEN 1 ELSE 2))`,
   ),
-  "a LET follows the next state": counters(raw`Next == LET d == x' - x  e == x + 1 IN x' \in 0..2 /\ y' = d + e' * e`),
-  "an action calls itself": counters(raw`RECURSIVE To(_) To(k) == k >= 0 /\ (x' = k \/ To(k - 1)) Next == To(3) /\ y' = x`),
-  "subscripts and UNCHANGED of an expression": counters(raw`Next == [Up]_x /\ <<y' \in 0..2>>_y /\ UNCHANGED ((x + y) % 2)`),
+  "a LET follows the next state": counters(
+    raw`Next == LET d == x' - x  e == x + 1 IN x' \in 0..2 /\ y' = d + e' * e`,
+  ),
+  "an action calls itself": counters(
+    raw`RECURSIVE To(_) To(k) == k >= 0 /\ (x' = k \/ To(k - 1)) Next == To(3) /\ y' = x`,
+  ),
+  "subscripts and UNCHANGED of an expression": counters(
+    raw`Next == [Up]_x /\ <<y' \in 0..2>>_y /\ UNCHANGED ((x + y) % 2)`,
+  ),
   "ENABLED in a guard and as an operator": counters(
     raw`Can(A) == ENABLED A Low == x < 2 /\ Up Next == (Low /\ y' = y) \/ (~Can(Low) /\ x' = 0 /\ y' = 1 - y)
 Inv == Can(<<Low>>_x) <=> x < 2`,
     "INVARIANT Inv",
   ),
-  "initial states repeat": { text: raw`VARIABLES x, y Init == (x \in 1..2 \/ x = 2) /\ y \subseteq 1..x /\ (x > 0 \/ x > 1) Next == UNCHANGED <<x, y>>` },
-  "many initial states": { text: raw`VARIABLE f Init == f \in [1..7 -> 0..2] \/ f = <<>> Next == f # <<>> /\ f' = [f EXCEPT ![1] = 0]` },
-  "a constraint": counters(raw`Next == (x' = x + 1 /\ y' = y) \/ (y' = y + 1 /\ x' = x) Small == x < 3 /\ y < 2`, "CONSTRAINT Small"),
-  "lists end by their column, with tabs": counters("Next == \\/ /\\ Up\n\t   /\\ \\/ y' = 0\n\t      \\/ y' = 1\n\t\\/ UNCHANGED <<x, y>>"),
-  "Unicode operators": counters("Next ≜ ∃ k ∈ 0‥2 : ∧ k ≠ x\n                   ∧ x' = k ∧ y' = ⟨[a ↦ k]⟩[1].a"),
-  "instances with parameters": { ...counters(raw`I(v, k) == INSTANCE Inner WITH c <- v, Top <- k Next == (I(x, 2)!Step /\ y' = y) \/ (I(y, 3)!Step /\ x' = x)`), inner: COUNTER },
+  "initial states repeat": {
+    text: raw`VARIABLES x, y Init == (x \in 1..2 \/ x = 2) /\ y \subseteq 1..x /\ (x > 0 \/ x > 1) Next == UNCHANGED <<x, y>>`,
+  },
+  "many initial states": {
+    text: raw`VARIABLE f Init == f \in [1..7 -> 0..2] \/ f = <<>> Next == f # <<>> /\ f' = [f EXCEPT ![1] = 0]`,
+  },
+  "a constraint": counters(
+    raw`Next == (x' = x + 1 /\ y' = y) \/ (y' = y + 1 /\ x' = x) Small == x < 3 /\ y < 2`,
+    "CONSTRAINT Small",
+  ),
+  "lists end by their column, with tabs": counters(
+    "Next == \\/ /\\ Up\n\t   /\\ \\/ y' = 0\n\t      \\/ y' = 1\n\t\\/ UNCHANGED <<x, y>>",
+  ),
+  "Unicode operators": counters(
+    "Next ≜ ∃ k ∈ 0‥2 : ∧ k ≠ x\n                   ∧ x' = k ∧ y' = ⟨[a ↦ k]⟩[1].a",
+  ),
+  "instances with parameters": {
+    ...counters(
+      raw`I(v, k) == INSTANCE Inner WITH c <- v, Top <- k Next == (I(x, 2)!Step /\ y' = y) \/ (I(y, 3)!Step /\ x' = x)`,
+    ),
+    inner: COUNTER,
+  },
   "ENABLED within an instance frees its variable": {
     ...counters(raw`I == INSTANCE Inner WITH c <- x + y, Top <- 2 Next == I!Can /\ Up /\ y' = y`),
     inner: COUNTER,
   },
   "a replacement does not reach into an instance": {
-    ...counters(raw`INSTANCE Inner WITH c <- x, Top <- 2 Five == 5 Next == Step /\ y' \in 0..Limit`, "CONSTANT Limit <- Five"),
+    ...counters(
+      raw`INSTANCE Inner WITH c <- x, Top <- 2 Five == 5 Next == Step /\ y' \in 0..Limit`,
+      "CONSTANT Limit <- Five",
+    ),
     inner: COUNTER,
   },
   "a replacement for a module does": {
-    ...counters(raw`INSTANCE Inner WITH c <- x, Top <- 2 Five == 5 Next == Step /\ y' \in 0..Limit`, "CONSTANT Limit <- [Inner] Five"),
+    ...counters(
+      raw`INSTANCE Inner WITH c <- x, Top <- 2 Five == 5 Next == Step /\ y' \in 0..Limit`,
+      "CONSTANT Limit <- [Inner] Five",
+    ),
     inner: COUNTER,
   },
   "replacements of Nat, of an operator and of CHOOSE": counters(
@@ -114,8 +152,14 @@ Inv == Can(<<Low>>_x) <=> x < 2`,
     inner: 'Word == "ins"',
   },
   "a set of messages": { text: VOTING, config: "CONSTANT Node = {a, b, c} INVARIANT Typed" },
-  "a set of messages under symmetry": { text: VOTING, config: "CONSTANT Node = {a, b, c} INVARIANT Typed SYMMETRY Alike" },
-  "a set of messages violates an invariant": { text: VOTING, config: "CONSTANT Node = {1, 2, 3} INVARIANT Typed Silent" },
+  "a set of messages under symmetry": {
+    text: VOTING,
+    config: "CONSTANT Node = {a, b, c} INVARIANT Typed SYMMETRY Alike",
+  },
+  "a set of messages violates an invariant": {
+    text: VOTING,
+    config: "CONSTANT Node = {1, 2, 3} INVARIANT Typed Silent",
+  },
   "keys that are pairs of symmetric values, and others": {
     text: raw`CONSTANTS Node, Hub VARIABLES link, at
 Init == link = [p \in {q \in Node \X Node : q[1] # q[2]} |-> 0] /\ at = [n \in Node \cup {Hub} |-> Hub]
@@ -123,8 +167,17 @@ Next == \E p \in DOMAIN link : at[p[1]] = Hub /\ link' = [link EXCEPT ![p] = 1] 
 Alike == Permutations(Node)`,
     config: "CONSTANTS Node = {a, b, c} Hub = Hub SYMMETRY Alike",
   },
-  "a function gets other keys late": late("<<0, 0>>", TURNING, raw`v' = Append(v, 0) \/ v' = [v EXCEPT ![3] = 1] \/ v' = <<>>`),
-  "an invariant sees only the domain of such a function": late("<<0, 0>>", TURNING, "v' = Append(v, 0)", "DOMAIN v = 1..2"),
+  "a function gets other keys late": late(
+    "<<0, 0>>",
+    TURNING,
+    raw`v' = Append(v, 0) \/ v' = [v EXCEPT ![3] = 1] \/ v' = <<>>`,
+  ),
+  "an invariant sees only the domain of such a function": late(
+    "<<0, 0>>",
+    TURNING,
+    "v' = Append(v, 0)",
+    "DOMAIN v = 1..2",
+  ),
   "a set gets other members late": late(
     "{}",
     raw`v' = v \cup {${TAGGED}}`,

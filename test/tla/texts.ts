@@ -11,7 +11,10 @@ export const TEXTS: readonly (readonly [text: string, error: string | null])[] =
   [raw`a ^+ == a  a (+) b == a  F(_ ** _) == 1 ** 2  1st == F(+) (+) F(-)^+`, null],
   [raw`A == DOMAIN x \cup SUBSET x \cup UNION x  B == x'[1].f  C == {(x \in x) : y \in x}`, null],
   [raw`v == x  A == WF_v(x' = x) /\ SF_<<x>>(TRUE) /\ [][x' = 1]_(x + 1) /\ []<><<TRUE>>_x`, null],
-  ["THEOREM T == ASSUME NEW y PROVE y = y\n<1>1. TRUE\n <2> DEFINE z == 1\n <2> QED OBVIOUS\n<1> QED BY <1>1 DEF +\nz == 2", null],
+  [
+    "THEOREM T == ASSUME NEW y PROVE y = y\n<1>1. TRUE\n <2> DEFINE z == 1\n <2> QED OBVIOUS\n<1> QED BY <1>1 DEF +\nz == 2",
+    null,
+  ],
   ["---- MODULE N ----\nCONSTANT k\nB == k + x\n====\nI(j) == INSTANCE N WITH k <- j\nA == I(1)!B", null],
   ["A == /\\ CASE x -> 1\n          [] OTHER -> 2\n     /\\ x\n     => x", null],
   [raw`A == 2 * 3 \div 4`, raw`2:12 expected parentheses: neither * nor the \div after it has precedence`],

@@ -16,7 +16,14 @@ function java(files: Record<string, string>, ...words: string[]): { status: numb
   const scratch = new Scratch();
   for (const [name, text] of Object.entries(files)) scratch.write(name, text);
   const path = [TLA2TOOLS, COMMUNITY_MODULES ?? []].flat().join(delimiter);
-  const options = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-Dfile.encoding=UTF-8", "-cp", path];
+  const options = [
+    "-XX:+UseSerialGC",
+    "-XX:TieredStopAtLevel=1",
+    "-Xmx128m",
+    "-Dfile.encoding=UTF-8",
+    "-cp",
+    path,
+  ];
   const run = spawnSync("java", [...options, ...words], { cwd: scratch.directory, encoding: "utf8" });
   scratch.remove();
   return run;
@@ -25,38 +32,49 @@ function java(files: Record<string, string>, ...words: string[]): { status: numb
 const TLC = ["tlc2.TLC", "-noGenerateSpecTE", "M"];
 
 async function expectRecorded(name: string, entries: readonly (readonly unknown[])[]): Promise<void> {
-  await expect(`${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`).toMatchFileSnapshot(`recorded/${name}.json`);
+  await expect(`${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`).toMatchFileSnapshot(
+    `recorded/${name}.json`,
+  );
 }
 
-describe.runIf(TLA2TOOLS !== undefined)("the recorded results are those of the TLA+ tools", { timeout: 900_000 }, () => {
-  test("models", async () => {
-    const results = Object.entries(MODELS).map(([name, one]) => {
-      const { status, stdout } = java(filesOf(one), ...TLC);
-      const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
-      expect(generated, stdout).toBeDefined();
-      const steps = (stdout.match(/^State \d+:/gm)?.length ?? 1) - 1;
-      if (status === 0) return [name, `${generated} generated, ${distinct} distinct`];
-      return [name, status === 12 ? `violated after ${steps} steps` : status === 14 ? "assertion" : "error"];
+describe.runIf(TLA2TOOLS !== undefined)(
+  "the recorded results are those of the TLA+ tools",
+  { timeout: 900_000 },
+  () => {
+    test("models", async () => {
+      const results = Object.entries(MODELS).map(([name, one]) => {
+        const { status, stdout } = java(filesOf(one), ...TLC);
+        const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
+        expect(generated, stdout).toBeDefined();
+        const steps = (stdout.match(/^State \d+:/gm)?.length ?? 1) - 1;
+        if (status === 0) return [name, `${generated} generated, ${distinct} distinct`];
+        return [
+          name,
+          status === 12 ? `violated after ${steps} steps` : status === 14 ? "assertion" : "error",
+        ];
+      });
+      await expectRecorded("models", results);
     });
-    await expectRecorded("models", results);
-  });
 
-  test.runIf(COMMUNITY_MODULES !== undefined)("expressions", async () => {
-    const values = Object.entries(EXPRESSIONS).flatMap(([extended, texts]) => {
-      const printing = texts.map((_, at) => `ASSUME PrintT("<") /\\ PrintT(E${at}) /\\ PrintT(">")`).join("\n");
-      const { stdout } = java({ "M.tla": moduleOf(extended, printing), "M.cfg": CONSTANTS }, ...TLC);
-      const printed = [...stdout.matchAll(/^"<"\n(.*?)\n">"$/gms)];
-      expect(printed.length, stdout.slice(-1500)).toBe(texts.length);
-      return texts.map((text, at) => [text, printed[at]![1]!.replace(/\s+/g, " ")]);
+    test.runIf(COMMUNITY_MODULES !== undefined)("expressions", async () => {
+      const values = Object.entries(EXPRESSIONS).flatMap(([extended, texts]) => {
+        const printing = texts
+          .map((_, at) => `ASSUME PrintT("<") /\\ PrintT(E${at}) /\\ PrintT(">")`)
+          .join("\n");
+        const { stdout } = java({ "M.tla": moduleOf(extended, printing), "M.cfg": CONSTANTS }, ...TLC);
+        const printed = [...stdout.matchAll(/^"<"\n(.*?)\n">"$/gms)];
+        expect(printed.length, stdout.slice(-1500)).toBe(texts.length);
+        return texts.map((text, at) => [text, printed[at]![1]!.replace(/\s+/g, " ")]);
+      });
+      await expectRecorded("expressions", values);
     });
-    await expectRecorded("expressions", values);
-  });
 
-  test("texts", async () => {
-    const verdicts = TEXTS.map(([text]) => {
-      const { stdout } = java({ "M.tla": moduleWith(text) }, "tla2sany.SANY", "M.tla");
-      return [text, /error|Multiply-defined/i.test(stdout) ? "refused" : "accepted"];
+    test("texts", async () => {
+      const verdicts = TEXTS.map(([text]) => {
+        const { stdout } = java({ "M.tla": moduleWith(text) }, "tla2sany.SANY", "M.tla");
+        return [text, /error|Multiply-defined/i.test(stdout) ? "refused" : "accepted"];
+      });
+      await expectRecorded("texts", verdicts);
     });
-    await expectRecorded("texts", verdicts);
-  });
-});
+  },
+);

@@ -32,7 +32,7 @@ export class Access implements Parts {
   declare readonly frame: Frame;
   declare readonly layout: Layout;
   declare readonly state: Pick<Untyped, "get">;
-  declare readonly misfits: Misfits["values"];
+  declare readonly misfits: Misfits;
   /** By part. */
   declare readonly known: (Value | undefined)[];
   /** The variables that are supposed to fit; -1 for all of them. */
@@ -47,9 +47,9 @@ export class Access implements Parts {
     this.misfits = isCareful ? this.readMisfits() : null;
   }
 
-  readMisfits(): Misfits["values"] {
+  readMisfits(): Misfits {
     const cell = this.layout.misfits;
-    return cell && (this.state.get(cell) as Misfits).values;
+    return cell && (this.state.get(cell) as Misfits);
   }
 
   get wasRight(): boolean {

@@ -10,7 +10,6 @@ import { placing } from "../../spec/call-site.ts";
 import { type Id, type IdSet, membersOf } from "../../spec/ids.ts";
 import type { Model } from "../../spec/model.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
-import { value } from "../../spec/value.ts";
 import type { Cell } from "../../spec/variables.ts";
 import type { Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
@@ -28,16 +27,11 @@ export interface Part {
   readonly keys: readonly Value[];
 }
 
-/**
- * The stored values of misfits by the index of their variables, with null for the others; null if there is no misfit. It is
- * a field because the engine divides a group of actions that is seldom remembered only if the group reads some field.
- */
-export interface Misfits {
-  readonly values: List<unknown> | null;
-}
+/** The stored values of misfits by the index of their variables, with null for the others; null if there is no misfit. */
+export type Misfits = List<unknown> | null;
 
 export function misfitsOf(values: readonly unknown[]): Misfits {
-  return value({ values: values.every((one) => one === null) ? null : List(values) });
+  return values.every((one) => one === null) ? null : List(values);
 }
 
 export class Layout {

@@ -38,7 +38,10 @@ export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
           SVGElemToString/0 NodeOfRingNetwork/00000 NodesOfDirectedMultiGraph/000 PointOnLine/000 SVGSerialize/000`,
       },
     },
-    VectorClocks: { extended: ["Sequences", "Functions"], refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" } },
+    VectorClocks: {
+      extended: ["Sequences", "Functions"],
+      refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
+    },
     GraphViz: { refused: { [OUTPUT]: "DotDiGraph/011" } },
     // These have theorems and tactics, which proofs alone use.
     TLAPS: {},

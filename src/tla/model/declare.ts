@@ -138,11 +138,10 @@ class Declaration implements TlaModel {
   }
 
   #initial(survey: Survey): void {
-    this.model.initial((blank) => {
-      const access = new Access(this.#layout, blank, false);
-      return asserting(survey.initialStates).map((values) =>
-        taken(this.#layout, blank, access.stepTo(values)),
-      );
+    const layout = this.#layout;
+    this.model.initial(function* (blank) {
+      const access = new Access(layout, blank, false);
+      for (const values of asserting(survey.initialStates)) yield taken(layout, blank, access.stepTo(values));
     });
   }
 
