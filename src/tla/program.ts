@@ -45,7 +45,7 @@ export class Program {
   readonly name: string;
   readonly names: Names;
   readonly variables: readonly Variable[];
-  /** Both are null if the configuration asks for the assumptions alone. */
+  /** Both are null in a module without variables, which has assumptions alone. */
   readonly init: Term | null;
   readonly next: Term | null;
   /** The `v` of `[][Next]_v`. */
@@ -174,7 +174,11 @@ export class Program {
     const [init] = this.#section("INIT", LEVEL.state);
     const [next] = this.#section("NEXT", LEVEL.action);
     const { INIT, NEXT, INVARIANT, PROPERTY } = this.#config.names;
-    const [needing] = [...INIT, ...NEXT, ...(specification ? [] : [...INVARIANT, ...PROPERTY])];
+    const [needing] = [
+      ...INIT,
+      ...NEXT,
+      ...(specification ? [] : [...INVARIANT, ...PROPERTY, ...this.variables]),
+    ];
     if (needing !== undefined && (specification !== undefined || init === undefined || next === undefined))
       throw misconfigured(
         needing.place,

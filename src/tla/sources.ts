@@ -1,15 +1,17 @@
 /** The texts of a specification: which modules it needs, and in which order TLC reads the words in them. */
 import { TlaError } from "./errors.ts";
-import { LIBRARY } from "./library/index.ts";
 import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
 import type { SourceText } from "./syntax/lexer.ts";
 import { type ParsedFile, parseModule } from "./syntax/parser.ts";
 
 export type { SourceText };
 
+/** The texts of these modules build numbers from axioms, and are never read. */
+const OF_NUMBERS = ["Naturals", "Integers", "Reals"];
+
 /**
  * Returns the root module and all that it needs. `read` returns null where there is no file. A file is preferred to a
- * community module of its name, but not to a standard module, whose operators TLC does not take from the text either.
+ * built-in module of its name.
  */
 export function collectModules(root: SourceText, read: (module: string) => SourceText | null): SourceText[] {
   const sources: SourceText[] = [];
@@ -26,7 +28,7 @@ export function collectModules(root: SourceText, read: (module: string) => Sourc
     asked.add(module.name);
     for (const { name } of imports) {
       const found =
-        asked.has(name) || LIBRARY.get(name)?.isStandard ? null : (appended(root, name) ?? read(name));
+        asked.has(name) || OF_NUMBERS.includes(name) ? null : (appended(root, name) ?? read(name));
       if (found !== null) visit(found, name);
     }
   };

@@ -43,7 +43,7 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<{a + b : a \in 1..2, b \in {10, 20}}, {a : <<a, b>> \in {1} \X {2, 3}}, {<<a, b>> \in (1..2) \X (1..2) : a < b}>>
     <<{1} \X {2} \X {3}, ({1} \X {2}) \X {3}, [{} -> {1}], [{1} -> {}], [1..2 -> {0}]>>
     <<0 \in Nat \ {0}, 4 \in {n \in Int : n % 2 = 0}, Zed \in Nat, "a" \in STRING, <<1>> \in Seq(Nat), {-1} \in SUBSET Nat>>
-    <<[a |-> 1] \in [a : Nat], [a |-> 1] \in [b : Nat], <<1>> \in UNION {[1..n -> Nat] : n \in 0..2}, Zed \in [a : Nat] \cup {Zed}>>
+    <<[a |-> 1] \in [a : Nat], [a |-> 1] \in [b : Nat], <<1>> \in UNION {[1..n -> 0..1] : n \in 0..2}, Zed \in [a : Nat] \cup {Zed}>>
     <<Cardinality(SUBSET (1..20)), Cardinality([1..5 -> 1..9]), IsFiniteSet(Nat), IsFiniteSet(Procs)>>
     <<[i \in 1..2 |-> i] = <<1, 2>>, [w \in {"a"} |-> 1] = [a |-> 1], [i \in {} |-> 1] = <<>>, Zed = 1, 1..2 = {2, 1}>>
     <<[a, b \in 1..2 |-> a - b][2, 1], [n \in Nat |-> n + 1][5], [n \in 0..1 |-> 1 \div n][1], DOMAIN [a |-> 1]>>

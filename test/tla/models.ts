@@ -188,6 +188,20 @@ Alike == Permutations(Node)`,
     `v' = v (+) SetToBag({${TAGGED}})`,
     raw`v' = (${TAGGED} :> 0) @@ v \/ v' = v (-) SetToBag({${TAGGED}})`,
   ),
+  "a composed action": counters(raw`Step == x' = (x + 1) % 6 /\ y' = y Next == Step \cdot Step`),
+  "a constraint guards the next one": counters(
+    raw`Next == x' = x + 1 /\ y' = y Low == x < 2 Listed == <<1, 2>>[x + 1] > 0`,
+    "CONSTRAINT Low Listed",
+  ),
+  "a function as an argument is lazy": counters(
+    raw`At(f) == f[1] Next == Up /\ y' = At([k \in 0..1 |-> x \div k])`,
+  ),
+  "a record of infinite sets": counters(
+    raw`T == [a |-> Nat, b |-> Seq(Nat)] Next == Up /\ y' = y /\ x \in T.a /\ <<x>> \in T.b`,
+  ),
+  "computed strings that count up": counters(
+    raw`Next == Up /\ y' \in 1..Len(CHOOSE w \in {"n" \o ToString(k) : k \in 9..10} : TRUE)`,
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -1,9 +1,10 @@
 /** Loads specifications that tests write as texts. */
 import { readFileSync } from "node:fs";
-import { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model.ts";
 import { NoValue, TlaError } from "../../src/tla/errors.ts";
-import { declareModel } from "../../src/tla/model/declare.ts";
 import { loadProgram, type Program } from "../../src/tla/program.ts";
+import { specOfTla } from "../../src/tla/spec.ts";
+import { explore } from "../support/engine.ts";
 import { filesOf, type TlaCase } from "./models.ts";
 
 export function recorded(name: string): Record<string, string> {
@@ -16,9 +17,18 @@ export function programOf(text: string, config = ""): Program {
 
 export function modelOf(one: TlaCase, cut = true): Model {
   const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
-  const program = loadProgram({ modules, config: config! });
-  program.checkAssumptions();
-  return declareModel(new Model(), program, { cut }).model.seal();
+  const spec = specOfTla({ modules, config: config! }, { cut });
+  return spec.instantiate(spec.resolve({}));
+}
+
+/** Searches a model, and returns the result as it is recorded for TLC. */
+export function resultOf(model: Model): string {
+  const { violations, generated, distinct } = explore(model, { deadlock: false });
+  const [first] = violations;
+  if (first === undefined) return `${generated} generated, ${distinct} distinct`;
+  return first.kind === "invariant"
+    ? `violated after ${first.trace.length - 1} steps`
+    : first.kind.replace(/.*-/, "");
 }
 
 /** Returns line, column and message of the error that is thrown, or null. Errors that are not about the text pass. */

@@ -1,14 +1,16 @@
 /** Texts of modules, each with our error or null. recorded/texts.json says whether SANY accepts it. */
 const { raw } = String;
 
+export const CONFIG = "INIT Go NEXT Go";
+
 /** The text begins in line 2. */
 export function moduleWith(text: string): string {
-  return `---- MODULE M ---- EXTENDS Integers VARIABLE x\n${text}\n====\n`;
+  return `---- MODULE M ---- EXTENDS Integers VARIABLE x Go == x = 0\n${text}\n====\n`;
 }
 
 export const TEXTS: readonly (readonly [text: string, error: string | null])[] = [
   [raw`(* a (* nested *) --algorithm " *) A == 1 \* (*`, null],
-  [raw`a ^+ == a  a (+) b == a  F(_ ** _) == 1 ** 2  1st == F(+) (+) F(-)^+`, null],
+  [raw`a ^+ == a  a (+) b == a  F(_ ** _) == 1 ** 2  1st == F( + ) (+) F( - )^+`, null],
   [raw`A == DOMAIN x \cup SUBSET x \cup UNION x  B == x'[1].f  C == {(x \in x) : y \in x}`, null],
   [raw`v == x  A == WF_v(x' = x) /\ SF_<<x>>(TRUE) /\ [][x' = 1]_(x + 1) /\ []<><<TRUE>>_x`, null],
   [
@@ -38,5 +40,8 @@ export const TEXTS: readonly (readonly [text: string, error: string | null])[] =
   ["A == [a |-> 1, a |-> 2]", "2:16 the field a is given twice"],
   ["A == @", "2:6 @ stands outside an EXCEPT"],
   ["RECURSIVE F(_)", "2:11 F is declared RECURSIVE and never defined"],
-  ["INSTANCE Nowhere", "2:10 the module Nowhere is not found; put Nowhere.tla beside the specification"],
+  [
+    "INSTANCE Nowhere",
+    "2:10 the module Nowhere is not found; put Nowhere.tla beside the specification, or name its directory with --library",
+  ],
 ];

@@ -21,6 +21,7 @@ function java(files: Record<string, string>, ...words: string[]): { status: numb
     "-XX:TieredStopAtLevel=1",
     "-Xmx128m",
     "-Dfile.encoding=UTF-8",
+    "-Dtlc2.tool.impl.Tool.cdot=true",
     "-cp",
     path,
   ];
@@ -71,8 +72,9 @@ describe.runIf(TLA2TOOLS !== undefined)(
 
     test("texts", async () => {
       const verdicts = TEXTS.map(([text]) => {
-        const { stdout } = java({ "M.tla": moduleWith(text) }, "tla2sany.SANY", "M.tla");
-        return [text, /error|Multiply-defined/i.test(stdout) ? "refused" : "accepted"];
+        const { stdout } = java({ "M.tla": moduleWith(text), "M.cfg": "" }, ...TLC);
+        expect(stdout).toContain("Parsing file");
+        return [text, /Parsing or semantic analysis failed/.test(stdout) ? "refused" : "accepted"];
       });
       await expectRecorded("texts", verdicts);
     });

@@ -100,7 +100,9 @@ export class ActionWriter {
         if (term.definition.body.kind === "native") return null;
         if (!isRecursive(term.definition)) return this.write(expand(term), then);
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
-        return `if(${code}.run(s,n,()=>{${then}},${this.#of.passed(term)}))return true;`;
+        const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;
+        const mayAssign = term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
+        return `if(${mayAssign ? `recursing(${this.#unit.refer(term.place)},()=>${run})` : run})return true;`;
       }
       case "local": {
         const { meaning, role } = term.local;
@@ -260,7 +262,9 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const writer = new ActionWriter(this.#unit, { kind: "next", own: [] });
     const step = (from: string, term: Term, rest: string): string =>
       `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from}.copy(${all}));`;
-    return `{const ${found}=[];${step("s", first, step("n", second, `${found}.push(${all}.map(v=>n.get(v)));`))}
+    // TLC counts the state between the steps as generated. A successor that is found twice stands for it.
+    const both = `${step("n", second, `${found}.push(${all}.map(v=>n.get(v)));`)}${found}.push(...${found}.slice(-1));`;
+    return `{const ${found}=[];${step("s", first, both)}
 for(const ${last} of ${found}){const ${given}=[];if(n.takeAll(${all},${last},${given})){${then}}n.retractAll(${given});}}`;
   }
 }

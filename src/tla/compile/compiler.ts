@@ -9,7 +9,7 @@ import { capturedBy, factsOf } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { DefinedFunction } from "../values/functions.ts";
-import { Lazy, type Result } from "../values/lazy.ts";
+import { Lazy, LazySet, type Result } from "../values/lazy.ts";
 import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import type { Value } from "../values/value.ts";
@@ -44,6 +44,7 @@ export class Compiler implements Linker {
   readonly #operators = new WeakMap<Definition, Code>();
   readonly #actions: { readonly definition: Definition; readonly mode: Mode; readonly code: Code }[] = [];
   readonly #constants = new WeakMap<Term, Constant>();
+  readonly #formulas = new WeakMap<Term, { readonly key: readonly unknown[]; readonly run: unknown }>();
   #tracing: Compiler | null = null;
 
   constructor(host: Host, variables: readonly Variable[], symmetry: Symmetry | null, isTraced = false) {
@@ -67,7 +68,7 @@ export class Compiler implements Linker {
 
   solver(term: Term, free: readonly Local[], kind: "initial" | "next"): Solver {
     const count = this.variables.length;
-    return this.#placing(term, (compiler): Solver => {
+    return this.#placing(term, [kind, ...free], (compiler): Solver => {
       const unit = new Unit(compiler);
       const body = new ActionWriter(unit, { kind, own: [] }).write(term, "if(then())return true;");
       const run = unit.finish<(s: Frame, n: Frame, values: readonly Value[], then: Continuation) => void>(
@@ -90,7 +91,7 @@ export class Compiler implements Linker {
   }
 
   #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): Compiled<T> {
-    return this.#placing(term, (compiler) => {
+    return this.#placing(term, [as, ...free], (compiler) => {
       const unit = new Unit(compiler);
       return unit.finish<Compiled<T>>(
         "s,values",
@@ -99,14 +100,19 @@ export class Compiler implements Linker {
     });
   }
 
+  /** `key` tells the ways apart in which a term is compiled. */
   #placing<Args extends unknown[], T>(
     term: Term,
+    key: readonly unknown[],
     compile: (by: Compiler) => (...args: Args) => T,
   ): (...args: Args) => T {
+    const known = this.#formulas.get(term);
+    if (known?.key.length === key.length && known.key.every((one, at) => one === key[at]))
+      return known.run as (...args: Args) => T;
     expectSupported(term);
     let fast: ((...args: Args) => T) | undefined;
     let traced: typeof fast;
-    return (...args) => {
+    const run = (...args: Args): T => {
       try {
         fast ??= compile(this);
         return fast(...args);
@@ -125,6 +131,8 @@ export class Compiler implements Linker {
         throw error;
       }
     };
+    this.#formulas.set(term, { key, run });
+    return run;
   }
 
   operator(definition: Definition): Code {
@@ -170,6 +178,7 @@ export class Compiler implements Linker {
     const writer = expressionWriter(unit);
     const code = isFunctionTerm(term) ? writer.function(term, true) : writer.computed(term);
     const result = unit.finish<(state: Frame) => Result>("s", `return ${code}`)(NO_STATE);
+    if (result instanceof LazySet) result.isLasting = true;
     if (!(result instanceof DefinedFunction) || !isFunctionTerm(term) || appliesItself(term)) return result;
     const keys = result.domain();
     return attempt<Result>(

@@ -28,7 +28,7 @@ const CALLED: Partial<Record<Operator, string>> = {
 const BOOLEAN: ReadonlySet<string> = new Set(
   "and or ~ => <=> = # \\in \\notin \\subseteq \\A \\E".split(" "),
 );
-const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "tuple", "record", "map", "CHOOSE"]);
+const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "map", "CHOOSE"]);
 
 function formOf(term: Term): string {
   return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
@@ -97,7 +97,7 @@ export class ExpressionWriter {
 
   declaration(local: Local): string {
     const meaning = local.meaning!;
-    const code = local.role === "let" ? this.defined(meaning) : this.result(meaning);
+    const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
     return `const ${this.#unit.name(local)}=${thunk(meaning, code)};`;
   }
 
@@ -154,28 +154,41 @@ export class ExpressionWriter {
     return isTuple ? `const[${names}]=unpack(${value},${locals.length});` : `const ${names}=${value};`;
   }
 
-  #set(term: TermOf<"binder">, { set, locals }: Bound): string {
+  #set(term: TermOf<"binder">, bound: Bound): string {
+    const { set, locals } = bound;
     const { name } = locals[0]!;
     if (set === null)
       return this.failure(
         term,
         `${term.binder} ${name} has no set to go through; write ${name} \\in S, or replace the definition in the configuration`,
       );
-    const { level, carried } = factsOf(set);
-    const sieve = level === LEVEL.constant && carried.size === 0 ? [] : sieveOf(term);
-    if (sieve.length === 0) return this.result(set);
-    const member = this.#unit.name(locals[0]!);
-    const test = sieve.reduceRight((rest, condition) => {
-      const unknown = condition.fields.map((field) => `positionOf(${member},${this.#unit.refer(field)})<0||`);
-      return `(${unknown.join("")}${this.truth(condition.term)}&&${rest})`;
-    }, "true");
-    return `sift(${this.result(set)},${member}=>${test})`;
+    const sieve = this.#sieve(term, bound);
+    return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
+  }
+
+  /** The code tells from some fields of a member whether it satisfies the conditions; it gives null if that depends. */
+  #sieve(term: TermOf<"binder">, bound: Bound): string | null {
+    const { level, carried } = factsOf(bound.set!);
+    if (level === LEVEL.constant && carried.size === 0) return null;
+    const { conditions, isComplete } = sieveOf(term, bound);
+    if (conditions.length === 0) return null;
+    const member = this.#unit.name(bound.locals[0]!);
+    const test = conditions.reduceRight(
+      (rest, condition) => {
+        const unknown = condition.fields.map(
+          (field) => `positionOf(${member},${this.#unit.refer(field)})<0?null:`,
+        );
+        return `(${unknown.join("")}${this.truth(condition.term)}&&${rest})`;
+      },
+      isComplete ? "true" : "null",
+    );
+    return `${member}=>${test}`;
   }
 
   #argument(term: Term): string {
     if (term.kind === "lambda") return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
     if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
-    return meant(term).kind === "value" ? this.result(term) : thunk(term, this.result(term));
+    return meant(term).kind === "value" ? this.result(term) : thunk(term, this.#given(term));
   }
 
   #code(term: Term): string {
@@ -246,13 +259,16 @@ export class ExpressionWriter {
       case "\\E":
         return block(`${this.loops(term, `if(${this.truth(body)})return true`)}return false`);
       case "map":
-        return `setOf(${this.#collected(term, this.value(body))})`;
+        return `setOf(${this.#collected(term, this.#member(body))})`;
       case "function":
         return this.function(term, false);
       case "filter":
       case "CHOOSE": {
         const { isSymmetric, host } = this.#unit.linker;
-        const given = `${this.#set(term, bounds[0]!)},key=>{${this.bindings(term)}return ${this.truth(body)}}`;
+        const test = `key=>{${this.bindings(term)}return ${this.truth(body)}}`;
+        const sieve = binder === "filter" ? this.#sieve(term, bounds[0]!) : null;
+        if (sieve !== null) return `select(${this.result(bounds[0]!.set!)},${sieve},${test})`;
+        const given = `${this.#set(term, bounds[0]!)},${test}`;
         return binder === "filter"
           ? `filter(${given})`
           : `choose(${given},${this.#unit.refer(isSymmetric ? host : null)})`;
@@ -260,6 +276,16 @@ export class ExpressionWriter {
       default:
         return this.failure(term, `${binder} is temporal, and has no value in a state`);
     }
+  }
+
+  #member(term: Term): string {
+    return `asMember(${this.result(term)},${this.#unit.refer(term.place)})`;
+  }
+
+  /** Of a function that is an argument, TLC computes only the values that are used. */
+  #given(term: Term): string {
+    if (!isFunctionTerm(term) || isFixed(term)) return this.result(term);
+    return `writtenIfPossible(${this.function(term, true)})`;
   }
 
   #collected(term: TermOf<"binder">, item: string): string {
@@ -270,7 +296,8 @@ export class ExpressionWriter {
     const { operator, args } = term;
     const [a, b, c] = args as [Term, Term, Term];
     const results = (terms = args): string => terms.map((arg) => this.result(arg)).join();
-    const values = (terms = args): string => terms.map((arg) => this.value(arg)).join();
+    if ((operator === "\\in" || operator === "\\notin") && isOperation(b, "DOMAIN"))
+      return `${operator === "\\in" ? "" : "!"}isKey(${results([a, b.args[0]!])})`;
     if (CALLED[operator] !== undefined) return `${CALLED[operator]}(${results()})`;
     switch (operator) {
       case "and":
@@ -290,9 +317,9 @@ export class ExpressionWriter {
         return `(${tests.join("")}${other === null ? this.failure(term, NO_ARM) : this.result(other)})`;
       }
       case "set":
-        return `setOf([${values()}])`;
+        return `setOf([${args.map((arg) => this.#member(arg))}])`;
       case "tuple":
-        return `new Mapping(null,[${values()}])`;
+        return `compound(null,[${results()}])`;
       case "product":
         return `new Product(null,[${results()}])`;
       case "record":
@@ -301,7 +328,7 @@ export class ExpressionWriter {
         const keys = this.#unit.refer(this.#unit.linker.host.names.shared(fields.map(([key]) => key)));
         const terms = fields.map(([, one]) => one);
         return operator === "record"
-          ? `new Mapping(${keys},[${values(terms)}])`
+          ? `compound(${keys},[${results(terms)}])`
           : `new Product(${keys},[${results(terms)}])`;
       }
       case "apply":

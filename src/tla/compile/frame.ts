@@ -1,5 +1,5 @@
 /** What compiled terms run on: the variables of one state, and arguments that are computed when they are needed. */
-import { fail } from "../errors.ts";
+import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { equals, Lazy, type Result } from "../values/lazy.ts";
 
@@ -10,6 +10,8 @@ export type Assigned = Result | typeof KEPT;
 
 /** Returns the value of the variable with an index. */
 export type Load = (index: number) => Result;
+
+export class Unassigned extends NoValue {}
 
 export class Frame {
   declare readonly values: (Assigned | undefined)[];
@@ -57,7 +59,9 @@ export class Frame {
     const value = this.values[variable.index];
     if (value !== undefined) return value === KEPT ? this.before!.get(variable) : value;
     if (this.load === null)
-      fail(`${variable.name}${this.before === null ? "" : "'"} is used before it is given a value`);
+      throw new Unassigned(
+        `${variable.name}${this.before === null ? "" : "'"} is used before it is given a value`,
+      );
     const loaded = this.load(variable.index);
     this.values[variable.index] = loaded;
     return loaded;

@@ -1,4 +1,5 @@
 /** All that generated code may call, by the names that it uses. */
+import { UnsupportedError } from "../../spec/errors.ts";
 import { fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
@@ -12,13 +13,23 @@ import {
   outside,
   positionOf,
 } from "../values/functions.ts";
-import { equals, expected, force, LazySet, type Result, truth } from "../values/lazy.ts";
-import { setOf } from "../values/order.ts";
-import { difference, filter, intersection, isIn, isSubset, members, union, unionOf } from "../values/sets.ts";
+import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
+import { search, setOf } from "../values/order.ts";
+import {
+  difference,
+  filter,
+  intersection,
+  isIn,
+  isListable,
+  isSubset,
+  members,
+  union,
+  unionOf,
+} from "../values/sets.ts";
 import { functionsFrom, PowerSet, Product, STRINGS } from "../values/spaces.ts";
 import { brief } from "../values/text.ts";
 import { hasSymmetric, Mapping, type Value } from "../values/value.ts";
-import { type Frame, KEPT, Thunk } from "./frame.ts";
+import { type Frame, Thunk, Unassigned } from "./frame.ts";
 
 /** Goes on with a state that is being built. Returns true to end the search for further states. */
 export type Continuation = () => boolean | undefined;
@@ -52,12 +63,70 @@ function choose(set: Result, test: (member: Value) => boolean, host: Host | null
   return all[first]!;
 }
 
+/** A set of functions or subsets with more members is not listed just because it stands in a record or tuple. */
+const HELD_MAX = 10_000;
+
+/** Returns a record or tuple. It stays lazy if it holds a large set, as a record of types does. */
+function compound(keys: readonly Value[] | null, items: Result[]): Result {
+  for (let at = 0; at < items.length; at++) {
+    const item = items[at]!;
+    if (!(item instanceof Lazy)) continue;
+    const isLarge =
+      !isListable(item) || ((item instanceof Product || item instanceof PowerSet) && item.size > HELD_MAX);
+    if (isLarge) return lazyCompound(keys, items);
+    items[at] = item.force();
+  }
+  return new Mapping(keys, items as Value[]);
+}
+
+function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): Result {
+  const positions = new Mapping(keys, [...items.keys()]);
+  return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]!);
+}
+
+function asMember(item: Result, place: Place): Value {
+  if (isListable(item)) return force(item);
+  throw new UnsupportedError(
+    "an infinite set as a member of a set is not supported; put it into a tuple or a record",
+    place,
+  );
+}
+
+function writtenIfPossible(f: DefinedFunction): Result {
+  return isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
+}
+
+/** Runs a recursive action. Its arguments are evaluated and never solved, so they cannot assign. */
+function recursing(place: Place, run: Continuation): boolean | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof Unassigned)) throw error;
+    throw new UnsupportedError(
+      `${error.message}: an assignment by an argument of a RECURSIVE operator is not supported`,
+      place,
+    );
+  }
+}
+
 function unpack(tuple: Value, length: number): readonly Value[] {
   return itemsOf(tuple).length === length ? itemsOf(tuple) : expected(`a tuple of length ${length}`, tuple);
 }
 
-function sift(set: Result, mayMatter: (known: Mapping) => boolean): Result {
-  return set instanceof LazySet ? set.sifted((known) => attempt(() => mayMatter(known), true)) : set;
+type Decide = (known: Mapping) => boolean | null;
+
+function sift(set: Result, decide: Decide): Result {
+  return set instanceof LazySet ? set.sifted((known) => attempt(() => decide(known), null) !== false) : set;
+}
+
+function select(set: Result, decide: Decide, test: (member: Value) => boolean): Result {
+  const lazy =
+    set instanceof LazySet ? set.selected((known) => attempt(() => decide(known), null), test) : null;
+  return lazy ?? filter(set, test);
+}
+
+function isKey(key: Result, f: Result): boolean {
+  return f instanceof Mapping && f.keys !== null ? search(f.keys, force(key)) >= 0 : isIn(key, domain(f));
 }
 
 function inDomain(key: Value, set: Result): Value {
@@ -83,8 +152,8 @@ function trial(state: Frame, variables: readonly Variable[], own: readonly Varia
 }
 
 export const RUNTIME = {
-  ...{ Thunk, KEPT, Mapping, PowerSet, Product, DefinedFunction, STRINGS },
-  ...{ fail, at, force, truth, equals, choose, unpack, sift, inDomain, forAll, trial },
+  ...{ Thunk, PowerSet, Product, DefinedFunction, STRINGS },
+  ...{ fail, at, force, truth, equals, choose, unpack, sift, select, isKey, inDomain, forAll, trial },
   ...{ members, setOf, isIn, isSubset, union, unionOf, intersection, difference, filter, functionsFrom },
-  ...{ apply, domain, except, functionOn, positionOf },
+  ...{ apply, domain, except, functionOn, positionOf, compound, asMember, writtenIfPossible, recursing },
 };

@@ -3,9 +3,18 @@
  * Members that fail them do not matter, so parts of a variable that hold only such members need not be read. Conditions
  * behind one of another kind are not used: to try them first could hide an error.
  */
-import { capturedBy, factsOf, LEVEL, levelOf } from "../terms/level.ts";
+import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { childrenOf, isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
+import {
+  type Bound,
+  childrenOf,
+  isOperation,
+  type Local,
+  localsOf,
+  operation,
+  type Term,
+  type TermOf,
+} from "../terms/term.ts";
 import type { Value } from "../values/value.ts";
 
 export interface Condition {
@@ -13,22 +22,38 @@ export interface Condition {
   readonly fields: readonly Value[];
 }
 
-export function sieveOf({ binder, bounds, body }: TermOf<"binder">): Condition[] {
-  const [bound, second] = bounds;
-  if (second !== undefined || bound!.isTuple || binder === "map" || binder === "function") return [];
-  const plain = binder === "\\A" ? unfolded(body) : body;
-  const guard = binder !== "\\A" ? body : isOperation(plain, "=>") ? plain.args[0]! : null;
-  const conditions: Condition[] = [];
+export interface Sieve {
+  readonly conditions: readonly Condition[];
+  /** Whether these are all conditions. */
+  readonly isComplete: boolean;
+}
+
+export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound): Sieve {
+  const guard = isTuple ? null : guardOf(quantifier);
+  const others = localsOf(quantifier).filter((local) => local !== locals[0]);
+  const all: Condition[] = [];
   const add = (written: Term): boolean => {
     const term = unfolded(written);
     if (isOperation(term, "and")) return term.args.every(add);
     const fields: Value[] = [];
-    const isUsable = levelOf(term) <= LEVEL.state && addFields(term, bound!.locals[0]!, fields);
-    if (isUsable) conditions.push({ term, fields });
+    const { level, free } = factsOf(term);
+    const isUsable =
+      level <= LEVEL.state && !others.some((one) => free.has(one)) && addFields(term, locals[0]!, fields);
+    if (isUsable) all.push({ term, fields });
     return isUsable;
   };
-  if (guard !== null) add(guard);
-  return conditions.slice(0, conditions.findLastIndex(({ fields }) => fields.length > 0) + 1);
+  const isComplete = guard !== null && add(guard);
+  const conditions = all.slice(0, all.findLastIndex(({ fields }) => fields.length > 0) + 1);
+  return { conditions, isComplete: isComplete && conditions.length === all.length };
+}
+
+/** Returns the formula that is false for the members which do not matter. */
+function guardOf({ binder, body }: TermOf<"binder">): Term | null {
+  if (binder !== "\\A") return binder === "map" || binder === "function" ? null : body;
+  const claim = unfolded(body);
+  return isOperation(claim, "=>") || isOperation(claim, "~")
+    ? claim.args[0]!
+    : operation("~", [claim], claim.place);
 }
 
 /** Collects the fields of `member` that a term uses. Returns false if it may use it in another way. */

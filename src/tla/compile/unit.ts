@@ -27,6 +27,8 @@ export interface Linker {
   constant(term: Term): object;
 }
 
+const RUNTIME_NAMES = new RegExp(`\\b(?:${Object.keys(RUNTIME).join("|")})\\b`, "g");
+
 export class Unit {
   readonly linker: Linker;
   readonly #objects = new Map<unknown, string>();
@@ -58,7 +60,7 @@ export class Unit {
   }
 
   finish<Run>(parameters: string, statements: string): Run {
-    const text = `"use strict";const{${Object.keys(RUNTIME)}}=runtime,[${[...this.#objects.values()]}]=objects;
+    const text = `"use strict";const{${[...new Set(statements.match(RUNTIME_NAMES))]}}=runtime,[${[...this.#objects.values()]}]=objects;
 return(function(${parameters}){${statements}})`;
     return new Function("runtime", "objects", text)(RUNTIME, [...this.#objects.keys()]) as Run;
   }

@@ -6,13 +6,13 @@
  * writes, the cell of misfits is read at its end. Where the supposition was wrong, the run is made again without it.
  */
 import type { Id } from "../../spec/ids.ts";
-import type { State, StateView } from "../../spec/state.ts";
+import { State, type StateView } from "../../spec/state.ts";
 import { type Assigned, Frame, KEPT } from "../compile/frame.ts";
 import { NoValue } from "../errors.ts";
 import { force, type Result } from "../values/lazy.ts";
 import type { Value } from "../values/value.ts";
 import { type Layout, type Misfits, misfitsOf, type Part } from "./layout.ts";
-import { addWrites, type Parts, viewOf, type Write } from "./views.ts";
+import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
 
 /** The overloads of State as one signature each. */
 interface Untyped {
@@ -68,7 +68,7 @@ export class Access implements Parts {
     const known = this.known[number];
     if (known !== undefined) return known;
     const part = this.layout.parts[number]!;
-    const stored = this.state.get(part, ...part.owners);
+    const stored = this.state.get(part, part.owners[0]!, part.owners[1]!);
     if (stored === null) throw MISFIT;
     const at = this.supposed.indexOf(part.variable.index);
     if (at >= 0) {
@@ -125,7 +125,7 @@ export function accessing<T>(
   for (let isCareful = false; ; isCareful = true) {
     const first = new Access(layout, before, isCareful);
     const second = after && new Access(layout, after, isCareful);
-    first.frame.next = second?.frame ?? null;
+    first.frame.next = second && ((isCareful ? null : changesFrom(first, second, after)) ?? second.frame);
     try {
       const result = run(first);
       if (isCareful || (first.wasRight && second?.wasRight !== false)) return result;
@@ -133,6 +133,27 @@ export function accessing<T>(
       if (isCareful || (error !== MISFIT && !(error instanceof NoValue))) throw error;
     }
   }
+}
+
+/** The search tells a step property which parts the step leaves as they are, and remembers its answer under that. */
+interface StepSource {
+  isKept?(location: number): boolean;
+}
+
+/** Returns the next state as changes to the first one, so that UNCHANGED need not read; null if they are not known. */
+function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
+  const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
+  const { cuts, parts, misfits } = first.layout;
+  if (source.isKept === undefined || (misfits !== null && !source.isKept(misfits.kind.firstLocation)))
+    return null;
+  const changed = (part: number): Value | undefined =>
+    source.isKept!(parts[part]!.location) ? undefined : second.read(part);
+  const next = new Frame((index) => changedView(cuts[index]!, first, changed)!);
+  next.before = first.frame;
+  for (const _ of cuts) next.values.push(KEPT);
+  for (const { location, variable } of parts)
+    if (!source.isKept(location)) next.values[variable.index] = undefined;
+  return next;
 }
 
 export function joined(layout: Layout, partAt: (location: number) => unknown): Value[] {

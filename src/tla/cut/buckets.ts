@@ -19,11 +19,14 @@ export class Buckets {
   readonly fields: readonly Value[];
   /** Their values are neither sets nor functions. */
   readonly labels: readonly Mapping[];
+  /** Of all buckets. */
+  readonly numbers: readonly number[];
   readonly #root: Branch = { next: new Map(), bucket: 0 };
 
   constructor(fields: readonly Value[], labels: readonly Mapping[]) {
     this.fields = fields;
     this.labels = labels;
+    this.numbers = [...labels.keys(), labels.length];
     for (const [bucket, label] of labels.entries()) {
       let branch = this.#root;
       for (const value of fields.map((field) => fieldOf(label, field))) {

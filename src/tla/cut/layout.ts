@@ -1,6 +1,6 @@
 /**
  * Declares the parts of all variables in a Model. The symmetric values in the keys of a part are its owners, so that the engine
- * renames it. Where there is none, the first key that is likely a process is the owner: the engine groups by that.
+ * renames it. Where there is none, the first key is the owner: the engine groups by that.
  *
  * A variable whose value does not have its shape is a *misfit*. All its parts are null then, and the value stands whole in
  * one cell that all cut variables share. So every state has exactly one form, whatever the shapes are.
@@ -42,19 +42,12 @@ export class Layout {
   /** Null if no variable is cut. */
   readonly misfits: Cell<Misfits> | null;
   readonly #model: Model;
-  readonly #domains: readonly (readonly Value[])[];
   readonly #kinds = new Map<string, PartKind>();
   readonly #idSets = new Map<string, IdSet>();
 
-  constructor(
-    model: Model,
-    store: Store,
-    plan: ReadonlyMap<Variable, Shape>,
-    domains: readonly (readonly Value[])[],
-  ) {
+  constructor(model: Model, store: Store, plan: ReadonlyMap<Variable, Shape>) {
     this.#model = model;
     this.store = store;
-    this.#domains = domains;
     this.cuts = [...plan].map(([variable, shape]) =>
       placing(variable.place, () => this.#cut(variable, shape, [], null)),
     );
@@ -93,15 +86,11 @@ export class Layout {
     const sets = atoms.map(({ orbit }) => this.store.sets[orbit]!);
     const owners = atoms.map((atom) => this.store.idOf(atom));
     const texts = path.map((key) => textOf(anonymous(key)));
-    const domains = path.map((key, at) =>
-      domain === null ? this.#domains.find((one) => one.includes(key)) : at === 0 ? domain : undefined,
-    );
-    const at = domains.findLastIndex((one) => one !== undefined);
-    if (atoms.length === 0 && at >= 0) {
-      const names = domains[at]!.filter((key) => !hasSymmetric(key)).map(textOf);
+    if (atoms.length === 0 && domain !== null) {
+      const names = domain.filter((key) => !hasSymmetric(key)).map(textOf);
       sets.push(this.#idSet(names));
-      owners.push(membersOf(sets[0]!)[names.indexOf(texts[at]!)]!);
-      texts[at] = `#${sets[0]!.ordinal}`;
+      owners.push(membersOf(sets[0]!)[names.indexOf(texts[0]!)]!);
+      texts[0] = `#${sets[0]!.ordinal}`;
     }
     const fields = label === null ? "" : `{${label instanceof Mapping ? keysOf(label).map(textOf) : "..."}}`;
     const kind = this.#kind(`${variable.name}${texts.map((text) => `[${text}]`).join("")}${fields}`, sets);

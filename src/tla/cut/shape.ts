@@ -2,9 +2,10 @@
  * Chooses how to cut each variable into parts, by the values that it has in a sample of states. The choice decides the
  * speed alone: layout.ts stores a value of any other shape too. A shape is the same under all renamings of symmetric values.
  */
+
+import { codeOf } from "../values/code.ts";
 import { areSame, same } from "../values/order.ts";
 import type { Symmetry } from "../values/symmetry.ts";
-import { textOf } from "../values/text.ts";
 import {
   Atom,
   FiniteSet,
@@ -55,7 +56,7 @@ export function symmetricIn(key: Value): Atom[] | null {
 
 export class Shaper {
   /** The domains of variables that are functions: their members are likely to be processes. */
-  readonly domains: readonly (readonly Value[])[];
+  readonly #domains: readonly (readonly Value[])[];
   readonly #symmetry: Symmetry | null;
   readonly #usage: Usage;
 
@@ -63,7 +64,7 @@ export class Shaper {
   constructor(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
     this.#symmetry = symmetry;
     this.#usage = usage;
-    this.domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0]!)] : []));
+    this.#domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0]!)] : []));
   }
 
   shapeOf(values: readonly Value[], parts = PARTS_MAX, owners = OWNERS_MAX): Shape {
@@ -121,7 +122,7 @@ export class Shaper {
       const values = [...new Set(all)];
       if (!values.every(isScalar)) return { field, score: 0 };
       const areNames = values.every((one) => one instanceof Atom);
-      const isProcess = this.domains.some(
+      const isProcess = this.#domains.some(
         (keys) => values.every((one) => keys.includes(one)) && (areNames || keys.length === values.length),
       );
       const isTag = areNames && all.length === members.length && !isProcess && !values.some(hasSymmetric);
@@ -146,12 +147,12 @@ export class Shaper {
         keys,
         keys.map((key) => fieldOf(member, key)!),
       );
-      if (label.values.every(isScalar)) labels.set(textOf(label), label);
+      if (label.values.every(isScalar)) labels.set(codeOf(label), label);
     }
     for (const label of labels.values())
       if (labels.size < PARTS_MAX)
         for (const other of this.#symmetry?.neighbours(label) ?? [])
-          labels.set(textOf(other), other as Mapping);
+          labels.set(codeOf(other), other as Mapping);
     return [...labels.values()];
   }
 }
@@ -169,7 +170,7 @@ export function hasKeysOf(example: Mapping, value: Value): value is Mapping {
 }
 
 export function distinct(values: readonly Value[]): Value[] {
-  return [...new Map(values.map((value) => [textOf(value), value])).values()];
+  return [...new Map(values.map((value) => [codeOf(value), value])).values()];
 }
 
 function haveOneDomain(values: readonly Value[]): values is readonly Mapping[] {

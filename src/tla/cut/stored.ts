@@ -1,18 +1,17 @@
 /**
  * Values in the form that the engine stores. The engine has to see a value's structure only to rename symmetric model
- * values, so a value without any is its TLA+ text, which is encoded much faster. Numbers and booleans stay as they are.
+ * values, so a value without any is its code (values/code.ts), a text that is encoded much faster. Numbers and booleans stay as they are.
  *
  * A symmetric model value is an id. A set with such values is a Set, and a function with them in its keys is a Map. Any other
- * function with them is a List: its text with `?` for those values, then the values.
+ * function with them is a List: its code with holes for those values, then the values.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/ids.ts";
+import { codeOf, HOLE, valueOfCode } from "../values/code.ts";
 import { entriesOf, fromEntries } from "../values/functions.ts";
 import type { Names } from "../values/names.ts";
 import { setOf } from "../values/order.ts";
-import { textOf } from "../values/text.ts";
 import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
-import { HOLE, readValue } from "./read-value.ts";
 
 /** The texts whose values are remembered have at most so many characters, in each of two generations. */
 const REMEMBERED_MAX = 2 ** 23;
@@ -45,13 +44,13 @@ export class Store {
 
   encode(value: Value): unknown {
     if (typeof value !== "object") return value;
-    if (value instanceof Atom) return value.orbit < 0 ? textOf(value) : this.idOf(value);
+    if (value instanceof Atom) return value.orbit < 0 ? codeOf(value) : this.idOf(value);
     if (this.sets.length > 0 && hasSymmetric(value)) {
       const stored = this.#asObjects.get(value) ?? this.#structure(value);
       this.#asObjects.set(value, stored);
       return stored;
     }
-    const text = textOf(value);
+    const text = codeOf(value);
     if (!this.#young.has(text)) this.#remember(text, value);
     return text;
   }
@@ -60,7 +59,7 @@ export class Store {
     if (typeof stored === "string")
       return (
         this.#young.get(stored) ??
-        this.#remember(stored, this.#old.get(stored) ?? readValue(stored, this.#names))
+        this.#remember(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
       );
     if (typeof stored !== "object") return stored as number | boolean;
     if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)]!;

@@ -3,10 +3,10 @@
  * the parts: `[x EXCEPT ![i] = 0]` reads nothing, and as the value of x' it writes one part.
  */
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
-import { force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
+import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
 import { setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
-import { FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
+import { FiniteSet, Mapping, mappingOf, type Value } from "../values/value.ts";
 import type { Buckets } from "./buckets.ts";
 import { type Collection, hasKeysOf, isCount } from "./shape.ts";
 
@@ -39,8 +39,28 @@ const UNCHANGED: readonly never[] = [];
 export function viewOf(cut: Cut, parts: Parts): Result {
   if (cut.kind === "whole") return parts.read(cut.part);
   if (cut.kind === "keyed") return new KeyedView(cut, parts, UNCHANGED);
-  const contents = new Contents(cut, parts, UNCHANGED);
-  return cut.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
+  return collectionOf(new Contents(cut, parts, UNCHANGED));
+}
+
+function collectionOf(contents: Contents): Result {
+  return contents.cut.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
+}
+
+/** Returns a value of the next state as changes to the parts of this one; undefined if `changed` gives none. */
+export function changedView(
+  cut: Cut,
+  parts: Parts,
+  changed: (part: number) => Value | undefined,
+): Result | undefined {
+  if (cut.kind === "whole") return changed(cut.part);
+  if (cut.kind === "keyed") {
+    const changes = cut.children.map((child) => changedView(child, parts, changed));
+    return changes.some((one) => one !== undefined) ? new KeyedView(cut, parts, changes) : undefined;
+  }
+  const changes = cut.parts.map(changed);
+  return changes.some((one) => one !== undefined)
+    ? collectionOf(new Contents(cut, parts, changes))
+    : undefined;
 }
 
 /** Adds the writes that turn `parts` into a value. Returns false if the value does not have the shape. */
@@ -87,7 +107,7 @@ function distributed({ collection, buckets, parts }: Sorted, value: Value): Valu
 export function slice(set: Result, buckets: Buckets, example: Value): Result {
   const bucket = buckets.of(example);
   if (set instanceof MembersView && set.contents.cut.buckets === buckets && set.only === null)
-    return new MembersView(set.contents, bucket);
+    return new MembersView(set.contents, [bucket]);
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
 }
 
@@ -95,6 +115,21 @@ function changedAt<T>(changes: readonly (T | undefined)[], at: number, value: T)
   const copy = changes.slice();
   copy[at] = value;
   return copy;
+}
+
+interface Changed {
+  readonly cut: Cut;
+  readonly parts: Parts;
+  readonly changes: readonly (Result | undefined)[];
+  item(at: number): Result;
+}
+
+/** Compares two views of the same parts where they were changed. Returns null for views of different parts. */
+function equalChanges(a: Changed, b: Changed): boolean | null {
+  if (a.cut !== b.cut || a.parts !== b.parts) return null;
+  for (let at = 0; at < Math.max(a.changes.length, b.changes.length); at++)
+    if (a.changes[at] !== b.changes[at] && !equals(a.item(at), b.item(at))) return false;
+  return true;
 }
 
 abstract class FunctionView extends LazyFunction {
@@ -131,6 +166,10 @@ class KeyedView extends FunctionView {
   at(key: Value): Result | undefined {
     const at = positionOf(this.cut.example, key);
     return at < 0 ? undefined : this.item(at);
+  }
+
+  override equals(other: Lazy): boolean | null {
+    return other instanceof KeyedView ? equalChanges(this, other) : null;
   }
 
   item(at: number): Result {
@@ -172,7 +211,7 @@ class Contents {
     this.changes = changes;
   }
 
-  at(bucket: number): Value {
+  item(bucket: number): Value {
     return this.changes[bucket] ?? this.parts.read(this.cut.parts[bucket]!);
   }
 
@@ -182,17 +221,17 @@ class Contents {
     return new Contents(
       this.cut,
       this.parts,
-      changedAt(this.changes, bucket, force(change(this.at(bucket)))),
+      changedAt(this.changes, bucket, force(change(this.item(bucket)))),
     );
   }
 }
 
-/** A set, or the domain of a function; or of either the members in one bucket. */
+/** A set, or the domain of a function; or of either the members in some buckets. */
 class MembersView extends LazySet {
   declare readonly contents: Contents;
-  declare readonly only: number | null;
+  declare readonly only: readonly number[] | null;
 
-  constructor(contents: Contents, only: number | null) {
+  constructor(contents: Contents, only: readonly number[] | null) {
     super();
     this.contents = contents;
     this.only = only;
@@ -212,9 +251,18 @@ class MembersView extends LazySet {
 
   has(member: Result): boolean {
     const bucket = this.contents.cut.buckets.of(force(member));
-    if (this.only !== null && bucket !== this.only) return false;
-    const content = this.contents.at(bucket);
-    return isIn(member, content instanceof Mapping ? domain(content) : content);
+    return this.only?.includes(bucket) !== false && isIn(member, this.setAt(bucket));
+  }
+
+  override equals(other: Lazy): boolean | null {
+    return other instanceof MembersView && this.isVariable && other.isVariable
+      ? equalChanges(this.contents, other.contents)
+      : null;
+  }
+
+  setAt(bucket: number): Result {
+    const content = this.contents.item(bucket);
+    return content instanceof Mapping ? domain(content) : content;
   }
 
   protected list(): FiniteSet {
@@ -222,14 +270,24 @@ class MembersView extends LazySet {
   }
 
   override sifted(mayMatter: (known: Mapping) => boolean): FiniteSet {
-    const { labels } = this.contents.cut.buckets;
+    const { labels, numbers } = this.contents.cut.buckets;
     const all: Value[] = [];
-    for (let bucket = this.only ?? 0; bucket <= (this.only ?? labels.length); bucket++) {
-      if (bucket < labels.length && !mayMatter(labels[bucket]!)) continue;
-      const content = this.contents.at(bucket);
-      for (const member of content instanceof Mapping ? keysOf(content) : members(content)) all.push(member);
-    }
-    return this.only === null ? setOf(all) : new FiniteSet(all);
+    for (const bucket of this.only ?? numbers)
+      if (bucket === labels.length || mayMatter(labels[bucket]!))
+        for (const member of members(this.setAt(bucket))) all.push(member);
+    return this.only?.length === 1 ? new FiniteSet(all) : setOf(all);
+  }
+
+  override selected(decide: (known: Mapping) => boolean | null, test: (member: Value) => boolean): Result {
+    const { cut, parts } = this.contents;
+    const { labels, numbers } = cut.buckets;
+    const changes = this.contents.changes.slice();
+    const only = (this.only ?? numbers).filter((bucket) => {
+      const decided = bucket === labels.length ? null : decide(labels[bucket]!);
+      if (decided === null) changes[bucket] = new FiniteSet(members(this.setAt(bucket)).filter(test));
+      return decided !== false;
+    });
+    return new MembersView(new Contents(cut, parts, changes), only);
   }
 
   override changed(some: FiniteSet, areAdded: boolean): Result | null {
@@ -254,6 +312,10 @@ class EntriesView extends FunctionView {
     this.written = null;
   }
 
+  override equals(other: Lazy): boolean | null {
+    return other instanceof EntriesView ? equalChanges(this.contents, other.contents) : null;
+  }
+
   override get isBag(): boolean {
     return this.contents.cut.collection === "bag";
   }
@@ -267,7 +329,7 @@ class EntriesView extends FunctionView {
   }
 
   at(key: Value): Result | undefined {
-    return lookUp(this.contents.at(this.contents.cut.buckets.of(key)), key);
+    return lookUp(this.contents.item(this.contents.cut.buckets.of(key)), key);
   }
 
   with(key: Value, value: Result): Result {
@@ -282,7 +344,7 @@ class EntriesView extends FunctionView {
   force(): Mapping {
     const { contents } = this;
     this.written ??= fromEntries(
-      contents.cut.parts.flatMap((_, bucket) => entriesOf(contents.at(bucket) as Mapping)),
+      contents.cut.parts.flatMap((_, bucket) => entriesOf(contents.item(bucket) as Mapping)),
     );
     return this.written;
   }

@@ -82,7 +82,7 @@ export const Folds: LibraryModule = {
 
 export const FiniteSetsExt: LibraryModule = {
   extended: ["Integers", "FiniteSets", "Functions"],
-  overridden: "Quantify kSubset FoldSet",
+  overridden: "FoldSet",
   operators: {
     FoldSet: taking([2, 0, 0], function (op, base, set) {
       return fold(this, op, base, set, null);
@@ -122,7 +122,7 @@ function inverse(host: Host, f: Result, from: Result, to: Result): Result {
 
 export const Functions: LibraryModule = {
   extended: ["Integers", "Folds"],
-  overridden: "IsInjective AntiFunction FoldFunction FoldFunctionOnSet",
+  overridden: "FoldFunction FoldFunctionOnSet",
   operators: {
     Range: rangeOf,
     Restrict: (f, set) => functionOn(set, (key) => apply(f, key)),

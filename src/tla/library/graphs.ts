@@ -134,7 +134,6 @@ const isTotal = (r: Links): boolean => r.everyPair((a, b) => a === b || r.has(a,
 
 export const Graphs: LibraryModule = {
   extended: ["SequencesExt", "Relation"],
-  overridden: "SimplePath AreConnectedIn IsStronglyConnected",
   operators: {
     ...graphOperators(tupleOf, {
       IsDirectedGraph: (g) => g.isWellFormed,
@@ -189,7 +188,6 @@ export const Graphs: LibraryModule = {
 };
 
 export const UndirectedGraphs: LibraryModule = {
-  overridden: "SimplePath AreConnectedIn ConnectedComponents",
   operators: {
     ...graphOperators(setOf, {
       IsUndirectedGraph: (g) => g.isWellFormed,

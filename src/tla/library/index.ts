@@ -17,6 +17,7 @@ export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
     ...{ Relation, Graphs, UndirectedGraphs },
     Randomization: {
+      overridden: "*",
       refused: { [RANDOM]: "RandomSubset/00 RandomSetOfSubsets/000 TestRandomSetOfSubsets/000" },
     },
     CSV: { refused: { [EXTERNAL]: "CSVWrite/000 CSVWriteRecord/0000 CSVRead/000 CSVRecords/0" } },
@@ -109,9 +110,8 @@ export function overrideOf(
 ): Term | null {
   const operator = operatorsOf(module).find((one) => one.name === name);
   if (operator?.arities.join() !== parameters.map(({ arity }) => arity).join()) return null;
-  const { overridden } = LIBRARY.get(module)!;
-  const isOverridden =
-    overridden?.split(/\s+/).includes(name) ?? ("remedy" in operator || module === "TLCExt");
+  const { overridden = "", isStandard } = LIBRARY.get(module)!;
+  const isOverridden = isStandard || overridden === "*" || overridden.split(" ").includes(name);
   return isOverridden ? bodyOf(operator, parameters, place) : null;
 }
 

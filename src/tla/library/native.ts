@@ -29,7 +29,10 @@ export interface LibraryModule {
   readonly isStandard?: boolean;
   readonly extended?: readonly string[];
   readonly operators?: Readonly<Record<string, Entry>>;
-  /** The operators that TLC computes in Java, whatever a file of the module says. */
+  /**
+   * The operators for which TLC does not get the result of their text, so that a file of the module does not decide them; `*` for
+   * all. A file with the name of a community module may be the user's own, so this lists no more than it must.
+   */
   readonly overridden?: string;
   /** By the reason: operators that are refused where they are used, each with the arities of its parameters, `Op/020`. */
   readonly refused?: Readonly<Record<string, string>>;

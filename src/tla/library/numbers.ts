@@ -51,7 +51,6 @@ export const Reals: LibraryModule = {
 };
 
 export const Bitwise: LibraryModule = {
-  overridden: "& | ^^ Not shiftR",
   operators: {
     "&": (a, b) => integer(a) & integer(b),
     "|": (a, b) => integer(a) | integer(b),

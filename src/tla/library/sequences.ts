@@ -115,8 +115,7 @@ function fromRight(op: Callback, base: Result, items: readonly Value[]): Result 
 
 export const SequencesExt: LibraryModule = {
   extended: ["Sequences", "FiniteSetsExt", "Bags"],
-  overridden: `SetToSeq SetToSeqs Contains LongestCommonPrefix FoldSeq FoldLeft FoldRight FoldLeftDomain FoldRightDomain IsPrefix
-    SelectInSeq SelectInSubSeq SelectLastInSeq SelectLastInSubSeq RemoveFirst RemoveFirstMatch Suffixes AllSubSeqs`,
+  overridden: "SetToSeq FoldSeq SelectInSubSeq SelectLastInSubSeq",
   refused: { "put SequencesExt.tla beside the specification": "ReplaceAllSubSeqs/000 Interleave/00" },
   operators: {
     ToSet: rangeOf,

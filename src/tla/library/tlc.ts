@@ -13,11 +13,18 @@ export const RANDOM = "a search must give the same result each time: choose with
 export const EXTERNAL = "a specification cannot use files, programs or the environment";
 const OF_THE_RUN = "a formula can depend on the state only, not on the run of the checker";
 
+/** The answers of TLCGet that are the same in every run. Specifications assume this one before they use `\cdot`. */
+export const SETTINGS: ReadonlyMap<string, string> = new Map([["-Dtlc2.tool.impl.Tool.cdot", "true"]]);
+
 const ANY = new DescribedSet(() => true, "Any");
 
 export const TLC: LibraryModule = {
   isStandard: true,
-  refused: { [RANDOM]: "RandomElement/0", [OF_THE_RUN]: "JavaTime/ TLCGet/0 TLCSet/00" },
+  refused: {
+    [RANDOM]: "RandomElement/0",
+    [OF_THE_RUN]: "JavaTime/ TLCSet/00",
+    [`${OF_THE_RUN} (to bound "level", use --max-depth)`]: "TLCGet/0",
+  },
   operators: {
     ":>": (key, value) => mappingOf([force(key)], [force(value)]),
     "@@": merge,
@@ -47,6 +54,7 @@ export const TLC: LibraryModule = {
 };
 
 export const TLCExt: LibraryModule = {
+  overridden: "*",
   refused: {
     [OF_THE_RUN]: `AssertError/00 TLCGetOrDefault/00 TLCGetAndSet/0200 Trace/ CounterExample/ ToTrace/0 TLCDefer/0
       PickSuccessor/0 TLCFP/0 TLCEvalDefinition/0`,

@@ -1,4 +1,5 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
+
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
@@ -13,13 +14,14 @@ import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";
 import { NoValue, type Place } from "../errors.ts";
 import type { Named, Program } from "../program.ts";
-import type { Local, Term, Variable } from "../terms/term.ts";
+import { type Local, operation, type Term, type Variable } from "../terms/term.ts";
+import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
 import { textOf } from "../values/text.ts";
 import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
-import { Estimates } from "./judge.ts";
-import { Divider, type Piece } from "./pieces.ts";
-import { columnsOf, ONE_ROW } from "./split.ts";
+import { Division } from "./division.ts";
+import type { Piece } from "./pieces.ts";
+import { columnsOf } from "./split.ts";
 import { type Survey, surveyOf } from "./survey.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
@@ -43,7 +45,7 @@ class Declaration implements TlaModel {
   readonly program: Program;
   readonly actions: readonly TlaAction[];
   readonly #layout: Layout;
-  readonly #dividers: Readonly<Record<"action" | "predicate", Divider>>;
+  readonly #division: Division;
 
   constructor(model: Model, program: Program, { cut = true, apart }: DeclareOptions) {
     this.model = model;
@@ -56,12 +58,8 @@ class Declaration implements TlaModel {
     const shapes = new Map(
       program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index]! : WHOLE]),
     );
-    this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes, survey.domains);
-    const { cuts } = this.#layout;
-    const estimates = new Estimates(program, cuts, survey.sample);
-    const dividerFor = (kind: "action" | "predicate"): Divider =>
-      new Divider(program, cuts, cut ? estimates.judge(kind) : () => false);
-    this.#dividers = { action: dividerFor("action"), predicate: dividerFor("predicate") };
+    this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
+    this.#division = Division.of(program, this.#layout.cuts, cut);
     this.#initial(survey);
     for (const action of this.actions) placing(action.place, () => this.#action(action));
     for (const { name, term, place } of program.invariants) this.invariant(name, term, place);
@@ -96,12 +94,11 @@ class Declaration implements TlaModel {
 
   invariant(name: string, term: Term, place: Place): void {
     const whole = this.program.compiler.predicate(term);
-    const pieces = this.#dividers.predicate.predicate(term, ONE_ROW);
+    const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
-    const tests = pieces.map((piece) => this.program.compiler.predicate(piece.term, piece.locals));
     // The whole decides where a piece does not hold: an earlier conjunct may guard it, or may have no value itself.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
-      attempt(() => tests[at as number]!(frame, row), false) || whole(frame, []);
+      attempt(() => pieces[at as number]!.run(frame, row), false) || whole(frame, []);
     placing(place, () => {
       if (choices.length === 1)
         return this.model.invariant(name, (state) => this.#run(whole, state, null, []));
@@ -145,17 +142,17 @@ class Declaration implements TlaModel {
     });
   }
 
-  #action({ name, term, parameters, rows }: TlaAction): void {
+  #action(action: TlaAction): void {
+    const { name, parameters, rows } = action;
     const table = { locals: parameters.map(({ local }) => local), rows };
-    const pieces = this.#dividers.action.action(term, table);
+    const pieces = this.#division.action(action);
     const choices = choicesOf(pieces, parameters.length);
     const columns = columnsOf(table).map((values, at) => [parameters[at]!.name, values] as const);
     if (choices.length > 1) columns.push([PIECE, choices]);
     const ranges = Object.fromEntries(
       columns.map(([key, values]) => [key, values.map((one) => this.toStored(one))]),
     );
-    const solvers = pieces.map((piece) => this.program.compiler.solver(piece.term, piece.locals, "next"));
-    const valid = pieces.map((piece) => new Set(piece.rows.map((row) => textOf(tupleOf(row)))));
+    const valid = pieces.map((piece) => new Set(piece.rows.map((row) => codeOf(tupleOf(row)))));
     const areAllValid =
       valid.reduce((sum, { size }) => sum + size, 0) ===
       columns.reduce((count, [, { length }]) => count * length, 1);
@@ -164,10 +161,10 @@ class Declaration implements TlaModel {
       const at = choice[0] as number;
       const row = parameters.map((parameter) => this.fromStored(bound[parameter.name]));
       for (let n = 1; n < choice.length; n++) row.push(choice[n]!);
-      if (!areAllValid && !valid[at]!.has(textOf(tupleOf(row)))) return null;
+      if (!areAllValid && !valid[at]!.has(codeOf(tupleOf(row)))) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        solvers[at]!(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         return steps;
       };
       return asserting(() => accessing(this.#layout, state, null, stepsFrom)).map((step) =>
@@ -178,9 +175,17 @@ class Declaration implements TlaModel {
 
   /** A constraint of the Model has no parameters, so rows that a renaming exchanges are tested together. */
   #constraint({ name, term }: Named): void {
-    const whole = this.program.compiler.predicate(term);
-    for (const { term: piece, locals, rows } of this.#dividers.predicate.predicate(term, ONE_ROW)) {
-      const holds = this.program.compiler.predicate(piece, locals);
+    const { constraints, compiler } = this.program;
+    // Where a piece has no value, all constraints up to this one decide: an earlier one may guard it.
+    const upToHere = constraints.slice(0, constraints.findIndex((one) => one.name === name) + 1);
+    const whole = compiler.predicate(
+      operation(
+        "and",
+        upToHere.map((one) => one.term),
+        term.place,
+      ),
+    );
+    for (const { run: holds, rows } of this.#division.predicate(term)) {
       for (const some of rows.flat().some(hasSymmetric) ? [rows] : rows.map((row) => [row])) {
         const test: Compiled<boolean> = (frame) =>
           attempt(() => some.every((row) => holds(frame, row)), null) ?? whole(frame, []);

@@ -6,7 +6,7 @@ import { Frame, KEPT } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import { addWrites, type Cut, viewOf, type Write } from "../cut/views.ts";
 import type { Program } from "../program.ts";
-import { textOf } from "../values/text.ts";
+import { codeOf } from "../values/code.ts";
 import type { Value } from "../values/value.ts";
 import type { Judge, Piece } from "./pieces.ts";
 import type { Values } from "./sample.ts";
@@ -15,19 +15,19 @@ import type { Values } from "./sample.ts";
 const STATES_MAX = 8;
 const ROWS_MAX = 8;
 
-/** Parts depend on each other: together they are taken to have this power of the product of their numbers of values. */
-const INDEPENDENCE = 0.6;
+/** The runs of a piece in the search are taken to be this power of its different inputs in the sample. */
+const GROWTH = 3;
 
 /** So few runs cost less than one more instance, which is looked up in every state. */
-const INSTANCE_COST = 8;
+const INSTANCE_COST = 100;
 
 export class Estimates {
   readonly #program: Program;
   readonly #cuts: readonly Cut[];
   /** Some states, as the values of their parts. */
   readonly #states: ReadonlyMap<number, Value>[];
-  /** The values of each part in the sample. */
-  readonly #values: Set<string>[] = [];
+  /** By state of the sample and by part: a number for its value. */
+  readonly #numbers: readonly (readonly number[])[];
   readonly #costs = new WeakMap<Piece, number>();
 
   constructor(program: Program, cuts: readonly Cut[], sample: readonly Values[]) {
@@ -36,10 +36,12 @@ export class Estimates {
     const all = sample.map((state) => {
       const writes: Write[] = [];
       for (const [index, cut] of cuts.entries()) addWrites(cut, state[index]!, null, writes);
-      for (const [part, value] of writes)
-        this.#values[part] = (this.#values[part] ?? new Set()).add(textOf(value));
+
       return writes;
     });
+    const known = new Map<string, number>();
+    const numberOf = (code: string): number => known.get(code) ?? known.set(code, known.size).size - 1;
+    this.#numbers = all.map((writes) => writes.map((write) => numberOf(codeOf(write[1]))));
     this.#states = spread(all, STATES_MAX).map((writes) => new Map(writes));
   }
 
@@ -49,6 +51,18 @@ export class Estimates {
       return this.#costs.get(piece)!;
     };
     return (whole, pieces) => pieces.reduce((sum, piece) => sum + costOf(piece), 0) < costOf(whole);
+  }
+
+  /** Counts the combinations of values that some parts have in the sample, by their hashes. */
+  #inputs(parts: readonly number[]): number {
+    const hashes = new Set<number>();
+    for (const numbers of this.#numbers) {
+      let hash = 0;
+      for (let at = 0; at < parts.length; at++)
+        hash = (Math.imul(hash, 1000003) + numbers[parts[at]!]!) & 0x3fffffff;
+      hashes.add(hash);
+    }
+    return hashes.size;
   }
 
   #runs({ term, locals, rows }: Piece, kind: "action" | "predicate"): number {
@@ -66,9 +80,11 @@ export class Estimates {
           );
         attempt(() => run(new Frame((index) => viewOf(this.#cuts[index]!, parts)), row, write), false);
       }
+      const inputs = this.#inputs([...read]);
+      // Where nearly every state of the sample is another input, there are far more than it shows.
       sum +=
         INSTANCE_COST +
-        [...read].reduce((count, part) => count * (this.#values[part]!.size + 1), 1) ** INDEPENDENCE;
+        inputs ** GROWTH * Math.sqrt(this.#numbers.length / (this.#numbers.length - inputs + 1));
     }
     return (sum * rows.length) / tried.length;
   }

@@ -38,27 +38,45 @@ export class Divider {
     this.#isWorth = isWorth;
   }
 
-  action(term: Term, table: Table, around: Context = (inner) => inner): Piece[] {
+  /** `kept`: at most so many variables are assigned before the term. */
+  action(term: Term, table: Table, around: Context = (inner) => inner, kept = 0): Piece[] {
     const inner = opened(term);
-    if (inner !== null) return this.action(inner, table, around);
+    if (inner !== null) return this.action(inner, table, around, kept);
     const whole = { ...table, term: around(term) };
     if (isOperation(term, "or"))
       return this.#better(
         whole,
-        term.args.flatMap((arg) => this.action(arg, table, around)),
+        term.args.flatMap((arg) => this.action(arg, table, around, kept)),
       );
     if (isOperation(term, "and")) {
-      // Nothing is assigned before this conjunct, so each way to satisfy it counts.
-      const at = term.args.findIndex((arg) => levelOf(arg) > LEVEL.state);
-      if (at >= 0)
-        return this.action(term.args[at]!, table, (one) =>
-          around({ ...term, args: term.args.with(at, one) }),
+      const at = term.args.findIndex((arg) => levelOf(arg) > LEVEL.state && !isOperation(arg, "UNCHANGED"));
+      const before = term.args
+        .slice(0, at)
+        .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]!) : 0), kept);
+      // Each way to satisfy the conjunct counts only as long as some variable has no value.
+      if (at >= 0 && before < this.#cuts.length)
+        return this.action(
+          term.args[at]!,
+          table,
+          (one) => around({ ...term, args: term.args.with(at, one) }),
+          before,
         );
+    }
+    if (isOperation(term, "if")) {
+      const never = literal(false, term.place);
+      const arm = (at: number): Piece[] =>
+        this.action(
+          term.args[at]!,
+          table,
+          (one) => around({ ...term, args: [term.args[0]!, never, never].with(at, one) }),
+          kept,
+        );
+      return this.#better(whole, [...arm(1), ...arm(2)]);
     }
     if (term.kind !== "binder" || term.binder !== "\\E") return [whole];
     return this.#better(
       whole,
-      this.#quantified(term, table, around, (...given) => this.action(...given)),
+      this.#quantified(term, table, around, (...given) => this.action(...given, kept)),
     );
   }
 
@@ -179,4 +197,10 @@ export class Divider {
       ...fields.map(([key, range]) => isIn(key, range)),
     );
   }
+}
+
+/** Counts the items of a tuple, and of the tuples in it. */
+function itemsIn(written: Term): number {
+  const term = unfolded(written);
+  return isOperation(term, "tuple") ? term.args.reduce((sum, item) => sum + itemsIn(item), 0) : 1;
 }

@@ -5,8 +5,8 @@
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import type { Program } from "../program.ts";
+import { codeOf } from "../values/code.ts";
 import { force } from "../values/lazy.ts";
-import { textOf } from "../values/text.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import type { TlaAction } from "./tla-model.ts";
 
@@ -20,7 +20,7 @@ const DEPTH_MAX = 80;
 const FUTILE_MAX = 3;
 const CHOICES_MAX = 64;
 /** A walk ends at a state with a longer text: values may grow fast, and without end. */
-const TEXT_LENGTH_MAX = 20_000;
+const TEXT_LENGTH_MAX = 5000;
 
 export function valuesIn(program: Program, built: Frame): Values {
   return program.variables.map((variable) => force(built.get(variable)));
@@ -80,7 +80,7 @@ class Walker {
   walk(starts: readonly Values[]): void {
     const passed = new Set<string>();
     for (let state: Values | null = this.#pick(starts); state !== null; state = this.#step(state, passed)) {
-      const text = textOf(tupleOf(state));
+      const text = codeOf(tupleOf(state));
       this.seen.set(text, state);
       passed.add(text);
       this.#steps++;
@@ -96,7 +96,7 @@ class Walker {
       if (found.length === 0) continue;
       move.taken++;
       const next = this.#pick(found);
-      if (!passed.has(textOf(tupleOf(next))) && this.#isAllowed(state, next)) return next;
+      if (!passed.has(codeOf(tupleOf(next))) && this.#isAllowed(state, next)) return next;
     }
     return null;
   }

@@ -8,7 +8,7 @@ import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Term } from "../terms/term.ts";
 import { itemsOf } from "../values/functions.ts";
 import { members } from "../values/sets.ts";
-import type { Value } from "../values/value.ts";
+import { tupleOf, type Value } from "../values/value.ts";
 import type { TlaAction } from "./tla-model.ts";
 
 /** Bound names, and the combinations of values that they take. */
@@ -91,6 +91,8 @@ export function extended(
     if (!attempt(() => rows.every(add), false)) return null;
     locals = [...locals, ...bound.locals];
     rows = wider;
+    // The engine needs an instance for each renaming of one.
+    if (program.symmetry?.preservesAll(rows.map(tupleOf)) === false) return null;
     if (rows.length === 0 || rows.some(({ length }) => length !== locals.length)) return null;
   }
   return columnsOf({ locals, rows }).reduce((count, { length }) => count * length, 1) > countMax

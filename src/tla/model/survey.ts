@@ -1,7 +1,7 @@
 /** What is found out about a program once in a thread, for all models that are declared of it. */
 import { attempt } from "../compile/runtime.ts";
 import { sieveOf } from "../compile/sieve.ts";
-import { type Shape, Shaper, type Usage, WHOLE } from "../cut/shape.ts";
+import { type Shape, Shaper, type Usage } from "../cut/shape.ts";
 import type { Program } from "../program.ts";
 import { isFixed } from "../terms/level.ts";
 import { childrenOf, type Term } from "../terms/term.ts";
@@ -15,7 +15,6 @@ export interface Survey {
   readonly sample: readonly Values[];
   /** By variable. */
   readonly shapes: readonly Shape[];
-  readonly domains: Shaper["domains"];
   /** Returns the initial states, each as often as TLC generates it. */
   initialStates(): readonly Values[];
 }
@@ -26,14 +25,14 @@ const STARTS_MAX = 2000;
 const surveys = new WeakMap<Program, Survey>();
 
 export function surveyOf(program: Program): Survey {
-  const { init, next, variables } = program;
+  const { init, next } = program;
   if (init === null || next === null)
     return {
       actions: [],
       sample: [],
-      shapes: variables.map(() => WHOLE),
-      domains: [],
-      initialStates: () => [variables.map(() => false)],
+      shapes: [],
+
+      initialStates: () => [[]],
     };
   const known = surveys.get(program);
   if (known !== undefined) return known;
@@ -56,7 +55,6 @@ export function surveyOf(program: Program): Survey {
     actions,
     sample,
     shapes: columns.map((values) => shaper.shapeOf(values)),
-    domains: shaper.domains,
     initialStates() {
       all ??= first(Number.POSITIVE_INFINITY);
       return all;
@@ -75,8 +73,9 @@ function usageIn(next: Term): Usage {
     for (const child of childrenOf(term)) terms.add(child);
     if (term.kind === "call") terms.add(term.definition.body);
     if (term.kind === "native" && term.native.name === "(-)") subtractsBags = true;
-    if (term.kind === "binder" && term.bounds.every(({ set }) => set !== null && !isFixed(set)))
-      for (const field of new Set(sieveOf(term).flatMap(({ fields }) => fields)))
+    if (term.kind !== "binder") continue;
+    for (const bound of term.bounds.filter(({ set }) => set !== null && !isFixed(set)))
+      for (const field of new Set(sieveOf(term, bound).conditions.flatMap(({ fields }) => fields)))
         sifted.set(field, (sifted.get(field) ?? 0) + 1);
   }
   return { sifted, subtractsBags };

@@ -1,8 +1,10 @@
 /** Puts the constants and replacements of a configuration into the definitions of the modules. */
+
 import { type Place, TlaError } from "../errors.ts";
 import type { ConfigConstant, ConfigValue } from "../syntax/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
+import { LEVEL, levelOf } from "./level.ts";
 import type { Modules } from "./modules.ts";
 import { counted } from "./resolve.ts";
 import type { DefinitionMeaning, Scope } from "./scope.ts";
@@ -50,6 +52,12 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
       place,
       `the constant ${name} has no value; add CONSTANT ${name} = ... to the configuration`,
     );
+  for (const { name, place, parameters, body } of modules.constants)
+    if (parameters.length === 0 && levelOf(body) > LEVEL.constant)
+      throw misconfigured(
+        place,
+        `the constant ${name} is replaced by a definition that depends on a variable`,
+      );
 }
 
 /** Finds `Name` or `M!Name`. */

@@ -69,7 +69,10 @@ export class Modules {
     if (known !== undefined && !this.files.has(name)) return known;
     const module = LIBRARY.get(name);
     if (module === undefined)
-      throw wrong(place, `the module ${name} is not found; put ${name}.tla beside the specification`);
+      throw wrong(
+        place,
+        `the module ${name} is not found; put ${name}.tla beside the specification, or name its directory with --library`,
+      );
     const scope = new Scope();
     for (const base of module.extended ?? [])
       for (const [one, meaning] of this.library({ name: base, place }).exported) {
@@ -101,6 +104,7 @@ class Instance implements Surroundings {
   readonly #all: Modules;
   /** Returns what stands for a constant or variable. Null for the root. */
   readonly #substitute: ((declared: Declared) => Term) | null;
+  readonly #declared = new Map<string, Meaning>();
   readonly #scopes = new Map<ModuleSyntax, Scope>();
   /** The variables outside that stand for one of this instance. */
   readonly #taken = new Set<Variable>();
@@ -146,10 +150,18 @@ class Instance implements Surroundings {
     for (const unit of units)
       switch (unit.kind) {
         case "constants":
-          for (const one of unit.names) scope.add(one, this.#constant(one));
+          for (const one of unit.names)
+            scope.add(
+              one,
+              this.#once(one, () => this.#constant(one)),
+            );
           break;
         case "variables":
-          for (const one of unit.names) scope.add(one, { kind: "variable", term: this.#variable(one) });
+          for (const one of unit.names)
+            scope.add(
+              one,
+              this.#once(one, () => ({ kind: "variable", term: this.#variable(one) })),
+            );
           break;
         case "recursive":
           for (const one of unit.names) {
@@ -182,6 +194,12 @@ class Instance implements Surroundings {
     const alias = { ...definition, parameters: all };
     append(this.#all.aliases, definition, alias);
     return alias;
+  }
+
+  /** As in TLC, modules that are extended together and declare the same name mean the same. */
+  #once({ name }: Declared, declare: () => Meaning): Meaning {
+    if (!this.#declared.has(name)) this.#declared.set(name, declare());
+    return this.#declared.get(name)!;
   }
 
   #constant(declared: Declared): Meaning {

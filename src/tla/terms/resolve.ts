@@ -1,5 +1,7 @@
 /** Turns expressions into terms: finds what each name means, and checks the number and arity of arguments. */
+
 import type { Place } from "../errors.ts";
+import { SETTINGS } from "../library/tlc.ts";
 import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
@@ -85,7 +87,12 @@ export class Resolver {
         return { ...expression, remedy: "" };
       case "name": {
         const { arities, call } = this.#callee(expression, scope);
-        return call(this.#arguments(expression.parts.at(-1)!, arities, scope));
+        const last = expression.parts.at(-1)!;
+        const setting =
+          last.name === "TLCGet" && last.args[0]?.kind === "string" && SETTINGS.get(last.args[0].text);
+        return setting
+          ? literal(this.#around.names.string(setting), place)
+          : call(this.#arguments(last, arities, scope));
       }
       case "form":
         if (expression.operator === "record" || expression.operator === "records")

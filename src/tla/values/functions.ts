@@ -1,9 +1,12 @@
 /** The operators on functions, which tuples, sequences and records are too. */
+
+import { noteOrderRead } from "../../spec/order-reads.ts";
 import { fail } from "../errors.ts";
-import { expected, force, LazyFunction, type Result } from "./lazy.ts";
+import { codeOf } from "./code.ts";
+import { expected, force, LazyFunction, noting, type Result } from "./lazy.ts";
 import { compare, search } from "./order.ts";
 import { Interval, isIn, isListable, members } from "./sets.ts";
-import { brief, textOf } from "./text.ts";
+import { brief } from "./text.ts";
 import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value.ts";
 
 /** Among up to so many keys a string or model value is found faster by identity than by order. */
@@ -118,6 +121,7 @@ const REMEMBERED_MAX = 2 ** 18;
 
 /** A function whose values are computed when they are asked for: it is recursive, or its domain may be large. */
 export class DefinedFunction extends LazyFunction {
+  readsOrder = false;
   readonly #domain: Result;
   readonly #rule: (key: Value) => Result;
   readonly #known = new Map<unknown, Result>();
@@ -126,7 +130,7 @@ export class DefinedFunction extends LazyFunction {
   constructor(set: Result, rule: (key: Value) => Result) {
     super();
     this.#domain = set;
-    this.#rule = rule;
+    this.#rule = (key) => noting(this, () => rule(key));
   }
 
   domain(): Result {
@@ -138,8 +142,9 @@ export class DefinedFunction extends LazyFunction {
   }
 
   at(key: Value): Result | undefined {
+    if (this.readsOrder) noteOrderRead();
     if (this.#written !== null) return lookUp(this.#written, key);
-    const name = typeof key !== "object" || key instanceof Atom ? key : textOf(key);
+    const name = typeof key !== "object" || key instanceof Atom ? key : codeOf(key);
     let value = this.#known.get(name);
     if (value === undefined && this.hasKey(key)) {
       value = this.#rule(key);
@@ -157,6 +162,7 @@ export class DefinedFunction extends LazyFunction {
   }
 
   force(): Mapping {
+    if (this.readsOrder) noteOrderRead();
     this.#written ??= tabulate(this.#domain, (key) =>
       this.#known.size === 0 ? this.#rule(key) : this.at(key)!,
     );

@@ -2,6 +2,7 @@
  * Sets and functions that are not written out: infinite or large ones, recursive ones, and variables of which only some
  * parts have been read. An expression may give one; a state, a set or a function never holds one.
  */
+import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
 import { fail } from "../errors.ts";
 import { compare, isUntyped } from "./order.ts";
 import { brief } from "./text.ts";
@@ -13,6 +14,11 @@ export abstract class Lazy {
   /** Returns the value written out. */
   abstract force(): Value;
 
+  /** Returns whether it equals another value; null if both have to be written out to know that. */
+  equals(_other: Lazy): boolean | null {
+    return null;
+  }
+
   /** Whether it stands for parts of a stored state, so that it means the same whenever it is forced. */
   get isView(): boolean {
     return false;
@@ -21,10 +27,15 @@ export abstract class Lazy {
 
 export abstract class LazySet extends Lazy {
   declare written: FiniteSet | null;
+  declare readsOrder: boolean;
+  /** Whether it is a constant, so that values may refer to it without keeping a state alive. */
+  declare isLasting: boolean;
 
   constructor() {
     super();
     this.written = null;
+    this.readsOrder = false;
+    this.isLasting = false;
   }
 
   abstract has(member: Result): boolean;
@@ -35,7 +46,8 @@ export abstract class LazySet extends Lazy {
   protected abstract list(): FiniteSet;
 
   force(): FiniteSet {
-    this.written ??= this.list();
+    if (this.readsOrder) noteOrderRead();
+    this.written ??= noting(this, () => this.list());
     return this.written;
   }
 
@@ -49,6 +61,11 @@ export abstract class LazySet extends Lazy {
    */
   sifted(_mayMatter: (known: Mapping) => boolean): Result {
     return this;
+  }
+
+  /** Returns `{x \in this : test(x)}` if that needs no listing; else null. `decide` is like `mayMatter`, with null for "it depends". */
+  selected(_decide: (known: Mapping) => boolean | null, _test: (member: Value) => boolean): Result | null {
+    return null;
   }
 
   /** Returns the same set with more or fewer members, if that needs no listing; else null. */
@@ -81,6 +98,20 @@ export abstract class LazyFunction extends Lazy {
   }
 }
 
+/**
+ * Computes a value for a cache, and marks the cache if that went through symmetric values in their order. The audit has to
+ * hear of it again whenever the cache is used.
+ */
+export function noting<T>(cache: { readsOrder: boolean }, compute: () => T): T {
+  const wasRead = takeOrderRead();
+  try {
+    return compute();
+  } finally {
+    if (takeOrderRead()) cache.readsOrder = true;
+    if (wasRead || cache.readsOrder) noteOrderRead();
+  }
+}
+
 export function force(result: Result): Value {
   return result instanceof Lazy ? result.force() : result;
 }
@@ -88,8 +119,10 @@ export function force(result: Result): Value {
 export function equals(a: Result, b: Result): boolean {
   if (a === b) return true;
   if (typeof a === "number" && typeof b === "number") return false;
-  if (a instanceof Lazy ? isUntyped(b) : b instanceof Lazy && isUntyped(a)) return false;
-  return compare(force(a), force(b)) === 0;
+  if (!(a instanceof Lazy))
+    return b instanceof Lazy ? !isUntyped(a) && compare(a, b.force()) === 0 : compare(a, b) === 0;
+  if (!(b instanceof Lazy)) return !isUntyped(b) && compare(a.force(), b) === 0;
+  return a.equals(b) ?? compare(a.force(), b.force()) === 0;
 }
 
 export function isSet(result: Result): result is FiniteSet | LazySet {

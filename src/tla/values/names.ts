@@ -1,13 +1,15 @@
 /**
  * The strings and model values of one specification. TLC orders them by when it first read their text, and CHOOSE takes the
- * first in that order. Strings that are computed come after all others, by their text: in TLC their order depends on the run.
+ * first in that order. Strings that are computed come after all others, by length and text: in TLC their order depends on the run.
  */
 import { textOf } from "./text.ts";
 import { Atom, type Value } from "./value.ts";
 
-const COMPUTED = 2 ** 29;
+/** The rank of all strings that are computed. */
+export const COMPUTED = 2 ** 29;
 
 export class Names {
+  readonly #texts: readonly string[];
   readonly #ranks = new Map<string, number>();
   readonly #strings = new Map<string, Atom>();
   readonly #modelValues = new Map<string, Atom>();
@@ -15,7 +17,12 @@ export class Names {
 
   /** `texts`: in the order in which TLC reads them. */
   constructor(texts: Iterable<string>) {
-    for (const text of texts) if (!this.#ranks.has(text)) this.#ranks.set(text, this.#ranks.size);
+    this.#texts = [...new Set(texts)];
+    for (const text of this.#texts) this.#ranks.set(text, this.#ranks.size);
+  }
+
+  textAt(rank: number): string {
+    return this.#texts[rank]!;
   }
 
   string(text: string): Atom {

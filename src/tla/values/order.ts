@@ -13,7 +13,7 @@ export function compare(a: Value, b: Value): number {
     if (typeof b === "number") return a - b;
   } else if (a instanceof Atom) {
     if (b instanceof Atom && a.isModelValue === b.isModelValue && a.type === b.type)
-      return a.rank - b.rank || (a.text < b.text ? -1 : 1);
+      return compareAtoms(a, b);
   } else if (a instanceof Mapping) {
     if (b instanceof Mapping)
       return (
@@ -28,6 +28,10 @@ export function compare(a: Value, b: Value): number {
   return compareUnlike(a, b);
 }
 
+function compareAtoms(a: Atom, b: Atom): number {
+  return a.rank - b.rank || a.text.length - b.text.length || (a.text < b.text ? -1 : 1);
+}
+
 function compareAll(some: readonly Value[], others: readonly Value[]): number {
   for (let at = 0; at < some.length; at++) {
     if (some[at] === others[at]) continue;
@@ -39,7 +43,7 @@ function compareAll(some: readonly Value[], others: readonly Value[]): number {
 
 function compareUnlike(a: Value, b: Value): number {
   if (!isUntyped(a) && !isUntyped(b)) fail(`cannot compare ${brief(a)} with ${brief(b)}`);
-  if (isModelValue(a) && isModelValue(b)) return a.rank - b.rank || (a.text < b.text ? -1 : 1);
+  if (isModelValue(a) && isModelValue(b)) return compareAtoms(a, b);
   return isModelValue(a) ? -1 : 1;
 }
 

@@ -1,8 +1,9 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
+import { noteOrderRead } from "../../spec/order-reads.ts";
 import { fail } from "../errors.ts";
-import { expected, force, isSet, LazySet, type Result } from "./lazy.ts";
+import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
-import { FiniteSet, type Value } from "./value.ts";
+import { Atom, FiniteSet, type Value } from "./value.ts";
 
 /** A larger set would fill the memory of a thread. */
 const LISTED_MAX = 10_000_000;
@@ -84,7 +85,10 @@ export function members(set: Result): readonly Value[] {
 }
 
 export function isIn(member: Result, set: Result): boolean {
-  if (set instanceof FiniteSet) return search(set.members, force(member)) >= 0;
+  if (set instanceof FiniteSet)
+    return (
+      (member instanceof Atom && set.members.includes(member)) || search(set.members, force(member)) >= 0
+    );
   return set instanceof LazySet ? set.has(member) : expected("a set", set);
 }
 
@@ -104,7 +108,17 @@ function isSmall(set: Result): boolean {
 }
 
 export function isSubset(some: Result, all: Result): boolean {
-  for (const member of members(some)) if (!isIn(member, all)) return false;
+  if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
+  // An invariant about types asks again and again about the same members, as a set changes by few.
+  if (all.readsOrder) noteOrderRead();
+  for (const member of members(some)) {
+    if (typeof member !== "object" || member instanceof Atom) {
+      if (!all.has(member)) return false;
+    } else if (member.within !== all) {
+      if (!noting(all, () => all.has(member))) return false;
+      if (all.isLasting) member.within = all;
+    }
+  }
   return true;
 }
 
@@ -118,6 +132,10 @@ function changed(set: Result, some: Result, areAdded: boolean): Result | null {
 }
 
 function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
+  if (b.length === 1) {
+    const at = search(a, b[0]!);
+    return new FiniteSet(at >= 0 ? a : a.toSpliced(~at, 0, b[0]!));
+  }
   const all: Value[] = [];
   let atA = 0;
   let atB = 0;
@@ -150,11 +168,12 @@ export function intersection(a: Result, b: Result): Result {
 }
 
 export function difference(a: Result, b: Result): Result {
-  return changed(a, asSet(b), false) ?? filter(a, (member) => !isIn(member, b));
+  const gone = a instanceof LazySet && a.isView && b instanceof LazySet && b.isView ? b.force() : asSet(b);
+  return changed(a, gone, false) ?? filter(a, (member) => !isIn(member, b));
 }
 
 export function filter(set: Result, test: (member: Value) => boolean): Result {
-  if (isSmall(set)) return new FiniteSet(members(set).filter(test));
+  if (isSmall(set) || (set instanceof LazySet && set.isView)) return new FiniteSet(members(set).filter(test));
   return new DescribedSet(
     (member) => isIn(member, set) && test(force(member)),
     isListable(asSet(set)) ? () => new FiniteSet(members(set).filter(test)) : "a subset of an infinite set",

@@ -2,7 +2,7 @@
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import { entriesOf, fromEntries } from "./functions.ts";
 import { areSame, compare, same, setOf } from "./order.ts";
-import { brief } from "./text.ts";
+import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
 
 type Permutation = ReadonlyMap<Atom, Atom>;
@@ -51,6 +51,12 @@ export class Symmetry {
   /** Returns the value under each of some renamings that generate all. */
   neighbours(value: Value): Value[] {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
+  }
+
+  /** Whether each renaming of each of the values is among them. */
+  preservesAll(values: readonly Value[]): boolean {
+    const texts = new Set(values.map(textOf));
+    return values.every((value) => this.neighbours(value).every((other) => texts.has(textOf(other))));
   }
 
   preserves(value: Value): boolean {

@@ -1,20 +1,12 @@
 /** Values in TLA+ notation, on one line. */
-import { Atom, FiniteSet, isString, type Mapping, type Value } from "./value.ts";
+import { Atom, FiniteSet, isString, type Value } from "./value.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = { "\n": "n", "\t": "t", "\r": "r", "\f": "f" };
 const BRIEF_LENGTH_MAX = 120;
 
 export function textOf(value: Value): string {
   if (typeof value !== "object") return value === true ? "TRUE" : value === false ? "FALSE" : String(value);
-  if (value instanceof Atom) {
-    value.written ??= value.isModelValue ? value.text : quoted(value.text);
-    return value.written;
-  }
-  value.text ??= composed(value);
-  return value.text;
-}
-
-function composed(value: FiniteSet | Mapping): string {
+  if (value instanceof Atom) return value.isModelValue ? value.text : quoted(value.text);
   if (value instanceof FiniteSet) return `{${value.members.map(textOf).join(", ")}}`;
   const { keys } = value;
   const texts = value.values.map(textOf);

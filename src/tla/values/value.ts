@@ -10,8 +10,8 @@ export class Atom {
   readonly isModelValue: boolean;
   /** Position in TLC's order. */
   readonly rank: number;
-  /** A cache of text.ts. */
-  written: string | undefined;
+  /** A cache of code.ts. */
+  code: string | undefined;
   /** The code of the letter that gives a model value its type, as in `a_1`; else 0. */
   readonly type: number;
   /** The number of the symmetry set that has this model value, or -1. */
@@ -28,12 +28,15 @@ export class Atom {
 export class FiniteSet {
   /** Sorted, each once. */
   declare readonly members: readonly Value[];
-  /** A cache of text.ts. */
-  declare text: string | undefined;
+  /** A cache of code.ts. */
+  declare code: string | undefined;
+  /** A cache of `isSubset`: a set that has this value. */
+  declare within: object | null;
 
   constructor(members: readonly Value[]) {
     this.members = members;
-    this.text = undefined;
+    this.code = undefined;
+    this.within = null;
   }
 }
 
@@ -42,13 +45,16 @@ export class Mapping {
   /** Sorted. Null exactly if the domain is 1..n for some n from 0: the function is a sequence. */
   declare readonly keys: readonly Value[] | null;
   declare readonly values: readonly Value[];
-  /** A cache of text.ts. */
-  declare text: string | undefined;
+  /** A cache of code.ts. */
+  declare code: string | undefined;
+  /** A cache of `isSubset`: a set that has this value. */
+  declare within: object | null;
 
   constructor(keys: readonly Value[] | null, values: readonly Value[]) {
     this.keys = keys;
     this.values = values;
-    this.text = undefined;
+    this.code = undefined;
+    this.within = null;
   }
 }
 

@@ -1,0 +1,59 @@
+/** The pieces of formulas with their code. A thread declares its model twice, and divides each formula once. */
+import type { Compiled, Solver } from "../compile/compiler.ts";
+import type { Cut } from "../cut/views.ts";
+import type { Program } from "../program.ts";
+import type { Term } from "../terms/term.ts";
+import { Estimates } from "./judge.ts";
+import { Divider, type Piece } from "./pieces.ts";
+import { ONE_ROW } from "./split.ts";
+import { surveyOf } from "./survey.ts";
+import type { TlaAction } from "./tla-model.ts";
+
+type Pieces<Code> = readonly (Piece & { readonly run: Code })[];
+
+const divisions = new WeakMap<Program, Map<string, Division>>();
+
+export class Division {
+  readonly #program: Program;
+  readonly #ofActions: Divider;
+  readonly #ofPredicates: Divider;
+  readonly #actions = new Map<TlaAction, Pieces<Solver>>();
+  readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
+
+  /** Each variable is whole in `cuts`, or has the shape of the survey. */
+  static of(program: Program, cuts: readonly Cut[], divides: boolean): Division {
+    const known = divisions.get(program) ?? new Map<string, Division>();
+    const key = [divides, ...cuts.map(({ kind }) => kind)].join();
+    const division = known.get(key) ?? new Division(program, cuts, divides);
+    divisions.set(program, known.set(key, division));
+    return division;
+  }
+
+  constructor(program: Program, cuts: readonly Cut[], divides: boolean) {
+    const estimates = divides ? new Estimates(program, cuts, surveyOf(program).sample) : null;
+    this.#program = program;
+    this.#ofActions = new Divider(program, cuts, estimates?.judge("action") ?? (() => false));
+    this.#ofPredicates = new Divider(program, cuts, estimates?.judge("predicate") ?? (() => false));
+  }
+
+  action(action: TlaAction): Pieces<Solver> {
+    const { term, parameters, rows } = action;
+    const pieces =
+      this.#actions.get(action) ??
+      this.#ofActions
+        .action(term, { locals: parameters.map(({ local }) => local), rows })
+        .map((piece) => ({ ...piece, run: this.#program.compiler.solver(piece.term, piece.locals, "next") }));
+    this.#actions.set(action, pieces);
+    return pieces;
+  }
+
+  predicate(term: Term): Pieces<Compiled<boolean>> {
+    const pieces =
+      this.#predicates.get(term) ??
+      this.#ofPredicates
+        .predicate(term, ONE_ROW)
+        .map((piece) => ({ ...piece, run: this.#program.compiler.predicate(piece.term, piece.locals) }));
+    this.#predicates.set(term, pieces);
+    return pieces;
+  }
+}

@@ -1,0 +1,64 @@
+/** States are counted as TLC counts them, whether variables are cut or not. */
+import { describe, expect, test } from "vitest";
+import type { Model } from "../../src/spec/model.ts";
+import { counters, MODELS, type TlaCase } from "./models.ts";
+import { errorOf, modelOf, recorded, resultOf } from "./support.ts";
+
+const { raw } = String;
+const RECORDED = recorded("models");
+
+test.each(Object.entries(MODELS))("as in TLC: %s", (name, one) => {
+  expect(resultOf(modelOf(one))).toBe(RECORDED[name]);
+  expect(resultOf(modelOf(one, false))).toBe(RECORDED[name]);
+});
+
+test.each(Object.keys(MODELS).filter((name) => /late$|messages|^keys/.test(name)))(
+  "variables are cut in: %s",
+  (name) => {
+    expect(modelOf(MODELS[name]!, false).locationCount).toBe(2);
+    expect(modelOf(MODELS[name]!).locationCount).toBeGreaterThan(3);
+  },
+);
+
+test.each([
+  [
+    raw`RECURSIVE Do(_, _) Do(A, k) == IF k = 0 THEN A ELSE Do(A, k - 1) Next == Do(Up, 2) /\ y' = y`,
+    "RECURSIVE operator",
+  ],
+  [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
+  [raw`Next == Up /\ y' = TLCGet("level")`, "TLCGet"],
+])("refused by name: %s", (text, construct) => {
+  expect(() => resultOf(modelOf(counters(text)))).toThrow(`${construct} is not supported`);
+});
+
+describe("symmetry", () => {
+  const picking = (next: string, alike = "Permutations(Node)"): TlaCase => ({
+    text: raw`CONSTANTS Node, a, b, c VARIABLE taken Init == taken = {} Alike == ${alike}
+Take(n) == taken' = taken \cup {n} Next == ${next}`,
+    config: "CONSTANTS Node = {a, b, c} a = a b = b c = c SYMMETRY Alike",
+  });
+
+  test.each([
+    raw`taken # Node /\ Take(CHOOSE n \in Node : n \notin taken)`,
+    raw`Take(CHOOSE n \in Node : TRUE)`,
+    "Take(a)",
+    raw`\E n \in {a, b} : Take(n)`,
+    raw`\E S \in {T \in SUBSET Node : a \in T \/ T = taken} : taken' = S`,
+    raw`taken' \in {T \in SUBSET Node : a \in T}`,
+    raw`LET f[k \in Nat] == IF k = 0 THEN a ELSE f[k - 1] IN Take(f[Cardinality(taken)])`,
+  ])("a step that tells symmetric values apart is refused: %s", (next) => {
+    expect(() => resultOf(modelOf(picking(next)))).toThrow("is not symmetric");
+  });
+
+  test("a CHOOSE whose result does not matter is accepted", () => {
+    const next = raw`\E n \in Node : (CHOOSE k \in Node \ {n} : TRUE) # n /\ Take(n)`;
+    expect(resultOf(modelOf(picking(next)))).toBe("13 generated, 4 distinct");
+  });
+
+  test("rotations alone are refused, and accepted with an exchange", () => {
+    const withAlike = (others: string): Model =>
+      modelOf(picking(raw`\E n \in Node : Take(n)`, `{a :> b @@ b :> c @@ c :> a${others}}`));
+    expect(errorOf(() => withAlike(""))).toContain("only some permutations");
+    expect(resultOf(withAlike(", a :> b @@ b :> a"))).toBe("13 generated, 4 distinct");
+  });
+});
