@@ -160,9 +160,9 @@ export function readValues(
   const last = states.length - 1;
   const { dialect } = stepper.model;
   const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
-  return (dialect === null ? reads : wholeParts(reads).filter(isShown))
+  const values = (dialect === null ? reads : wholeParts(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
-    .map(({ side, location, field }) => {
+    .map(({ side, location, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
       const value = valueAt(states[at]!, location, field);
@@ -177,6 +177,11 @@ export function readValues(
         writtenAt,
       };
     });
+  if (dialect === null) return values;
+  // Several parts may hold one value, which the last writer of any of them has written.
+  const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
+  const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
+  return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
 }
 
 /** Returns a read of each part of which something was read. */

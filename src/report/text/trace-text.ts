@@ -24,6 +24,7 @@ import { inNotation, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import type { Paint } from "./style.ts";
+import { conjunctRows, narrowRow } from "./tla-rows.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -50,7 +51,7 @@ const VALUE_MAX = 10_000;
 /** Names and their values. Of what is endless, the beginning. */
 function valueRows(rows: readonly (readonly string[])[], indent: string, width: number): string[] {
   const lines = columns(
-    rows.slice(0, ROWS_MAX).map((row) => row.map(cutShort)),
+    rows.slice(0, ROWS_MAX).map((row) => (notation() === undefined ? row : narrowRow(row)).map(cutShort)),
     indent,
     width,
   );
@@ -246,12 +247,12 @@ function optional(value: Itf | undefined): string {
  * mailboxes and channels that hold something; what is left of all budgets in one line.
  */
 export function stateLines(state: ItfState, run: TracedModel, width: number, indent = INDENT): string[] {
+  if (notation() !== undefined) return valueRows(conjunctRows(state, width - indent.length), indent, width);
   const rows: string[][] = [];
   const budgets: string[] = [];
   for (const [name, value] of Object.entries(state)) {
     const owned = mapEntries(value);
-    if (notation() !== undefined) rows.push([`/\\ ${name}`, `= ${format(value)}`]);
-    else if (run.budgets.includes(name)) budgets.push(`${name}: ${format(value)}`);
+    if (run.budgets.includes(name)) budgets.push(`${name}: ${format(value)}`);
     else if (run.networks.includes(name) && owned !== null) {
       const busy = owned.filter(([, part]) => !isEmpty(part));
       rows.push(...(busy.length === 0 ? [[name, "(empty)"]] : groupedByValue(name, busy)));

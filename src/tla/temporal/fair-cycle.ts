@@ -6,10 +6,11 @@
  * looked at. Where that <>[]p is one of several alternatives, the others are tried as well.
  */
 import type { EndlessPath, StateGraph } from "../../spec/dialect.ts";
+import { IntList } from "../../spec/int-list.ts";
 import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import { type Product, productOf } from "./product.ts";
-import { Tableau } from "./tableau.ts";
+import { isPromise, Tableau } from "./tableau.ts";
 import type { Truths } from "./truths.ts";
 
 export type Lasso = Pick<EndlessPath, "start" | "steps" | "loopTo">;
@@ -62,14 +63,16 @@ class CycleSearch {
     this.#duties = duties.map((all) => ({
       condition: and(all.filter(isLimit)),
       promises: all
-        .filter((duty) => duty.op === "eventually" && !isLimit(duty))
+        .filter(isPromise)
         .map((duty) => (_: number, edge: number) => !moves[move[edge]!]!.postponed.includes(duty)),
     }));
   }
 
   find(): Lasso | null {
-    const { state, parent, reachedBy, step } = this.#product;
-    this.#split({ nodes: state.map((_, node) => node), passes: () => true }, []);
+    const { state, parent, reachedBy, step, first } = this.#product;
+    const nodes = new IntList();
+    for (let node = 0; node < state.length; node++) if (first[node] !== first[node + 1]) nodes.push(node);
+    this.#split({ nodes: nodes.toArray(), passes: () => true }, []);
     const best = this.#best;
     if (best === null) return null;
     const way: number[] = [];
@@ -101,8 +104,11 @@ class CycleSearch {
       this.#best = { ...region, goals: [passes, ...promises, ...visits.map((one) => this.#testOf(one))] };
       return;
     }
-    const tests = [passes, ...(forced.length > 0 ? forced : [choice]).map((one) => this.#testOf(one))];
-    this.#split({ nodes, passes: (node, edge) => tests.every((test) => test(node, edge)) }, givenUp);
+    const stays = (forced.length > 0 ? forced : [choice]).reduce((others: EdgeTest, one): EdgeTest => {
+      const test = this.#testOf(one);
+      return (node, edge) => others(node, edge) && test(node, edge);
+    }, passes);
+    this.#split({ nodes, passes: stays }, givenUp);
     if (forced.length === 0) this.#judge(region, [...givenUp, choice]);
   }
 

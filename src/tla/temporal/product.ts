@@ -14,7 +14,7 @@ export interface Product {
   /** By node: the node and the step by which it was first reached; -1 for an initial one. */
   readonly parent: Int32Array;
   readonly reachedBy: Int32Array;
-  /** The edges of node n are those from `first[n]` to before `first[n + 1]`. */
+  /** The edges of node n are those from `first[n]` to before `first[n + 1]`. A node that no accepted run returns to has none. */
   readonly first: Int32Array;
   /** By edge. */
   readonly to: Int32Array;
@@ -28,6 +28,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): 
   /** By state of the tableau and of the graph: the node plus 1. */
   const numbers: Int32Array[] = [];
   const guards: Truth[] = [];
+  const isPassing: boolean[] = [];
   const allows = (move: number, state: number, step: number): boolean => {
     guards[move] ??= truths.of(tableau.moves[move]!.guard);
     return guards[move](state, step);
@@ -51,13 +52,18 @@ export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): 
     graph.heed();
     first.push(targets.length);
     const state = states.items[node]!;
-    const possible = tableau.movesFrom(duties.items[node]!);
-    for (let step = graph.first[state]!; step < graph.first[state + 1]!; step++) {
-      const target = graph.standsFor[graph.made[step]!]!;
-      if (target < 0) continue;
-      for (const move of possible) {
-        if (!allows(move, state, step)) continue;
-        targets.push(nodeOf(target, tableau.moves[move]!.to, node, step));
+    const duty = duties.items[node]!;
+    isPassing[duty] ??= tableau.isPassing(duty);
+    const [stutter, end] = [graph.first[state]!, graph.first[state + 1]!];
+    for (const move of tableau.movesFrom(duty)) {
+      const { to, isOfState } = tableau.moves[move]!;
+      if (isOfState && !allows(move, state, stutter)) continue;
+      for (let step = stutter; step < end; step++) {
+        const made = graph.standsFor[graph.made[step]!]!;
+        if (made < 0 || !(isOfState || allows(move, state, step))) continue;
+        const target = nodeOf(made, to, node, step);
+        if (isPassing[duty]) continue;
+        targets.push(target);
         steps.push(step);
         moves.push(move);
       }

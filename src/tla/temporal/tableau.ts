@@ -13,6 +13,8 @@ export class TooLarge extends Error {}
 export interface Move {
   /** Must be true of the step. */
   readonly guard: Formula;
+  /** Whether the guard speaks only of the state before the step. */
+  readonly isOfState: boolean;
   readonly to: number;
   /** Formulas <>F of which the move leaves F for later. No run may do so for ever. */
   readonly postponed: readonly Formula[];
@@ -26,6 +28,15 @@ interface Way {
   readonly next: Formula[];
 }
 
+/** Whether a duty is a <>F that the moves must fulfil. */
+export function isPromise(duty: Formula): boolean {
+  return duty.op === "eventually" && !isLimit(duty);
+}
+
+function isOfState(formula: Formula): boolean {
+  return "of" in formula ? formula.of.every(isOfState) : formula.op === "atom" && !formula.atom.isStep;
+}
+
 export class Tableau {
   /** By state; the first is the initial one. */
   readonly duties: (readonly Formula[])[] = [];
@@ -34,8 +45,22 @@ export class Tableau {
   readonly #states = new Map<string, number>();
   readonly #numbers = new Map<Formula, number>();
 
+  /** The formulas under a [], which can become duties again and again. */
+  readonly #recurring = new Set<Formula>();
+
   constructor(formula: Formula) {
+    const visit = (one: Formula, recurs: boolean): void => {
+      if (recurs) this.#recurring.add(one);
+      if ("body" in one) visit(one.body, recurs || one.op === "always");
+      if ("of" in one) for (const part of one.of) visit(part, recurs);
+    };
+    visit(formula, false);
     this.#stateOf(formula.op === "and" ? formula.of : [formula]);
+  }
+
+  /** Whether every accepted run leaves a state for good: it has a <>F to fulfil that does not come back. */
+  isPassing(state: number): boolean {
+    return this.duties[state]!.some((duty) => isPromise(duty) && !this.#recurring.has(duty));
   }
 
   /** Returns positions in `moves`. Throws TooLarge. */
@@ -82,8 +107,15 @@ export class Tableau {
         }
       }
       if (this.moves.length === MOVES_MAX) throw new TooLarge();
-      const postponed = next.filter((one) => one.op === "eventually" && !isLimit(one));
-      found.push(this.moves.push({ guard: and(now), to: this.#stateOf(next), postponed }) - 1);
+      const postponed = next.filter(isPromise);
+      found.push(
+        this.moves.push({
+          guard: and(now),
+          isOfState: now.every(isOfState),
+          to: this.#stateOf(next),
+          postponed,
+        }) - 1,
+      );
     }
     return found;
   }

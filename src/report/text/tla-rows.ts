@@ -1,0 +1,46 @@
+/** States and changes of a spec in TLA+ as rows of a trace. Its variables are often large, and have records as keys. */
+import type { Itf, ItfState } from "../../walk/trace.ts";
+import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.ts";
+
+/** A longer path does not stand in the first column. */
+const PATH_MAX = 36;
+
+/** Returns a state as a conjunction. A value that does not fit the width has a row for each member. */
+export function conjunctRows(state: ItfState, width: number): string[][] {
+  const room = width - Math.max(...Object.keys(state).map(({ length }) => length)) - "/\\   = ".length;
+  return Object.entries(state).flatMap(([name, value]) => {
+    const whole = format(value);
+    const lines = whole.length <= room ? [] : linesOf(value);
+    // Short members are easier to read in a row.
+    const [first, ...others] = lines.length > 1 && whole.length > 16 * lines.length ? lines : [whole];
+    return [[`/\\ ${name}`, `= ${first}`], ...others.map((line) => ["", line])];
+  });
+}
+
+function linesOf(value: Itf): string[] {
+  const within = (open: string, items: readonly string[] | undefined, between: string, close: string) =>
+    items?.map((item, at) => (at === 0 ? open : "") + item + (at === items.length - 1 ? close : between));
+  return (
+    within(
+      "(",
+      mapEntries(value)?.map(([key, item]) => `${format(key)} :> ${format(item)}`),
+      " @@",
+      ")",
+    ) ??
+    within("{", setMembers(value)?.map(format), ",", "}") ??
+    within("<<", listItems(value)?.map(format), ",", ">>") ??
+    within(
+      "[",
+      Object.entries(recordFields(value) ?? {}).map(([field, item]) => `${field} |-> ${format(item)}`),
+      ",",
+      "]",
+    )!
+  );
+}
+
+/** Moves the keys of a long path to the second column, where lines are broken. */
+export function narrowRow(row: readonly string[]): readonly string[] {
+  const [path = "", text = ""] = row;
+  const at = path.indexOf("[");
+  return path.length <= PATH_MAX || at < 0 ? row : [path.slice(0, at), `${path.slice(at)}  ${text}`];
+}
