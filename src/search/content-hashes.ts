@@ -29,11 +29,12 @@ export class ContentHashes {
     return this.#of(state) >>> 0;
   }
 
-  /** Returns the first stored state from `first` on whose hash is below `limit`; `end` if there is none before that. */
-  nextBelow(limit: number, first: number, end: number): number {
-    let state = first;
-    while (state < end && (!this.#table.has(state) || this.#of(state) >>> 0 >= limit)) state++;
-    return state;
+  /** Returns the stored states from `first` to before `end` whose hashes are below `limit`. */
+  below(limit: number, first: number, end: number): number[] {
+    const found: number[] = [];
+    for (let state = first; state < end; state++)
+      if (this.#table.has(state) && this.#of(state) >>> 0 < limit) found.push(state);
+    return found;
   }
 
   #of(state: number): number {

@@ -97,8 +97,8 @@ export class Stepper {
   readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
 
   /**
-   * `isPlain`: for the second opinion. The model is the spec's second copy, no read is watched, and nothing is made ready for a
-   * trace. `keepsIgnored`: ignored messages stay under way.
+   * `isPlain`: for the second opinion. The model is the spec's second copy, no read is watched, and successors are not made
+   * canonical or ready for a trace. `keepsIgnored`: ignored messages stay under way.
    */
   constructor(
     model: Model,
@@ -336,7 +336,10 @@ export class Stepper {
       const { location } = operation;
       const part = this.applied(made[location], operation);
       if (!(part instanceof Disabled))
-        made[location] = refused && this.#isPlain ? part : this.#stored(part, operation, `action ${action}`);
+        made[location] =
+          this.#isPlain && this.model.givenSteps.length === 0
+            ? part
+            : this.#stored(part, operation, `action ${action}`);
       else if (part.budget === null) return { parts: null, ignored: [], cut: false };
       else refused = true;
     }

@@ -32,6 +32,15 @@ const STORED_PER_CHOSEN = 50_000;
 /** One property in so many is asked of a chosen state, at random: what the actions do there is tested on more states by it. */
 const PROPERTIES_PER_ASKED = 4;
 
+/**
+ * To choose by content, all states of a level are hashed. Of levels wider than this, one in LEVELS_PER_HASHED is; in the
+ * others each chosen state is a successor of one that was chosen in the level before.
+ */
+const HASHED_WIDTH_MAX = 20_000;
+const LEVELS_PER_HASHED = 6;
+
+const VALUE_BYTES_MAX = 2 ** 20;
+
 /** Steps that are made from each chosen state. */
 const STEPS_MAX = 2;
 
@@ -52,8 +61,9 @@ export interface Looked {
 export class SecondOpinion {
   readonly #engine: Engine;
   readonly #stepper: Stepper;
-  /** By kind: values of parts, decoded for the copy of the model. */
-  readonly #values: Map<number, unknown>[];
+  /** Values of parts, decoded for the copy of the model, and the bytes of their encodings. */
+  readonly #values = new Map<number | string, unknown>();
+  #valueBytes = 0;
   readonly #deadlock: boolean;
   /** Whether all states are stored, and not only those of the first levels. */
   readonly #isComplete: boolean;
@@ -81,7 +91,6 @@ export class SecondOpinion {
   ) {
     this.#engine = engine;
     this.#stepper = new Stepper(copy, { isPlain: true });
-    this.#values = engine.model.kinds.map(() => new Map());
     this.#deadlock = deadlock;
     this.#isComplete = isComplete;
     this.#mustEnd = mustEnd;
@@ -126,20 +135,26 @@ export class SecondOpinion {
     const { table } = this.#engine.space;
     const hashes = new ContentHashes(this.#engine);
     const ids = new Int32Array(this.#engine.model.locationCount);
+    let following: number[] = [];
     for (let depth = 0; depth < levelCount; depth++) {
       const stepsMax = this.#isComplete ? STEPS_MAX : Math.min(STEPS_MAX, levelCount - 1 - depth);
       if (stepsMax === 0) break;
+      const width = widths[depth]!;
       const end = depth + 1 < levelCount ? levels[2 * (depth + 1)]! : table.roots.idCount;
-      const chosenBelow = (share / Math.max(share, widths[depth]!)) * 2 ** 32;
-      for (let state = levels[2 * depth]!; state < end; state++) {
-        state = hashes.nextBelow(chosenBelow, state, end);
-        if (state === end) break;
+      const isHashed = width <= HASHED_WIDTH_MAX || depth % LEVELS_PER_HASHED === 0 || following.length === 0;
+      const chosen = isHashed
+        ? hashes.below((share / Math.max(share, width)) * 2 ** 32, levels[2 * depth]!, end)
+        : new Set(following);
+      following = [];
+      for (const state of chosen) {
         if (this.#mustEnd()) return null;
         this.#states++;
         table.load(state, ids);
         this.#random = hashes.of(state);
-        const disagreement = this.#walk(ids, stepsMax);
-        if (disagreement !== null) return disagreement;
+        const successors = this.#walk(ids, stepsMax);
+        if ("what" in successors) return successors;
+        const deeper = successors.filter((next) => next >= end);
+        if (deeper.length > 0) following.push(deeper[this.#below(deeper.length)]!);
       }
     }
     return null;
@@ -159,29 +174,33 @@ export class SecondOpinion {
     return (this.#random >>> 0) % count;
   }
 
-  /** Makes some steps from a stored state under other names. */
-  #walk(stored: Int32Array, stepsMax: number): Disagreement | null {
+  /** Makes some steps from a stored state under other names. Returns the stored states one step away, or a disagreement. */
+  #walk(stored: Int32Array, stepsMax: number): number[] | Disagreement {
     const { parts, space } = this.#engine;
     const renaming = parts.names.permutationOf(this.#below(parts.names.order));
     let ids = space.canonicalizer.permute(stored, renaming);
-    let from: Parts = this.#valuesOf(ids);
+    let successors: number[] = [];
     for (let step = 0; step < stepsMax; step++) {
+      this.#makeRoom();
+      const from = this.#valuesOf(ids);
       const seen = this.#expand(from, ids);
       if ("what" in seen) return seen;
       const inside = seen.filter(({ isInside }) => isInside);
-      if (inside.length === 0) return null;
+      if (inside.length === 0) break;
+      if (step === 0) successors = inside.map(({ state }) => state);
       const next = inside[this.#below(inside.length)]!;
       const broken = this.#brokenBy(next, from, ids);
       if (broken !== null) return broken;
-      [from, ids] = [next.successor.parts, next.ids];
+      ids = next.ids;
     }
-    return null;
+    return successors;
   }
 
   /** Returns a disagreement if a step breaks a step property and that was not reported. */
   #brokenBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
-    const reached = { ...next.successor, parts: this.#settled(next.successor.parts, next.ids) };
-    const failed = this.#stepper.violatedSteps(this.#settled(from, ids), reached, this.#isAsked);
+    if (!this.#stepper.model.properties.some(({ kind }) => kind === "step")) return null;
+    const reached = { ...next.successor, parts: this.#stored(next.ids) };
+    const failed = this.#stepper.violatedSteps(this.#stored(ids), reached, this.#isAsked);
     const wrong = this.#unreported(failed, "step");
     if (wrong === null) return null;
     return {
@@ -196,7 +215,7 @@ export class SecondOpinion {
    */
   #expand(from: Parts, ids: Int32Array): Reached[] | Disagreement {
     const stepper = this.#stepper;
-    const settled = this.#settled(from, ids);
+    const settled = this.#stored(ids);
     const failed = this.#unreported(stepper.violatedInvariants(settled, this.#isAsked), "invariant");
     if (failed !== null) return { what: `${failed} fails in a state, ${UNREPORTED}`, ...this.#at(from, ids) };
     const goal = stepper
@@ -222,7 +241,7 @@ export class SecondOpinion {
     const reached: Reached[] = [];
     for (const successor of this.#withFaultsOf(settled, from, successors)) {
       const next = this.#idsOf(successor.parts, from, ids);
-      const isInside = stepper.isInside(this.#settled(successor.parts, next));
+      const isInside = this.#isInside(next);
       const state = isInside ? this.#find(next) : -1;
       if (isInside && state < 0)
         return {
@@ -258,16 +277,12 @@ export class SecondOpinion {
 
   /** Searches all states from the initial ones. Gives up if they are many under all names and with ignored messages. */
   #searchWhole(distinct: number): Disagreement | "given up" | null {
-    const isInside = (ids: Int32Array): boolean => {
-      const values = this.#valuesOf(ids);
-      return this.#stepper.isInside(this.#settled(values, ids));
-    };
     this.#asksAll = true;
     // The steps of m.startAfter are named as in a trace, which has no ignored messages.
     const { model } = this.#stepper;
     const starting = new Stepper(model, { isPlain: true, keepsIgnored: model.givenSteps.length === 0 });
     const begun = starting.initialStates().map((from) => this.#idsOf(from, [], null));
-    const left = begun.filter(isInside);
+    const left = begun.filter((ids) => this.#isInside(ids));
     const seen = new Set(left.map((ids) => ids.join()));
     const stored = new Set(left.map((ids) => this.#find(ids)));
     for (const ids of left) {
@@ -276,6 +291,7 @@ export class SecondOpinion {
         return "given up";
       }
       if (this.#mustEnd()) return null;
+      this.#makeRoom();
       const from = this.#valuesOf(ids);
       const reached = this.#expand(from, ids);
       if ("what" in reached) return reached;
@@ -300,18 +316,26 @@ export class SecondOpinion {
 
   /** Returns the values of parts for the copy of the model, which has its own id objects. */
   #valuesOf(ids: Int32Array): Parts {
-    // Values may be large, so only those of one state and its successors are kept: they are needed together.
-    for (const values of this.#values) values.clear();
     return Array.from({ length: this.#stepper.model.locationCount }, (_, at) => this.#valueAt(ids, at));
   }
 
   #valueAt(ids: Int32Array, location: number): unknown {
     const { parts, values } = this.#engine;
-    const known = this.#values[parts.kindAt[location]!]!;
-    const id = ids[location]!;
-    if (!known.has(id) || values.isSplitAt(location))
-      known.set(id, this.#stepper.codec.decode(values.bytesAt(ids, location)));
-    return known.get(id);
+    const kind = parts.kindAt[location]!;
+    const key = values.isSplitAt(location) ? `${kind} ${ids.join()}` : ids[location]! * ids.length + kind;
+    if (!this.#values.has(key)) {
+      const bytes = values.bytesAt(ids, location);
+      this.#valueBytes += bytes.length;
+      this.#values.set(key, this.#stepper.codec.decode(bytes));
+    }
+    return this.#values.get(key);
+  }
+
+  /** Forgets decoded values if they are many. Equal parts of a state and its successors are to be one object. */
+  #makeRoom(): void {
+    if (this.#valueBytes < VALUE_BYTES_MAX) return;
+    this.#values.clear();
+    this.#valueBytes = 0;
   }
 
   /** Returns the ids of parts. A part that the step did not change keeps its id. */
@@ -319,18 +343,22 @@ export class SecondOpinion {
     const { model, parts, values } = this.#engine;
     const ids = known?.slice() ?? new Int32Array(model.locationCount);
     after.forEach((value, at) => {
-      if (known === null || value !== before[at])
-        values.put(ids, at, parts.codec.decode(this.#stepper.codec.encode(value)));
+      if (known !== null && value === before[at]) return;
+      // Buckets and keys are found by the id objects of the search's own model.
+      values.put(ids, at, values.isSplitAt(at) ? parts.codec.decode(parts.codec.encode(value)) : value);
     });
     return ids;
   }
 
   /** Returns the state without ignored messages, as the search stores it. Properties are evaluated in it. */
-  #settled(values: Parts, ids: Int32Array): Parts {
-    if (this.#engine.model.ignores.length === 0) return values;
+  #stored(ids: Int32Array): Parts {
     const settled = ids.slice();
     this.#engine.ignored.settle(settled);
-    return values.map((value, at) => (settled[at] === ids[at] ? value : this.#valueAt(settled, at)));
+    return this.#valuesOf(settled);
+  }
+
+  #isInside(ids: Int32Array): boolean {
+    return this.#stepper.model.constraints.length === 0 || this.#stepper.isInside(this.#stored(ids));
   }
 
   /** Returns the stored state that represents this one, or -1. */
