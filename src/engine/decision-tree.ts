@@ -91,8 +91,8 @@ export class DecisionTree {
 
   /** Returns what is at a node. */
   at(node: number): number {
-    // Pairs with the writes in `put` and `#cut`: what the word leads to was written before it.
-    return Atomics.load(this.words, node);
+    // A plain load suffices: `put` and `#cut` write the word after what it leads to, and that is read through the word.
+    return this.words[node]!;
   }
 
   /** Sets what is at a node, if it is not set yet. Returns what was there before, or 0. */
@@ -102,8 +102,7 @@ export class DecisionTree {
 
   /** Returns the node behind an edge, or 0. */
   next(node: number, number: number): number {
-    const found = this.#edges.find(node, number);
-    return found < 0 ? 0 : this.#edges.words[found]!;
+    return this.#edges.peek(node, number);
   }
 
   /** Returns the node behind an edge, and makes it if there is none. Returns 0 if there is no room for it. */

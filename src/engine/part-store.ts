@@ -25,6 +25,7 @@ import { looksFor, mistakenMessage } from "./equal-messages.ts";
 import { type ObservedParts, SHAPE } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import type { NameTable, Permutation } from "./permutation.ts";
+import { LINK_MASK, Ranking, VARIABLE_MASK } from "./ranking.ts";
 import { applied, storing } from "./run-spec.ts";
 import {
   fieldOfKey,
@@ -1436,18 +1437,19 @@ export class PartStore {
     const { nameCount } = this.names;
     // Summed apart and written once: another worker may be filling, or already reading, the same row.
     const sums = new Int32Array(nameCount);
+    const rules = stored.declared?.rules;
+    const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(location)) : null;
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step) {
       const from = this.rowsOf(stored.members, words[at]!, location);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < nameCount; name++)
         sums[name] = (sums[name]! + avalanche(arena[from + name]! ^ weight)) | 0;
+      ranking?.addField(this.namesOf(stored.members, words[at]!), arena, from);
     }
-    // Names are sorted by what nodes are first, and then by their messages: so the nodes of states that differ in messages
-    // alone stand in the same order, and what is remembered of them, or stored, is found again.
-    const rules = stored.declared?.rules;
-    const mask = rules === undefined ? -1 : rules === null ? ~0xffff : 0x7ff;
-    for (let name = 0; name < nameCount; name++) arena[rows + name] = sums[name]! & mask;
+    const mask = rules === undefined ? -1 : rules === null ? VARIABLE_MASK : LINK_MASK;
+    for (let name = 0; name < nameCount; name++)
+      arena[rows + name] = (sums[name]! & mask) + (ranking?.of(name) ?? 0);
   }
 
   /** The names that own a location, in role order; -1 for owners that are not permuted. */

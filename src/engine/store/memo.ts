@@ -1,7 +1,7 @@
 /**
  * A table from two words to a few words, shared by all workers: remembered results.
  *
- * Open addressing with linear probing in entries of `stride` words: the first key plus 1, the second key,
+ * Open addressing with linear probing in entries of `stride` words: the first key plus 1, the second key with its bits inverted,
  * the values. An entry is claimed by swapping its first word from 0 to BUSY, filled, and published by
  * storing the key; a reader that meets a busy entry treats it as absent and computes the result itself.
  * Everything here can be forgotten at a barrier: results are recomputed.
@@ -64,7 +64,22 @@ export class Memo {
       // Pairs with the store in `put`: the rest of the entry has been written.
       const found = Atomics.load(words, base);
       if (found === 0) return -1;
-      if (found === key && words[base + 1] === second) return base + 2;
+      if (found === key && words[base + 1] === ~second) return base + 2;
+    }
+  }
+
+  /**
+   * Returns the first value of an entry, or 0; for tables in which no value is 0. It reads without `Atomics`. Each word of
+   * an entry is 0 until it has its content, so an entry that another worker is writing counts as absent.
+   */
+  peek(first: number, second: number): number {
+    const { words, stride, mask } = this;
+    if (~second === 0) return words[this.find(first, second)] ?? 0;
+    for (let at = hashKeys(first, second) & mask; ; at = (at + 1) & mask) {
+      const base = at * stride;
+      const found = words[base];
+      if (found === 0) return 0;
+      if (found === first + 1 && words[base + 1] === ~second) return words[base + 2]!;
     }
   }
 
@@ -81,13 +96,13 @@ export class Memo {
     for (let at = hashKeys(first, second) & mask; ; at = (at + 1) & mask) {
       const base = at * stride;
       const found = Atomics.load(words, base);
-      if (found === first + 1 && words[base + 1] === second) return;
+      if (found === first + 1 && words[base + 1] === ~second) return;
       if (found !== 0) continue;
       if (Atomics.compareExchange(words, base, 0, BUSY) !== 0) {
         at = (at - 1) & mask;
         continue;
       }
-      words[base + 1] = second;
+      words[base + 1] = ~second;
       for (let n = 0; n < values.length; n++) words[base + 2 + n] = values[n]!;
       Atomics.store(words, base, first + 1);
       Atomics.add(header, HEADER.entries, 1);
@@ -112,7 +127,7 @@ export class Memo {
     for (let at = 0; at < old; at++) {
       const base = at * stride;
       if (kept[base]! <= 0) continue;
-      this.put(kept[base]! - 1, kept[base + 1]!, kept.subarray(base + 2, base + stride));
+      this.put(kept[base]! - 1, ~kept[base + 1]!, kept.subarray(base + 2, base + stride));
     }
   }
 }
