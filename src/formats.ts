@@ -27,5 +27,6 @@ export const FORMATS = {
  * 1: the releases 8f02618, 990d50c and 1ed564e, which did not write it down.
  * 2: see "Corrected verdicts" of 0.2.0 in CHANGELOG.md.
  * 3: a checkpoint of engine 2 may name another layout than its states have, or hold states that a move to disk had overwritten.
+ * 4: engine 3 chose other representatives, and its audit could miss a delivery that is not symmetric.
  */
-export const ENGINE = 3;
+export const ENGINE = 4;

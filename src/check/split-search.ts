@@ -1,13 +1,16 @@
 /**
  * A search that splits slow Sets and Maps. It begins on whole values, and anew when the workers want variables split. If
- * the split search meets what it cannot do, or a broken rule, the search on whole values decides, and the result says why.
+ * the split search meets what it cannot do, a broken rule or another second opinion, the search on whole values decides,
+ * and the result says why.
  */
 import { readFileSync, writeFileSync } from "node:fs";
+import { REMEMBERS_CALLS } from "../engine/module-text.ts";
 import type { Plans } from "../engine/split/plan.ts";
 import { lastStateFile, readManifest } from "../search/checkpoint-file.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
 import { SplitWanted } from "../search/slow-collections.ts";
+import { ownParts } from "./load/module-mistakes.ts";
 import type { CheckAsk } from "./prepare.ts";
 
 /** Variables are split when they have so many values in one level. To begin anew costs as much as to search these. */
@@ -38,15 +41,25 @@ async function searchBy(
 ): Promise<SearchResult> {
   const { file } = ((await spec.ask) as CheckAsk).bundle;
   const text = readFileSync(file, "utf8");
-  // The parser takes a while to load.
-  const reporting = (await import("./load/comparisons.ts")).reportingComparisons(text);
+  const reporting = await forSplitting(text);
   if (reporting === null) return search(spec, anew(options), hooks);
   writeFileSync(file, reporting);
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   writeFileSync(file, text);
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, anew(options), hooks);
-  if (found.failure?.kind !== "rule") return found;
+  if (found.failure?.kind !== "rule" && found.failure?.kind !== "internal") return found;
   return { ...(await search(spec, anew(options), hooks)), whyWhole: found.failure };
+}
+
+/** Returns a module that reports its comparisons, and says whether its functions remember calls; null if there is none. */
+async function forSplitting(text: string): Promise<string | null> {
+  // The parser takes a while to load.
+  const { reportingComparisons } = await import("./load/comparisons.ts");
+  const { hasMemory } = await import("./load/remembered-calls.ts");
+  const reporting = reportingComparisons(text);
+  return reporting !== null && hasMemory(text, ownParts(text))
+    ? `${reporting}\n// ${REMEMBERS_CALLS}`
+    : reporting;
 }
 
 function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {

@@ -38,6 +38,8 @@ export interface CheckGroup extends Remembered {
   readonly except: ReadonlySet<number> | null;
   /** The number of the last successor that has asked this group. */
   seen: number;
+  /** The bits of a state that it reads, or null; see search/recent-answers.ts. */
+  packed: Int32Array | null;
 }
 
 /** Groups that see the same fields at a location, and their checks as bits. */
@@ -51,6 +53,7 @@ interface Readers {
 type Member = CheckMember & { readonly reads: readonly number[] };
 
 export class CheckGroups {
+  all: CheckGroup[] = [];
   /** By location: the groups that read it. */
   readersAt: readonly (readonly Readers[])[] = [];
   readonly #checks: Checks;
@@ -94,10 +97,12 @@ export class CheckGroups {
     joinSmaller([...byReads.values()]);
     const old = this.#remembered;
     this.#remembered = new Map();
+    this.all = [];
     const readersAt = Array.from({ length: this.#checks.locationCount }, (): Readers[] => []);
     for (const joined of byReads.values()) {
       if (joined.length === 0) continue;
       const group = this.#groupOf(joined, old);
+      this.all.push(group);
       group.views.forEach((view, n) => {
         addReader(readersAt[group.locations[n]!]!, view, group);
       });
@@ -127,6 +132,7 @@ export class CheckGroups {
       bits,
       except: this.#isOfSteps && except.size > 0 ? except : null,
       seen: 0,
+      packed: null,
     };
   }
 

@@ -525,9 +525,10 @@ export class Checks {
     bound: Record<string, unknown>,
     before: Int32Array,
     after: Int32Array,
+    isReversed = false,
   ): { answer: CheckAnswer; reads: readonly Read[] } {
     const recorder = new Recorder();
-    const [from, to] = [this.#values.observed(before), this.#values.observed(after)];
+    const [from, to] = [this.#values.observed(before, isReversed), this.#values.observed(after, isReversed)];
     return { answer: ask(check.question, bound, from, to, recorder), reads: recorder.reads };
   }
 

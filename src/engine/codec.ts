@@ -126,6 +126,7 @@ export class Codec {
   #bytes = new Uint8Array(256);
   #length = 0;
   #nesting = 0;
+  #isWriting = false;
   #naming: Naming | null = null;
   readonly #double = new DataView(new ArrayBuffer(8));
 
@@ -140,10 +141,17 @@ export class Codec {
 
   /** Returns the canonical bytes of a value. Throws a ValueError with the path to what cannot be encoded. */
   encode(value: unknown, naming: Naming | null = null): Uint8Array {
+    // A view within the value is read while it is written, and may have a key encoded for that.
+    if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
     this.#length = 0;
     this.#nesting = 0;
     this.#naming = naming;
-    this.#write(value);
+    this.#isWriting = true;
+    try {
+      this.#write(value);
+    } finally {
+      this.#isWriting = false;
+    }
     return this.#bytes.slice(0, this.#length);
   }
 

@@ -151,7 +151,11 @@ export class RecordView implements ProxyHandler<object> {
       case "removeIn":
       case "mergeIn":
       case "mergeDeepIn":
-        return (path: Iterable<unknown>, ...given: unknown[]) => this.#changedByPath(name, [...path], given);
+        return (path: Iterable<unknown>, ...given: unknown[]) =>
+          // Immutable.js throws for a text in place of a path.
+          typeof path === "string"
+            ? sample.getIn(path as never)
+            : this.#changedByPath(name, [...path], given);
       default:
         return;
     }

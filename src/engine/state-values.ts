@@ -1,8 +1,11 @@
 /** Turns the ids of a state's parts into the values of the spec's variables and back, whether variables are split or not. */
-import { Map as ImmutableMap } from "immutable";
+import { Map as ImmutableMap, isImmutable } from "immutable";
+import type { ActionDefinition } from "../spec/definitions.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { Operation } from "../spec/state.ts";
+import { Unordered } from "../spec/unordered.ts";
+import { argumentsOf, isValueObject } from "../spec/value.ts";
 import { compareBytes } from "./codec.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "./observe.ts";
 import { CapacityError, type PartStore } from "./part-store.ts";
@@ -52,7 +55,12 @@ export class StateValues {
     return (location) => {
       const split = this.#splits.get(location);
       if (split === undefined) return reader.part(location);
-      if (!joined.has(location)) joined.set(location, split.joined(reader));
+      if (!joined.has(location)) {
+        const { codec } = this.#parts;
+        const value = split.joined(reader);
+        // The audit gets a value as a search on whole values would: equal parts are not one object there.
+        joined.set(location, isReversed ? codec.decode(codec.encode(value), true) : value);
+      }
       return joined.get(location);
     };
   }
@@ -95,6 +103,19 @@ export class StateValues {
       split.write(operation.operand, this.#readers.get(source) ?? null, writes);
       return writes;
     });
+  }
+
+  /** Returns the argument of a run without views, which cannot be read when the run is over. */
+  lasting({ computed, members }: ActionDefinition, argument: unknown): unknown {
+    if (!this.isSplit || computed.length === 0 || members !== undefined) return argument;
+    const { codec } = this.#parts;
+    const copy = (value: unknown): unknown => {
+      if (Array.isArray(value) && !(value instanceof Unordered)) return value.map(copy);
+      return isImmutable(value) || isValueObject(value) ? codec.decode(codec.encode(value)) : value;
+    };
+    const bound = argumentsOf(argument as Record<string, unknown>);
+    for (const { name } of computed) bound[name] = copy(bound[name]);
+    return bound;
   }
 
   /**
@@ -164,7 +185,6 @@ class StateReader implements PartReader {
     return this.#parts.member(this.#parts.kindAt[location]!, this.#ids[location]!, SIZE_POSITION);
   }
 
-  /** This encodes nothing: it may be called while the codec writes a view. */
   entries(locations: readonly number[]): Entry[] {
     const parts = this.#parts;
     const all = locations.flatMap((location) => {

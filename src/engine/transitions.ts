@@ -681,7 +681,7 @@ export class Transitions {
         },
       );
     });
-    return { steps, fault, argument };
+    return { steps, fault, argument: this.values.lasting(action, argument) };
   }
 
   /** Appends the effect of the outcome that stands in `record` from `at` on to the entry under construction. */

@@ -7,6 +7,7 @@ import type { Check, Checks } from "../engine/checks.ts";
 import type { Findings } from "../engine/findings.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 import { isTemporal, TEMPORAL_KINDS } from "../spec/definitions.ts";
+import { RecentAnswers } from "./recent-answers.ts";
 
 /** In place of an action: the question is about the state that a step leads to. */
 const OF_STATE = -1;
@@ -17,6 +18,7 @@ export class BatchChecks {
   readonly #findings: Findings;
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
+  readonly #recent: RecentAnswers;
   /** As bits: checks of single states, those of them that are in no group, and step properties. */
   #stateBits = 0;
   #otherBits = 0;
@@ -37,6 +39,7 @@ export class BatchChecks {
     this.#findings = findings;
     this.#stateGroups = new CheckGroups(checks, false);
     this.#stepGroups = new CheckGroups(checks, true);
+    this.#recent = new RecentAnswers(space);
     this.#key = new Int32Array(2 * checks.locationCount);
     this.#innerKey = new Int32Array(2 * checks.locationCount);
   }
@@ -51,6 +54,7 @@ export class BatchChecks {
     });
     this.#stateGroups.refresh();
     this.#stepGroups.refresh();
+    this.#recent.refresh(this.#stateGroups.all, this.#stepGroups.all);
     this.#otherBits = this.#checks.bitsOf("premise", ...TEMPORAL_KINDS);
     this.#stepBits = this.#checks.bitsOf("step");
     this.#stateBits = this.#checks.bitsOf("invariant", "reachable") | this.#stepBits | this.#otherBits;
@@ -128,7 +132,10 @@ export class BatchChecks {
             const group = reading[g]!;
             if (group.seen === round || (group.bits & concerned) === 0 || group.except?.has(action)) continue;
             group.seen = round;
+            const { packed } = group;
+            if (packed !== null && this.#recent.has(packed, k, action !== OF_STATE)) continue;
             if (!this.#isKnown(group, k, action, this.#key)) this.#askMembers(group, groups, k, action);
+            else if (packed !== null) this.#recent.confirm(packed);
           }
         }
       }

@@ -5,6 +5,7 @@
 import type { Engine } from "../engine/engine.ts";
 import { avalanche } from "../engine/part-store.ts";
 import { finenessOf, type Plan, type Plans, planFor, UNSPLIT } from "../engine/split/plan.ts";
+import { RuleError } from "../spec/errors.ts";
 import type { PartKind } from "../spec/part-kind.ts";
 
 /** A search that has stored more states does not begin anew. */
@@ -57,6 +58,17 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   if (finer.size === 0 || differingIn(level, [...finer.keys()].flatMap(globalParts), least).length < least)
     return null;
   return { ...values.plans, ...Object.fromEntries([...finer].map(([{ ordinal }, plan]) => [ordinal, plan])) };
+}
+
+/** Throws a RuleError if a search with split variables may have found something else than one on whole values. Serial. */
+export function expectSameAsWhole({ values, findings, model }: Engine, keepGoing: boolean): void {
+  values.expectDistinctKeys();
+  // On whole values an action that throws for one member has no successors for the others.
+  const thrown = findings
+    .violations()
+    .find(({ kind, action }) => kind === "action-error" && model.actions[action]!.members !== undefined);
+  if (keepGoing && thrown !== undefined)
+    throw new RuleError(`action ${thrown.name} throws, and the search goes on`, thrown.name);
 }
 
 /** Returns states of a level that differ in the parts of these kinds, until there are `enough`. */

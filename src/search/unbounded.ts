@@ -88,6 +88,10 @@ function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<
   return variables.map(({ greatest }) => greatest);
 }
 
+function countedIn({ name, isBucket }: PartKind): string {
+  return `${isBucket ? "members of" : "messages in"} ${name}`;
+}
+
 /** The greatest values of the quantities in a variable. */
 class Variable {
   readonly greatest = new Map<string, number>();
@@ -105,7 +109,7 @@ class Variable {
     this.#kind = kind;
     this.#decode = decode;
     // The message names the first quantity that grows, and for a network that is the number of messages.
-    if (kind.rules !== null) this.#put(`messages in ${kind.name}`, 0);
+    if (kind.rules !== null) this.#put(countedIn(kind), 0);
   }
 
   #put(what: string, value: number): void {
@@ -113,7 +117,7 @@ class Variable {
   }
 
   look(parts: ArrayLike<number>): void {
-    const { role, rules, name, firstLocation, locationCount } = this.#kind;
+    const { role, rules, firstLocation, locationCount } = this.#kind;
     if (role === "budget") return;
     let messages = 0;
     for (let at = firstLocation; at < firstLocation + locationCount; at++) {
@@ -121,14 +125,14 @@ class Variable {
       if (!this.#seen.has(part)) this.#seen.set(part, this.#measurePart(this.#decode(part)));
       messages += this.#seen.get(part)!;
     }
-    if (rules !== null) this.#put(`messages in ${name}`, messages);
+    if (rules !== null) this.#put(countedIn(this.#kind), messages);
   }
 
   /** Measures a part. Returns the number of messages in it. */
   #measurePart(part: unknown): number {
-    const { name, rules } = this.#kind;
+    const { name, rules, partOf, owners } = this.#kind;
     if (rules === null) {
-      this.#measure(name, part);
+      this.#measure(partOf !== null && owners.length > 0 ? `${name}[]` : name, part);
       return 0;
     }
     const link = part as Mailbox | Channel;

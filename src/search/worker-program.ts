@@ -61,7 +61,7 @@ import { Marking } from "./marking.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
-import { finerPlans, SplitWanted, STORED_MAX } from "./slow-collections.ts";
+import { expectSameAsWhole, finerPlans, SplitWanted, STORED_MAX } from "./slow-collections.ts";
 import { mute } from "./spec-console.ts";
 import { Nodes } from "./temporal/nodes.ts";
 import { TemporalSearch } from "./temporal/temporal-search.ts";
@@ -821,7 +821,7 @@ export class WorkerProgram {
   /** The audit has the last word before anything is told. */
   #endExploration(): void {
     const { control } = this.#memory;
-    this.#engine.values.expectDistinctKeys();
+    expectSameAsWhole(this.#engine, this.#options.keepGoing);
     control[CONTROL.explored] = 1;
     control[CONTROL.stoppedBy] = control[CONTROL.interrupt]!;
     control[CONTROL.interrupt] = STOP.none;

@@ -52,3 +52,22 @@ test("a split search goes on from its checkpoint", () => {
   expect(report).toMatch(/22,529 generated, 2,048 distinct.*Split sent:/);
   expect(report).not.toContain("anew");
 });
+
+test("a filter that counts its calls is given all members", () => {
+  const report = run(
+    specWith(`const out = m.cell("out", 0);
+    const ofSix = (s) => { let n = 0; return s.get(sent).filter(() => ++n > 0).filter(() => n === 6); };
+    m.action("Note", {}, { x: ofSix }, (s) => s.set(out, 1));
+    m.invariant("Never", (s) => s.get(out) === 0);`),
+  );
+  expect(report).toMatch(/VIOLATED.*Never.*Split sent:/);
+});
+
+test("a default value that update() gets back stays out of the Map", () => {
+  const report = run(
+    specWith(`const keeps = (all) => Set().toMap().update(1, all, (same) => same.delete(12)).has(1);
+    m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
+    "--no-audit",
+  );
+  expect(report).toMatch(/VIOLATED.*Kept.*equal to the default/);
+});

@@ -78,8 +78,8 @@ describe("without the audit, it finds", () => {
     ).toThrow(/^action Elect is not symmetric/);
   });
 
-  test("a function that singles out the last of interchangeable nodes", () => {
-    expect(
+  test("a function that singles out the first or the last of interchangeable nodes", () => {
+    const search = (end: "first" | "last") =>
       found((m) => {
         const nodes = m.scalarset("node", 2);
         const on = m.perNode("on", nodes, false);
@@ -87,11 +87,14 @@ describe("without the audit, it finds", () => {
         m.action("SwitchOn", { i: nodes }, (s, { i }) =>
           s.get(off) || nodes.some((j) => s.get(on, j)) ? undefined : s.set(on, i, true),
         );
-        m.action("SwitchOff", (s) => s.set(off, true).set(on, nodes.toSet().last()!, false));
+        m.action("SwitchOff", (s) => s.set(off, true).set(on, nodes.toSet()[end]()!, false));
         m.invariant("OffIsOff", (s) => !s.get(off) || nodes.every((i) => !s.get(on, i)));
         m.final("End", () => true);
-      }),
-    ).toThrow(/^action SwitchOff is not symmetric/);
+      });
+    // The representative hides the violation with one of the two, and shows it with the other.
+    expect(() => {
+      for (const end of ["first", "last"] as const) expect(search(end)().violations).not.toEqual([]);
+    }).toThrow(/^action SwitchOff is not symmetric/);
   });
 
   test("a message that is said to be ignored and is not", () => {

@@ -1,6 +1,7 @@
 import { List, Map, Set, Stack } from "immutable";
 import { describe, expect, test } from "vitest";
 import { splitModel } from "../../src/engine/split/split-model.ts";
+import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model.ts";
 import { value } from "../../src/spec/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
@@ -73,5 +74,86 @@ describe("a search with split variables", () => {
       BY_MEMBER,
     );
     expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/calls equal/);
+  });
+});
+
+describe("specs made to deceive it", () => {
+  const Server = Record({ term: 0 }, "Deceiving");
+  const BY_ID = { 0: { by: "id", set: 0 } } as const;
+  const alone = { secondOpinion: false, deadlock: false };
+
+  test.each([0, 1])(
+    "an action for the members of node %i alone is refused, though at first each node has one",
+    (at) => {
+      const model = modelOf((m) => {
+        const nodes = m.scalarset("nodes", 2);
+        const all = m.cell("all", nodes.map((to) => value({ to })).toSet());
+        const out = m.cell("out", 0);
+        m.action("Drop", { x: all }, (s, { x }) => s.update(all, (set) => set.delete(x)));
+        m.action("Note", { x: all }, (s, { x }) => x.to === nodes[at] && s.set(out, 1));
+      });
+      expect(() => explore(splitModel(model, BY_MEMBER), alone)).toThrow(/Note is not symmetric/);
+    },
+  );
+
+  test.each([0, 1])("so is a delivery to node %i alone", (at) => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("nodes", 2);
+      const net = m.network("net", nodes, { kind: "bag" });
+      const out = m.cell("out", 0);
+      m.initial((s) =>
+        s.send(
+          net,
+          nodes.map((to) => ({ to })),
+        ),
+      );
+      m.receive("Drop", net, (s) => s);
+      m.receive("Note", net, (s, { to }) => to === nodes[at] && s.set(out, 1), { keep: true });
+    });
+    expect(() => explore(model, alone)).toThrow(/Note is not symmetric/);
+  });
+
+  test("a property that takes the first match in a Map is refused", () => {
+    const model = modelOf((m) => {
+      const nodes = m.orderedIds("nodes", 2);
+      const servers = m.cell(
+        "servers",
+        nodes.toMap(() => Server()),
+      );
+      m.action("Raise", { i: nodes }, (s, { i }) => s.update(servers, (all) => all.setIn([i, "term"], 1)));
+      m.invariant(
+        "First",
+        (s) =>
+          s.get(servers).findKey(({ term }) => term === 1) !== nodes[1] ||
+          s.get(servers).get(nodes[0]!)!.term === 0,
+      );
+    });
+    expect(() => explore(splitModel(model, BY_ID), alone)).toThrow(/First gave different answers/);
+  });
+
+  test("a record of the Map as an argument is in the trace", () => {
+    const model = modelOf((m) => {
+      const servers = m.cell(
+        "servers",
+        m.orderedIds("nodes", 2).toMap(() => Server()),
+      );
+      const out = m.cell("out", 1);
+      m.action("Copy", {}, { x: (s) => s.get(servers).valueSeq() }, (s, { x }) => s.set(out, x.term));
+      m.invariant("Stays", (s) => s.get(out) === 1);
+    });
+    expect(found(explore(splitModel(model, BY_ID)))).toEqual(found(explore(model)));
+  });
+
+  test("a view within a view within a List is stored as its value", () => {
+    const model = modelOf((m) => {
+      m.orderedIds("nodes", 2);
+      const inner = m.cell("inner", Set([List([1])]));
+      const outer = m.cell("outer", Set([Set([List([1])])]));
+      const out = m.cell<unknown>("out", null);
+      m.action("Copy", (s) => s.set(out, List([7, s.get(outer).add(s.get(inner))])));
+      m.invariant("Stays", (s) => s.get(out) === null);
+    });
+    const split = splitModel(model, { ...BY_MEMBER, 1: BY_MEMBER[0] });
+    expect(found(explore(split, { audit: false }))).toEqual(found(explore(model)));
   });
 });

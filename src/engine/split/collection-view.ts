@@ -111,6 +111,7 @@ const MAP_METHODS: Readonly<Record<string, Method>> = {
   set: (content, [key, value]) => content.with([put(key, value)]),
   remove,
   delete: remove,
+  wasAltered: () => false,
   merge(content, given) {
     if (!given.every(isKeyed)) return undefined;
     const changes: KeyChange[] = [];
@@ -178,6 +179,10 @@ export function collectionView(
 
 function contentOf(value: unknown): Content | undefined {
   return value instanceof Collection ? (value as Partial<View>)[CONTENT] : undefined;
+}
+
+export function isCollectionView(value: unknown): boolean {
+  return contentOf(value) !== undefined;
 }
 
 /** Returns the collection of which a value is a view without changes, or null. */

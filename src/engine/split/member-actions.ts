@@ -14,16 +14,21 @@ import { unchanged } from "./collection-view.ts";
 import { type Selection, selecting, selectionIn } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
-/** Returns the action with `members` if its one computed range selects from a collection; else the action itself. */
+/**
+ * Returns the action with `members` if its one computed range selects from a collection; else the action itself.
+ * `remembersCalls`: a function that filters may know of the members that it was called with before.
+ */
 export function forEachMember(
   action: ActionDefinition,
   splits: ReadonlyMap<number, Split>,
+  remembersCalls: boolean,
 ): ActionDefinition {
   if (action.computed.length !== 1) return action;
   const { values } = action.computed[0]!;
-  const [of, ...others] = productOf(action.bindings).map((bound) =>
-    collectionOf(action.name, (state) => values(state, bound), splits),
-  );
+  const [of, ...others] = productOf(action.bindings).map((bound) => {
+    const selected = selectionOf(action.name, (state) => values(state, bound), splits);
+    return remembersCalls && selected?.isFiltered ? null : selected?.of;
+  });
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
   return {
     ...action,
@@ -52,12 +57,12 @@ function keysIn(range: unknown, entry: Entry | null): Selection | null {
   return of === null || of.isMap ? null : { of, entry, isKeys: false };
 }
 
-/** Returns the collection from which a range selects before it has read anything, and so in every state; or null. */
-function collectionOf(
+/** Returns what a range selects before it has read anything, and so in every state; or null. */
+function selectionOf(
   action: string,
   range: (state: State) => unknown,
   splits: ReadonlyMap<number, Split>,
-): object | null {
+): Selection | null {
   const refuse = (): never => {
     throw new RuleError("reads the state");
   };
@@ -70,13 +75,10 @@ function collectionOf(
     assertOpen: refuse,
   };
   const partAt = (at: number): unknown => splits.get(at)?.view(reader) ?? refuse();
-  return supposedRange(
-    action,
-    partAt,
-    (state) =>
-      keysIn(
-        selecting(null, null, () => range(state)),
-        null,
-      )?.of ?? null,
+  return supposedRange(action, partAt, (state) =>
+    keysIn(
+      selecting(null, null, () => range(state)),
+      null,
+    ),
   );
 }

@@ -31,8 +31,8 @@ export const UNSPLIT: Plan = { by: "nothing" };
 /** A collection has at most so many parts of one kind. */
 const PARTS_MAX = 100;
 
-/** A Set of so few possible ids, numbers or texts has few values, and is faster as one part. */
-const SIMPLE_MEMBERS_MAX = 10;
+/** A Set of so few possible ids, numbers or texts has few values, and stays whole. One of more has one bucket. */
+const SIMPLE_MEMBERS_MAX = 8;
 
 /** Returns the plan that fits all these values, whatever their order. */
 export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Plan {
@@ -68,7 +68,7 @@ function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet
   const members = [...new Set(all.flatMap((set) => [...set]))];
   const areSimple = !members.some((member) => isRecord(member) || isValueObject(member) || isList(member));
   if (areSimple && members.length <= SIMPLE_MEMBERS_MAX) return UNSPLIT;
-  return { by: "member", isMap: false, buckets: bucketsFor(members, sets) };
+  return { by: "member", isMap: false, buckets: areSimple ? [[]] : bucketsFor(members, sets) };
 }
 
 /** Returns the owners of buckets: the sets of the first two ids of each key, and no owners for all other keys. */

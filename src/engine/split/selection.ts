@@ -19,6 +19,8 @@ export interface Selection {
   readonly entry: Entry | null;
   /** Whether it is a sequence of the keys, and no Set or Map. */
   readonly isKeys: boolean;
+  /** Set if a function of the spec selects the members. */
+  readonly isFiltered?: true;
 }
 
 /** Set while a range runs, but not while a function runs that it gave to `filter`. */
@@ -55,7 +57,7 @@ export function selection(of: Selectable, method: string, given: readonly unknow
 function select(from: Selection, method: string, [test, context]: readonly unknown[]): object {
   if (!method.startsWith("filter")) return proxyOf({ ...from, isKeys: true });
   const { of, entry } = from;
-  if (entry === null) return proxyOf(from);
+  if (entry === null) return proxyOf({ ...from, isFiltered: true });
   const given = [of.isMap ? entry.value : entry.key, entry.key, proxyOf(from)];
   const answer = during(null, () => Reflect.apply(test as () => unknown, context, given));
   return proxyOf(Boolean(answer) === (method === "filter") ? from : { ...from, entry: null });

@@ -186,7 +186,7 @@ export class Audit {
       return NOTHING;
     }
     this.#keep(run);
-    const beyond = this.#lookBeyond(run, renamings, renamed);
+    const beyond = this.#lookBeyond(run, renamings, renamed, readsOrder);
     if (beyond === null || beyond.length > 0) return beyond ?? NOTHING;
     const shown = this.#shown[of]!;
     if (shown.size >= SHOWN_MAX) shown.clear();
@@ -253,6 +253,7 @@ export class Audit {
     run: AuditedRun<Made>,
     renamings: readonly Renaming[],
     renamed: readonly RenamedRun<Made>[],
+    readsOrder: boolean,
   ): readonly Read[] | null {
     const [same, ...others] = renamed as [RenamedRun<Made>, ...RenamedRun<Made>[]];
     const own = same.told(run.made);
@@ -273,6 +274,9 @@ export class Audit {
       for (const { side, location, field } of unread) beyond.note(side, location, field);
       return unread.length > 0;
     };
+    // A loop over a split Map may end before it has read what it would meet first in the opposite order.
+    if (readsOrder && this.#context.transitions.values.isSplit)
+      noteUnread(run.reversedReads?.() ?? [], renamings[0]!);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
       const { inverse } = renamings[at + 1]!;

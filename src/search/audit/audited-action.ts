@@ -78,6 +78,10 @@ export class AuditedAction implements AuditedRun<Run> {
     this.#ids = this.#ids.slice();
   }
 
+  reversedReads(): readonly Read[] {
+    return this.#context.transitions.observe(this.#instance, this.#message, this.#ids, "reversed").reads;
+  }
+
   isRepeatable(): boolean {
     const { transitions } = this.#context;
     const again = (values: ObservedValues): Run =>
@@ -251,14 +255,17 @@ export class AuditedAction implements AuditedRun<Run> {
    */
   #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
     const { transitions } = this.#context;
-    const runs = transitions.instances
-      .filter(({ action }) => action === this.#instance.action)
-      .flatMap((instance) => transitions.runsOf(instance, ids));
+    const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
+    const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
+    // Which runs there are depends on the messages of each link, or the members of each bucket.
+    const links = instances
+      .filter(({ location }) => location >= 0)
+      .map(({ location }): Read => ({ side: 0, location, field: null }));
     const boundsHit = runs.reduce((hit, run) => hit | run.boundsHit, 0);
     const errors = runs.filter(({ error }) => error !== null).length;
     return {
       told: `${boundsHit} ${errors} ${this.#outcomesUnder(runs, ids, renaming)}`,
-      reads: runs.flatMap(({ reads }) => reads),
+      reads: [...links, ...runs.flatMap(({ reads }) => reads)],
     };
   }
 }

@@ -52,6 +52,11 @@ export class AuditedAnswer implements AuditedRun<CheckAnswer> {
     this.#states = [kept, before === after ? kept : after.slice()];
   }
 
+  reversedReads(): readonly Read[] {
+    const { check, instance } = this.#run;
+    return this.#context.checks.observe(check, instance.bound, ...this.#states, true).reads;
+  }
+
   isRepeatable(): boolean {
     const { check, instance, answer } = this.#run;
     const again = this.#context.checks.answerUnobserved(check, instance.bound, ...this.#states);

@@ -86,6 +86,8 @@ export interface RepeatableRun {
 export interface AuditedRun<Made> extends RepeatableRun {
   readonly reads: readonly Read[];
   readonly made: Made;
+  /** Returns what the run reads if unordered collections are filled in the opposite order. */
+  reversedReads?(): readonly Read[];
   under(renaming: Renaming): RenamedRun<Made>;
   /** Describes the result of the run under other names. */
   toldUnder(renaming: Renaming): string;
