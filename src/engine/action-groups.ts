@@ -252,6 +252,22 @@ export class ActionGroups {
     }
   }
 
+  /**
+   * Has a run that reads of no node, and gives a variable of one node a simple value, join the group of that node. Its effect
+   * is then words to replace, and no operation. `steps`: those of its one outcome.
+   */
+  noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
+    if (steps.length !== 2 || steps[1]! >= 0 || instance.location >= 0) return;
+    const location = steps[0]!;
+    const owner = this.#ownerAt[location];
+    if (owner === undefined || !Object.values(instance.bound).includes(owner)) return;
+    if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#locationCount] !== undefined)) return;
+    if (typeof this.#parts.value(this.#parts.kindAt[location]!, -1 - steps[1]!) === "object") return;
+    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, location, location + 1)) return;
+    this.noteReads(instance, [location]);
+    this.#memory.control[CONTROL.groupsGrew] = 1;
+  }
+
   /** Returns the place that a key must hold for a read: the head of a channel, else the whole part. */
   #partRead(at: number): number {
     if (at >= BEYOND) return this.#partRead(at - BEYOND);

@@ -570,6 +570,7 @@ export class Transitions {
       ...beyond.map((read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
+    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]!);
     try {
       return this.#runs.add(instance.ordinal, message, (at) => this.idAt(at, ids), recordOf(run, reads));
     } catch (error) {

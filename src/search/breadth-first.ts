@@ -24,6 +24,7 @@ function keptOf({ width }: Sample, levelWidth: number): number {
 
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
+  readonly skipsIdle: boolean;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
   readonly #parts: PartStore;
@@ -74,6 +75,7 @@ export class BreadthFirst implements Pass {
   ) {
     this.#isFull = options.isFull;
     this.#onSteps = options.onSteps ?? null;
+    this.skipsIdle = this.#onSteps === null;
     this.#space = space;
     this.#memory = memory;
     this.#parts = parts;
@@ -180,13 +182,13 @@ export class BreadthFirst implements Pass {
 
   #commit(): void {
     const stats = this.#stats;
-    const { count, parentCount, enabled, generated, boundsHit } = this.#space;
-    stats[STATS.generated]! += count;
+    const { parentCount, enabled, generated, boundsHit } = this.#space;
     stats[STATS.expanded]! += parentCount;
     stats[STATS.boundTerminal]! += this.#boundTerminal;
     stats[STATS.faultTerminal]! += this.#faultTerminal;
     stats[STATS.idle]! += this.#idle;
     for (let action = 0; action < generated.length; action++) {
+      stats[STATS.generated]! += generated[action]!;
       stats[STATS.first + 2 * action]! += enabled[action]!;
       stats[STATS.first + 2 * action + 1]! += generated[action]!;
     }

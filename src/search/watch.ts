@@ -17,8 +17,14 @@ import { CallReader } from "./spec-calls.ts";
 const LOOK_MS = 50;
 const PROGRESS_MS = 250;
 
-/** Another worker is worth its start, and its cold code, for so much work that is known to be left. */
-const WORKER_SECONDS = 2;
+/** Another worker is worth its start, and its cold code, for so much work that is left. */
+const WORKER_SECONDS = 4;
+
+/** A search spends about so long on warming up, which says nothing about the work that is left. */
+const WARM_SECONDS = 3;
+
+/** Workers can share a level of so many states. */
+const WIDE = 1000;
 
 /** What is done for temporal properties before they are decided. */
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.judge]);
@@ -132,14 +138,21 @@ export class Watch {
     this.#watched.useWorkers(1 + Math.floor(this.#secondsLeft(this.#memory) / WORKER_SECONDS));
   }
 
-  /** Of all workers together, for the states that are known. By processor time, so that a busy machine changes nothing. */
+  /**
+   * Estimates the work of all workers together: for the states that are known and, while levels are wide and growing, as much
+   * again as was done. It counts processor time, so that a busy machine changes nothing.
+   */
   #secondsLeft(memory: SharedMemory): number {
     const expanded = total(memory, STATS.expanded);
     if (memory.control[CONTROL.explored] !== 0 || expanded === 0) return 0;
     // Memory was full of states, and there is more to do with those on disk than to expand them.
     if (memory.control[CONTROL.onDisk] !== 0) return Number.POSITIVE_INFINITY;
     const { user, system } = process.cpuUsage(this.#usageBefore);
-    return ((total(memory, STATS.distinct) - expanded) * (user + system)) / expanded / 1e6;
+    const seconds = (user + system) / 1e6;
+    const queued = total(memory, STATS.distinct) - expanded;
+    const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]!) + 1]!;
+    const isGrowing = queued >= Math.max(WIDE, width);
+    return (queued * seconds) / expanded + (isGrowing ? Math.max(0, seconds - WARM_SECONDS) : 0);
   }
 
   get #isAuditing(): boolean {

@@ -25,6 +25,7 @@ const DISABLED = -1;
 
 /** The loop tells these to the pass that it runs for; see Pass. */
 export interface LoopEvents {
+  readonly skipsIdle?: boolean;
   readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
   readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
   readonly onIdle?: (ids: Int32Array) => void;
@@ -67,12 +68,12 @@ export function createSuccessors(
   /** By action: the slot, plus 1, of the last state in which it was enabled. */
   const enabledAt = fixedWords(enabled.length);
   /** Of the state that is being expanded: bounds and budgets that are short of something, as bits; whether an action threw. */
-  const state = { short: 0, hasFailed: false };
+  const state = { short: 0, hasFailed: false, skipsIdle: false };
 
   function expand(slot: number, n: number, events: LoopEvents): void {
     const first = batch.count;
     state.short = 0;
-    state.hasFailed = false;
+    state.hasFailed = state.skipsIdle = false;
     for (let next = n * stride, end = ends[n]!; next < end; next += 2) {
       if (found[next]! < 0 && !compute(next, n)) return;
       if (!applyEntry(next, slot, n, events)) return;
@@ -117,6 +118,14 @@ export function createSuccessors(
       const pending = partial + 3 * ((counts >>> 8) & 0xff);
       const deltas = pending + 2 * (counts >>> 16);
       at = deltas + nameCount;
+      if (counts === 0 && flags <= ACTION_MASK) {
+        if (state.skipsIdle) {
+          count(flags, slot);
+          continue;
+        }
+        // The first step that changes nothing stays in the batch, so that the state is known to have one.
+        state.skipsIdle = events.skipsIdle === true;
+      }
       if (pending < deltas && isBudget[effects[pending]!] === 1 && isSpent(pending, deltas, n)) continue;
 
       const k = batch.count;
@@ -136,18 +145,19 @@ export function createSuccessors(
       // A refused effect has no operations but those on budgets.
       if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
 
-      const action = flags & ACTION_MASK;
-      generated[action]!++;
-      if (enabledAt[action] !== slot + 1) {
-        enabledAt[action] = slot + 1;
-        enabled[action]!++;
-      }
+      count(flags & ACTION_MASK, slot);
       parentOf[k] = slot;
       flagsOf[k] = flags;
       concernedBy[k] = effects[effect + EFFECT.checks]! | concerned;
       batch.count = k + 1;
     }
     return true;
+  }
+
+  function count(action: number, slot: number): void {
+    generated[action]!++;
+    enabled[action]! += Number(enabledAt[action] !== slot + 1);
+    enabledAt[action] = slot + 1;
   }
 
   /** Whether an effect asks one budget alone, and too little of it is left. That is often so, and then nothing is written. */
