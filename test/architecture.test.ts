@@ -316,6 +316,14 @@ describe("layers", () => {
     expect(edges.map(({ file, specifier }) => `${file} imports ${specifier}`)).toEqual([]);
   });
 
+  test("a TypeScript spec loads nothing of TLA+", () => {
+    const loader = "src/check/load/tla-bundle.ts";
+    expect(
+      importersOf((target) => layerOf(target) === "tla").filter((file) => layerOf(file) !== "tla"),
+    ).toEqual([loader]);
+    expect(imports.filter(({ target, lazy }) => target === loader && !lazy)).toEqual([]);
+  });
+
   test("the store and the search loop know nothing of Immutable", () => {
     const users = imports.filter(({ target }) => target === "immutable").map(({ file }) => file);
     expect(

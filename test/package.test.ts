@@ -127,6 +127,14 @@ test("the variant of Raft that docs/RAFT.md shows imports the packaged modules, 
   expect(stdout + stderr).toMatch(/VIOLATED: .*NoStaleRead/);
 });
 
+test("it checks a spec in TLA+", () => {
+  const { stdout, stderr } = ran(join(project, "node_modules/.bin/dscheck"), [
+    "node_modules/dscheck/examples/tla/Lock.tla",
+    "--quiet",
+  ]);
+  expect(stdout + stderr).toContain("VIOLATED: invariant InOrder after 5 steps");
+});
+
 test("links in its documents lead to what it holds, and --help names the reference where it is", () => {
   const installed = join(project, "node_modules/dscheck");
   const documents = packed.filter((file) => file.endsWith(".md"));

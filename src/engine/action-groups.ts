@@ -132,7 +132,11 @@ export class ActionGroups {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
       const isAlone = this.#keyingOf(instance, this.#publishedAt) === KEYED.alone;
-      const key = isAlone ? `alone ${instance.ordinal}` : this.#nodesReadBy(instance);
+      const key = !isAlone
+        ? this.#nodesReadBy(instance)
+        : this.#model.dialect === null
+          ? `alone ${instance.ordinal}`
+          : `reads ${this.#readsOf(instance)}`;
       const members = byNodes.get(key);
       if (members === undefined) byNodes.set(key, [instance]);
       else members.push(instance);
@@ -246,8 +250,9 @@ export class ActionGroups {
     const base = this.#readsAt + instance.ordinal * this.#noteWords;
     for (const read of reads) {
       const at = this.#partRead(read);
-      Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
-      if (at < this.#locationCount)
+      if ((tables[base + (at >>> 5)]! & (1 << (at & 31))) === 0)
+        Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
+      if (at < this.#locationCount && this.#model.dialect === null)
         Atomics.or(tables, this.#readsAt + this.#fieldsAt(instance, at), this.#fieldBit(read));
     }
   }
@@ -305,10 +310,17 @@ export class ActionGroups {
     const keying = Math.max(...instances.map((instance) => this.#keyingOf(instance, this.#publishedAt)));
     const isDivisible = link < 0 && instances.length > 1 && missed > MISS_RATE_TOGETHER_MAX;
     if (keying === KEYED.alone || (keying === KEYED.byFields && !isDivisible)) return false;
-    if (key.every((at) => this.#fieldsReadBy(instances, at, this.#readsAt) < 0)) return false;
+    // A model of TLA+ has no fields. Its instances stay together only if they read the same parts.
+    const isPlain = this.#model.dialect !== null;
+    if (
+      isPlain
+        ? instances.length === 1
+        : key.every((at) => this.#fieldsReadBy(instances, at, this.#readsAt) < 0)
+    )
+      return false;
     // Every worker writes the same word here, and reads the copy that is made at the barrier.
     for (const { ordinal } of instances)
-      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = keying + 1;
+      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = isPlain ? KEYED.alone : keying + 1;
     control[CONTROL.groupsGrew] = 1;
     return true;
   }
@@ -323,7 +335,7 @@ export class ActionGroups {
    * for the whole part, and for the head of a channel.
    */
   #fieldsReadBy(instances: readonly Instance[], location: number, notesAt: number): number {
-    if (location >= this.#locationCount) return -1;
+    if (location >= this.#locationCount || this.#model.dialect !== null) return -1;
     const { tables } = this.#memory;
     let fields = 0;
     for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, location)]!;

@@ -19,6 +19,7 @@ import { productOf } from "./instances.ts";
 import { type Read, Recorder } from "./observe.ts";
 import type { PartStore } from "./part-store.ts";
 import { PartViews } from "./part-views.ts";
+import { PlainRuns, wholeReads } from "./plain-runs.ts";
 import { RenamedInstances, type Renaming, swapsOf } from "./renamings.ts";
 import { ask, finalThrew, type Question } from "./run-spec.ts";
 import { StateValues } from "./state-values.ts";
@@ -99,6 +100,7 @@ export interface CheckRun {
 
 export class Checks {
   readonly all: Check[] = [];
+  readonly plain: PlainRuns | null;
   /**
    * Given every run, for the audit; see Transitions.onRun. The states are the caller's: copy them to keep them.
    */
@@ -157,6 +159,7 @@ export class Checks {
     selected: readonly string[] | null,
   ) {
     this.#parts = parts;
+    this.plain = PlainRuns.of(model, parts);
     this.#values = new StateValues(model, parts);
     this.#tree = trees.tree;
     let root = trees.firstRoot;
@@ -458,11 +461,25 @@ export class Checks {
     }
   }
 
-  #runAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
+  /** Runs a check. Returns its answer, and what it read as the numbers of nodes. */
+  #observedPath(
+    check: Check,
+    instance: CheckInstance,
+    before: Int32Array,
+    after: Int32Array,
+  ): [CheckAnswer, number[]] {
+    const path: number[] = [];
+    const plain = this.plain?.answer(check.question, instance.bound, before, after, path) ?? null;
+    if (plain !== null) return [plain, path];
     const { answer, reads } = this.observe(check, instance.bound, before, after);
     const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
-    const path = [...reads.map(numberOf), ...beyond.map((read) => BEYOND + numberOf(read))];
+    const own = this.plain === null ? reads : wholeReads(reads);
+    return [answer, [...own.map(numberOf), ...beyond.map((read) => BEYOND + numberOf(read))]];
+  }
+
+  #runAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
+    const [answer, path] = this.#observedPath(check, instance, before, after);
     // Other workers may find the answer as soon as it is remembered; what was read must be noted by then. Final tests are
     // not skipped.
     if (check.kind !== "final")

@@ -40,6 +40,8 @@ export function bitsCount(model: Model): number {
 export function initialBits(model: Model): number[] {
   return model.kinds.flatMap((kind) => {
     if (kind.rules !== null) return [0, 0];
+    // A model of TLA+ has many parts, most of them with few values.
+    if (model.dialect !== null) return [2, 0];
     return [isSmallBudget(kind) ? Math.ceil(Math.log2(Math.max(2, kind.limit + 1))) : FIRST_BITS, 0];
   });
 }

@@ -49,7 +49,7 @@ export class RefusedActions {
   /**
    * `steps`: the steps of each outcome. `limits`: the bounds that the run hit and the budgets that it spent, as bits.
    */
-  note(action: number, steps: readonly Int32Array[], limits: number, missesMessage: boolean): void {
+  note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
     const at = this.#at + WORDS * action;
     const known =
       KNOWN.ran |

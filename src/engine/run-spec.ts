@@ -31,7 +31,7 @@ import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { takeOrderRead } from "../spec/order-reads.ts";
 import type { OperationCode, PartKind } from "../spec/part-kind.ts";
-import { type Operation, type Outcome, State, type StateView } from "../spec/state.ts";
+import { type Operation, type Outcome, type Source, State, type StateView } from "../spec/state.ts";
 import { Unordered } from "../spec/unordered.ts";
 import { argumentsOf } from "../spec/value.ts";
 import type { Addressed, Bound } from "../spec/variables.ts";
@@ -116,6 +116,17 @@ function call<T>(
   if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
   if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
   return made;
+}
+
+/** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
+export function plainly<T>(kind: FunctionKind, name: string, run: () => T): T | null {
+  const made = call(kind, name, [], run);
+  return made instanceof Thrown || (hasReadOrder && kind !== "initial") ? null : made;
+}
+
+/** Returns the state that a function is given within `plainly`. */
+export function stateOver(source: Source): State {
+  return new State(source);
 }
 
 function nameOf(kind: FunctionKind, name: string): string {

@@ -35,6 +35,7 @@ import { bitsAt, bitsCount, type Layout, layoutFor, placesOf, placesWords } from
 import { type ObservedParts, type ObservedSource, type PartAt, type Read, Recorder } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import { ASSIGN, NOT_POSSIBLE, type PartStore } from "./part-store.ts";
+import { PlainRuns, wholeReads } from "./plain-runs.ts";
 import { RefusedActions } from "./refused-actions.ts";
 import { runAction, storing } from "./run-spec.ts";
 import { RUN, type RunTree } from "./run-tree.ts";
@@ -119,6 +120,7 @@ export class Transitions {
   readonly model: Model;
   readonly parts: PartStore;
   readonly values: StateValues;
+  readonly plain: PlainRuns | null;
   readonly instances: readonly Instance[];
   readonly operations: Memo;
   readonly effects: Int32Array;
@@ -210,6 +212,7 @@ export class Transitions {
   ) {
     this.model = model;
     this.parts = parts;
+    this.plain = PlainRuns.of(model, parts);
     this.values = new StateValues(model, parts);
     this.#checks = checks;
     this.#ignored = ignored;
@@ -551,12 +554,29 @@ export class Transitions {
     const known = this.#runs.find(instance.ordinal, message, ids, this.#idAt);
     if (known !== 0) return known;
     try {
-      return this.#runAnew(instance, message, ids);
+      return this.#runPlainly(instance, ids) ?? this.#runAnew(instance, message, ids);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onBrokenRule(instance.action.ordinal, error);
       return this.#runs.keepApart(recordOf({ outcomes: [], boundsHit: 0, error }, []));
     }
+  }
+
+  #runPlainly(instance: Instance, ids: Int32Array): number | null {
+    const reads: number[] = [];
+    const outcomes = this.plain?.action(instance, ids, reads) ?? null;
+    if (outcomes === null) return null;
+    this.refused.note(instance.action.ordinal, outcomes, 0, false);
+    this.groups.noteReads(instance, reads);
+    const record = [outcomes.length, 0, 0, 0, reads.length];
+    for (const read of reads) record.push(read);
+    for (const steps of outcomes) {
+      // Read when the search is over.
+      if (steps.length === 0) Atomics.store(this.#memory.control, CONTROL.returnedSame, 1);
+      record.push(0, steps.length / 2);
+      for (const word of steps) record.push(word);
+    }
+    return this.#runs.add(instance.ordinal, -1, (at) => ids[at]!, record);
   }
 
   #runAnew(instance: Instance, message: number, ids: Int32Array): number {
@@ -566,7 +586,7 @@ export class Transitions {
     this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
     const beyond = this.onRun?.(instance, message, ids, run) ?? [];
     const reads = [
-      ...run.reads.map((read) => this.#numberOf(read, ids)),
+      ...(this.plain === null ? run.reads : wholeReads(run.reads)).map((read) => this.#numberOf(read, ids)),
       ...beyond.map((read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
@@ -952,6 +972,22 @@ export class Transitions {
       if (at !== 0) this.#observed.set(at, known);
       return known;
     });
+  }
+
+  /** The successors by an instance that receives nothing, from its remembered run; null if it throws. */
+  knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
+    const run = this.#run(instance, -1, ids);
+    const { record } = this.#runs;
+    if (record[run + RUN.error] !== 0) return null;
+    const found: Int32Array[] = [];
+    let at = run + RUN.reads + record[run + RUN.readCount]!;
+    for (let left = record[run + RUN.outcomes]!; left > 0; left--) {
+      const end = at + 2 + 2 * record[at + 1]!;
+      const to = this.applyTo(record.subarray(at + 2, end), ids);
+      if (to !== null) found.push(to);
+      at = end;
+    }
+    return found;
   }
 
   /** Every successor of a state with what made it, in no particular order. */

@@ -30,7 +30,10 @@ export function initialStates(engine: Engine, reversed = false): Int32Array[] {
       first[location] = intern(parts, kind, location, initialPart(kind, location));
     }
   let states: Int32Array[] = [first];
-  for (const make of initializers) states = states.flatMap((ids) => initialized(parts, ids, make, reversed));
+  for (const make of initializers)
+    states = states.flatMap(
+      (ids) => engine.transitions.plain?.initialized(ids, make) ?? initialized(parts, ids, make, reversed),
+    );
   for (const ids of states) ignored.settle(ids);
   return states;
 }

@@ -50,9 +50,13 @@ const NAMED_MAX = 3;
 
 /**
  * Returns a sentence that names the variables that keep growing, or "". `isExact`: the message must be the same in
- * every run, because the states are.
+ * every run, because the states are. `tla`: set for a spec in TLA+, whose parts are named for their variables.
  */
-export function growing(states: StoredStates, isExact: boolean): string {
+export function growing(
+  states: StoredStates,
+  isExact: boolean,
+  tla: { readonly hasIdleView: boolean } | null = null,
+): string {
   if (states.depth < STEPS_MIN) return "";
   const depths = LOOKS.map((share) => Math.round(states.depth * share));
   if (isExact && Math.max(...depths.map(states.width)) > STATES_MAX) return "";
@@ -70,6 +74,10 @@ export function growing(states: StoredStates, isExact: boolean): string {
     }
   }
   if (named.length === 0) return "";
+  if (tla !== null) {
+    const variables = new Set(named.map((text) => /^\w+/.exec(text)?.[0] ?? "the domain of a function"));
+    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasIdleView ? ", or apply the VIEW with --trust-view" : ""}`;
+  }
   return `still growing: ${named.join(", ")}; if nothing bounds that, the search never ends: use a budget, bound or constraint`;
 }
 

@@ -262,6 +262,8 @@ export class WorkerProgram {
     this.#savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
     engine.noteBrokenRules(this.#brokenRules);
     if (options.audit === false) return;
+    for (const { plain } of [this.#transitions, this.#checks])
+      if (plain !== null) plain.isOn = options.audit !== "full";
     const renamings = auditRenamings(model, this.#parts.names);
     const plan = new AuditPlan({ tree: this.#tree, root: engine.spareRoot }, memory, engine.spareTables, {
       functionCount: Audit.functionCount(model),
@@ -442,7 +444,11 @@ export class WorkerProgram {
     this.#refresh();
     const stats = this.#stats(this.#worker);
     const states = initialStates(this.#engine);
-    if (this.#audit !== null && sortedText(states) !== sortedText(initialStates(this.#engine, true)))
+    if (
+      this.#audit !== null &&
+      this.#transitions.plain?.isOn !== true &&
+      sortedText(states) !== sortedText(initialStates(this.#engine, true))
+    )
       this.#brokenRules.note(
         -1,
         new RuleError(
@@ -456,7 +462,11 @@ export class WorkerProgram {
     let insideCount = 0;
     for (const ids of states) {
       stats[STATS.generated]!++;
-      for (const [location, part] of ids.entries()) this.#ignoredAudit?.note(location, part, part, ids, null);
+      if (this.#ignoredAudit !== null)
+        for (const [location, part] of ids.entries())
+          this.#ignoredAudit.note(location, part, part, ids, null);
+      // A spec in TLA+ may have initial states by the 100,000.
+      if (this.#model.dialect !== null) this.#tree.makeRoom();
       if (!this.#findings.checkInitial(ids)) continue;
       insideCount++;
       this.#insert(this.#space.canonicalizer.representative(ids, this.#memory.arena));
@@ -993,6 +1003,7 @@ export class WorkerProgram {
     const { control, levels } = this.#memory;
     const depth = control[CONTROL.levelCount]! - 1;
     const disk = this.#isOnDisk ? this.#disk!.search : null;
+    const { dialect } = this.#model;
     return growing(
       {
         kinds: this.#model.kinds,
@@ -1002,6 +1013,7 @@ export class WorkerProgram {
         value: (kind, part) => this.#parts.value(kind, part),
       },
       isExact,
+      dialect && { hasIdleView: dialect.view !== null && this.#viewFilter === null },
     );
   }
 

@@ -3,11 +3,12 @@
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
 import type { Call, Dialect, Shown } from "../spec/dialect.ts";
-import { membersOf, nameOfId } from "../spec/ids.ts";
+import { surveyOf } from "./model/survey.ts";
 import { PIECE, type TlaModel } from "./model/tla-model.ts";
+import type { Program } from "./program.ts";
 import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
-import { Atom, FiniteSet, isString, keysOf, Mapping, type Value } from "./values/value.ts";
+import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
 
 type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
 
@@ -39,10 +40,7 @@ export function declareNotation(tla: TlaModel): Printing {
     model.properties[at] = { ...property, call: callOf(property.name) };
   return {
     modelValues,
-    variables: program.variables.map(({ name }) => ({ name, owners: [] })),
-    idSets: model.idSets
-      .filter((set) => !set.ordered)
-      .map((set) => ({ name: set.name, ordered: false, members: membersOf(set).map(nameOfId) })),
+    ...nodesOf(program),
     stateOf: (partAt) => {
       const values = tla.join(partAt);
       return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));
@@ -65,6 +63,32 @@ export function declareNotation(tla: TlaModel): Printing {
       const valueIn = tla.stateFunction(program.expression({ file: "the expression", text }));
       return (state) => shown(valueIn(state));
     },
+  };
+}
+
+/** Diagrams have a lane for each node. The nodes are the set of model values that is the domain of most variables. */
+function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
+  const [state = []] = surveyOf(program).sample;
+  const domains = state.map((value) =>
+    value instanceof Mapping && value.keys?.every(isModelValue) ? value.keys : null,
+  );
+  const names = domains.map((keys) => keys && textOf(new FiniteSet(keys)));
+  const uses = (name: string): number => names.filter((other) => other === name).length;
+  const [nodes] = names.filter((name) => name !== null).sort((a, b) => uses(b) - uses(a));
+  const keys = nodes === undefined ? [] : domains[names.indexOf(nodes)]!;
+  const sets = [...(keys.length === 0 ? [] : [keys]), ...program.orbits].map((members) => {
+    const name = textOf(new FiniteSet(members));
+    return [
+      name,
+      { name, ordered: !program.orbits.includes(members), members: members.map(({ text }) => text) },
+    ] as const;
+  });
+  return {
+    variables: program.variables.map(({ name, index }) => ({
+      name,
+      owners: nodes !== undefined && names[index] === nodes ? [nodes] : [],
+    })),
+    idSets: [...new Map(sets).values()],
   };
 }
 

@@ -10,8 +10,8 @@ import { declareNotation } from "./notation.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { parseConfig, parseConfigValue } from "./syntax/config.ts";
-import { declareActionConstraints } from "./temporal/action-constraints.ts";
 import { variablesOf } from "./temporal/closed.ts";
+import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
 
@@ -84,7 +84,7 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
 function declare(model: Model, program: Program, { cut = true, properties = true }: TlaOptions): void {
   const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
   if (properties) declareProperties(tla);
-  declareActionConstraints(tla);
+  completeConstraints(tla);
   if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
   model.dialect = {
     ...declareNotation(tla),

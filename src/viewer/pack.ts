@@ -63,7 +63,10 @@ export function packSnapshot({ subject, traces }: Snapshot): PackedSnapshot {
   const values = new Values();
   const texts = new Pool<string>((text) => text);
   const owned = new Set(
-    subject.declared.variables.filter(({ owners }) => owners.length > 0).map(({ name }) => name),
+    // In TLA+ the domain of a variable may change.
+    subject.declared.variables
+      .filter(({ owners }) => owners.length > 0 && subject.declared.notation === undefined)
+      .map(({ name }) => name),
   );
   const packed = traces.map((trace) => packTrace(trace, owned, values, texts));
   const { shapes, entries } = values;

@@ -6,6 +6,7 @@ import { compareBytes } from "../engine/codec.ts";
 import { messagesFor, productOf } from "../engine/instances.ts";
 import { toItf } from "../engine/itf.ts";
 import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/observe.ts";
+import { wholeReads } from "../engine/plain-runs.ts";
 import { ask, type Question, runAction } from "../engine/run-spec.ts";
 import { callSite } from "../spec/call-site.ts";
 import type { SourceLocation } from "../spec/definitions.ts";
@@ -160,7 +161,7 @@ export function readValues(
   const last = states.length - 1;
   const { dialect } = stepper.model;
   const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
-  const values = (dialect === null ? reads : wholeParts(reads).filter(isShown))
+  const values = (dialect === null ? reads : wholeReads(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
     .map(({ side, location, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
@@ -182,13 +183,6 @@ export function readValues(
   const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
   const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
   return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
-}
-
-/** Returns a read of each part of which something was read. */
-function wholeParts(reads: readonly Read[]): Read[] {
-  return [
-    ...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values(),
-  ];
 }
 
 /** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */

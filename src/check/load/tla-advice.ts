@@ -3,7 +3,7 @@
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [
     /Do not choose by order or position.*orderedIds\(\)/,
-    "CHOOSE among the members of a symmetry set does that; remove SYMMETRY from the configuration",
+    "CHOOSE among them does that, and so does a constant that names one; remove SYMMETRY from the configuration",
   ],
   [/, or declare them with orderedIds\(\)/, ""],
   [

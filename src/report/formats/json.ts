@@ -49,7 +49,7 @@ export interface ReportedStep {
   readonly changed?: Readonly<Record<string, ReportedChange>>;
   /** Where a list lost or gained others than its last items, and `changed` has new values of items that only moved. */
   readonly lists?: ListChanges;
-  /** At the first and the last step; at every step when full states are asked for. */
+  /** At the first and the last step; at every step when full states are asked for, and in a check of TLA+. */
   readonly state?: ItfState;
 }
 
@@ -172,7 +172,9 @@ export function checkReport(
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
     violations: result.violations.map((violation) =>
-      inNotation(run, () => reportedViolation(violation, run, fullStates)),
+      inNotation(run, () =>
+        reportedViolation(violation, run, fullStates || run.declared.notation !== undefined),
+      ),
     ),
     reached: result.reached,
     coverage: result.coverage,

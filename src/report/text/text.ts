@@ -373,7 +373,8 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(
       `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
     );
-  if (result.audit !== undefined) {
+  // Of a spec in TLA+ only those runs are audited that may treat model values differently.
+  if (result.audit !== undefined && (result.audit.runs > 0 || run.declared.notation === undefined)) {
     const { audited, runs } = result.audit;
     texts.push(
       `symmetry and purity: checked for ${grouped(audited)} of ${grouped(runs)} remembered runs of actions`,

@@ -3,12 +3,13 @@
  * while the others wait. The graph has no symmetry: a formula may speak of one member of a symmetry set.
  */
 import type { Engine } from "../../engine/engine.ts";
+import type { Instance } from "../../engine/instances.ts";
 import { ask } from "../../engine/run-spec.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { PropertyDefinition } from "../../spec/definitions.ts";
 import type { EndlessPath, StateGraph, View } from "../../spec/dialect.ts";
-import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
+import { EvaluationError, messageOf, UnsupportedError } from "../../spec/errors.ts";
 import { IntList } from "../../spec/int-list.ts";
 import type { Step } from "../counterexample.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
@@ -41,16 +42,7 @@ export class WholeGraph {
     for (let state = 0; state < this.#standsFor.length; state++) {
       this.#heed();
       this.#first.push(this.#made.length);
-      if (this.#standsFor.items[state] !== state) continue;
-      this.#made.push(state);
-      this.#by.push(-1);
-      for (const { instance, to } of this.#stepsFrom(this.#idsOf(state))) {
-        const made = this.#numberOf(to);
-        if (made === state) continue;
-        this.#made.push(made);
-        this.#by.push(instance.ordinal);
-      }
-      engine.parts.makeRoomIfCrowded();
+      if (this.#standsFor.items[state] === state) this.#addSteps(state);
     }
     this.#first.push(this.#made.length);
   }
@@ -92,9 +84,9 @@ export class WholeGraph {
     const states = [this.#idsOf(path.start)];
     const steps = path.steps.map((step) => {
       const wanted = keyOf(this.#idsOf(this.#made.items[step]!));
-      const found = this.#stepsFrom(states.at(-1)!).filter(
-        ({ to }) => keyOf(to) === wanted && this.#isInside(to),
-      );
+      const found = this.#engine.transitions
+        .successors(states.at(-1)!)
+        .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
@@ -117,23 +109,27 @@ export class WholeGraph {
     return this.#ids.items.slice(state * this.#width, (state + 1) * this.#width);
   }
 
-  #stepsFrom(ids: Int32Array): Step[] {
-    const { transitions } = this.#engine;
-    const steps: Step[] = [];
+  #addSteps(state: number): void {
+    const { transitions, parts, tree } = this.#engine;
+    const ids = this.#idsOf(state);
+    this.#made.push(state);
+    this.#by.push(-1);
     for (const instance of transitions.instances)
-      for (const { outcomes, error } of transitions.knownRunsOf(instance, ids)) {
-        if (error !== null)
-          throw new EvaluationError(
-            "action",
-            `action ${instance.action.name} threw: ${error.message}`,
-            error,
-          );
-        for (const outcome of outcomes) {
-          const to = transitions.applyTo(outcome.steps, ids);
-          if (to !== null) steps.push({ instance, outcome, to });
-        }
+      for (const to of transitions.knownSuccessors(instance, ids) ?? this.#throwFor(instance, ids)) {
+        const made = this.#numberOf(to);
+        if (made === state) continue;
+        this.#made.push(made);
+        this.#by.push(instance.ordinal);
       }
-    return steps;
+    parts.makeRoomIfCrowded();
+    tree.makeRoom();
+    tree.refresh();
+  }
+
+  /** Under a view the graph may have states that the search has not expanded. */
+  #throwFor(instance: Instance, ids: Int32Array): never {
+    const { error } = this.#engine.transitions.observe(instance, -1, ids);
+    throw new EvaluationError("action", `action ${instance.action.name} threw: ${messageOf(error)}`, error);
   }
 
   #numberOf(ids: Int32Array): number {

@@ -8,13 +8,10 @@ import { UnsupportedError } from "../../spec/errors.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Named } from "../program.ts";
-import { LEVEL, levelOf } from "../terms/level.ts";
-import { unfolded } from "../terms/substitute.ts";
-import { isOperation, operation, type Term } from "../terms/term.ts";
-import type { Case } from "./closed.ts";
 import { type Assumed, decider } from "./decide.ts";
 import type { Fairness, Formula } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
+import { safetyOf, safetyTest } from "./safety.ts";
 
 /** The name of a property while it is declared: a model refuses a name that it has. */
 const UNNAMED = "#part";
@@ -48,26 +45,20 @@ class Declaring {
   declare(property: Named): void {
     const { place } = property;
     const tla = this.#tla;
-    const [initial, states, steps]: [Term[], Term[], Term[]] = [[], [], []];
-    const others: Case[] = [];
     const conjuncts = this.#reader.conjunctsOf(property.term);
-    for (const conjunct of conjuncts) {
-      const { term } = conjunct;
-      const body = isOperation(term, "[]") ? term.args[0]! : null;
-      if (levelOf(term) <= LEVEL.state) initial.push(term);
-      else if (body !== null && levelOf(body) <= LEVEL.state) states.push(body);
-      else if (body !== null && isOperation(unfolded(body), "[A]_v")) steps.push(unfolded(body));
-      else others.push(conjunct);
-    }
-    const invariant = (all: readonly Term[]) => () =>
-      tla.invariant(UNNAMED, operation("and", all, place), place);
-    if (initial.length > 0 || conjuncts.length === 0)
-      this.#add(property, { isInitial: true }, invariant(initial));
-    if (states.length > 0) this.#add(property, {}, invariant(states));
-    if (steps.length > 0) {
-      const test = tla.stepPredicate(operation("and", steps.map(stutteringFirst), place));
+    const others = conjuncts.filter(({ term }) => safetyOf(term) === null);
+    const initial = safetyTest(property.term, "initial");
+    if (initial !== null)
+      this.#add(property, { isInitial: true }, () => tla.invariant(UNNAMED, initial, place));
+    const states = safetyTest(property.term, "states");
+    if (states !== null) this.#add(property, {}, () => tla.invariant(UNNAMED, states, place));
+    const steps = safetyTest(property.term, "steps");
+    if (steps !== null) {
+      const test = tla.stepPredicate(steps);
       this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, (before, after) => test(before, after)));
     }
+    // A formula whose constant condition is false, or whose set is empty, is listed all the same.
+    if (others.length === 0 && (initial ?? states ?? steps) === null) this.#add(property, {});
     if (others.length === 0) return;
     const claims = others.map(({ term, given }) => ({
       formula: this.#reader.formulaOf(term),
@@ -103,12 +94,6 @@ class Declaring {
     }
     return { fairness, others };
   }
-}
-
-/** Returns [A]_v so that A is evaluated only where v changes: most steps of a refinement leave v as it is. */
-function stutteringFirst(term: Term): Term {
-  if (!isOperation(term, "[A]_v")) return term;
-  return operation("or", [operation("UNCHANGED", [term.args[1]!], term.place), term.args[0]!], term.place);
 }
 
 function conjunctText({ file, line, column }: Place, given: readonly string[]): string {

@@ -1,4 +1,6 @@
 /** Small models with temporal formulas, action constraints and views. TLC's results for them are in recorded.json. */
+import type { Model } from "../../../src/spec/model.ts";
+import { specOfTla } from "../../../src/tla/spec.ts";
 
 export interface TlaCase {
   /** The module M between its EXTENDS and its end. */
@@ -17,6 +19,12 @@ export function filesOf({ text, config, abstract }: TlaCase): Record<string, str
     "M.tla": module("M", text),
     ...(abstract && { "Abs.tla": module("Abs", abstract) }),
   };
+}
+
+export function modelOf(one: TlaCase): Model {
+  const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
+  const spec = specOfTla({ modules, config: config! });
+  return spec.instantiate(spec.resolve({}));
 }
 
 const OF_PROPERTY = "SPECIFICATION Spec PROPERTY P CHECK_DEADLOCK FALSE";
@@ -130,6 +138,10 @@ export const CASES: Readonly<Record<string, TlaCase>> = {
   "rejected steps are generated, and no deadlock": limited("x' > x", "TRUE"),
   "rejected steps lead to no states": limited("(x' - x) % 2 = 0", "TRUE"),
   "rejected steps are checked": limited("(x' - x) % 2 = 0", "x # 3"),
+  "a constraint guards the later ones": {
+    text: "VARIABLE x\nInit == x = 1\nNext == x' = x + 1\nA == x < 3\nB == <<1, 2>>[x] > 0\nC == B'",
+    config: "INIT Init NEXT Next ACTION_CONSTRAINT C CONSTRAINT A B",
+  },
   "a view without a history": viewed("h' = h + 1"),
   "a view with all variables": viewed("h' = 1 - h", "<<x, <<h>>>>"),
   "a violation under a view": viewed("h' = h + 1", "x", "x < 2"),

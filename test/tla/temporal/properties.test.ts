@@ -3,20 +3,12 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { EXIT } from "../../../src/check/errors.ts";
 import { codeOfKind } from "../../../src/check/exit-code.ts";
-import type { Model } from "../../../src/spec/model.ts";
-import { specOfTla } from "../../../src/tla/spec.ts";
 import { type Explored, explore } from "../../support/engine.ts";
-import { CASES, filesOf, lamp, mutex, SERVED, STRONG, type TlaCase, viewed, WEAK } from "./cases.ts";
+import { CASES, lamp, modelOf, mutex, SERVED, STRONG, type TlaCase, viewed, WEAK } from "./cases.ts";
 
 const RECORDED: Record<string, string> = JSON.parse(
   readFileSync(new URL("recorded.json", import.meta.url), "utf8"),
 );
-
-function modelOf(one: TlaCase): Model {
-  const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
-  const spec = specOfTla({ modules, config: config! });
-  return spec.instantiate(spec.resolve({}));
-}
 
 function searched(one: TlaCase): Explored {
   return explore(modelOf(one), { trustsView: one.trustsView === true, statesMax: 10_000 });
@@ -60,6 +52,16 @@ describe("liveness", () => {
   test.each(["a fair action that Next never takes", "a constraint does not disable a fair action"])(
     "a property is vacuous where no run is fair: %s",
     (name) => expect(searched(CASES[name]!).properties).toMatchObject([{ verdict: "vacuous" }]),
+  );
+
+  test.each(['[](pc[p] # "in")', '[][pc\'[p] # "in"]_pc', 'pc[p] = "in"'])(
+    "%s for each member of a symmetry set is violated",
+    (body) => {
+      const { violations } = searched(
+        mutex("TRUE", `\\A p \\in Proc : ${body} /\\ <>TRUE`, "SYMMETRY Alike"),
+      );
+      expect(violations).toMatchObject([{ property: "P", message: "" }]);
+    },
   );
 
   test("the parts of a refinement are one property", () => {
