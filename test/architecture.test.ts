@@ -121,6 +121,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     // A report of another run, which the page opens.
     "src/report/formats/json.ts",
     "src/report/itf.ts",
+    "src/report/notation.ts",
     "src/report/changes.ts",
     "src/report/endless.ts",
     "src/report/messages.ts",

@@ -66,7 +66,7 @@ export class BackgroundSearch {
 }
 
 /** `No violation in 4,321 distinct states to depth 9 in 0.31 s, all within the bounds`. */
-function summaryOf({ stopped, states, seconds, violations, bounds }: SearchResult): string {
+function summaryOf({ stopped, states, seconds, violations, bounds, properties }: SearchResult): string {
   const found = violations.length === 0 ? "No violation" : plural(violations.length, "violation");
   const size = `${plural(states.distinct, "distinct state")} to depth ${grouped(states.depth)} in ${duration(seconds)}`;
   let reason = "";
@@ -74,5 +74,8 @@ function summaryOf({ stopped, states, seconds, violations, bounds }: SearchResul
     reason =
       stopped.by === "interrupt" ? ", stopped before the end" : `, stopped at the limit of ${stopped.by}`;
   else if (violations.length === 0 && bounds.some(({ hit }) => hit)) reason = ", all within the bounds";
+  const open = properties.filter(({ kind, verdict }) => kind === "temporal" && verdict === "undecided");
+  if (stopped === null && open.length > 0)
+    reason += `; not decided: ${open.map(({ name }) => name).join(", ")}`;
   return `${found} in ${size}${reason}`;
 }
