@@ -121,6 +121,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     // A report of another run, which the page opens.
     "src/report/formats/json.ts",
     "src/report/itf.ts",
+    "src/report/notation.ts",
     "src/report/changes.ts",
     "src/report/endless.ts",
     "src/report/messages.ts",
@@ -314,6 +315,14 @@ describe("layers", () => {
       edges = rest;
     }
     expect(edges.map(({ file, specifier }) => `${file} imports ${specifier}`)).toEqual([]);
+  });
+
+  test("a TypeScript spec loads nothing of TLA+", () => {
+    const loader = "src/check/load/tla-bundle.ts";
+    expect(
+      importersOf((target) => layerOf(target) === "tla").filter((file) => layerOf(file) !== "tla"),
+    ).toEqual([loader]);
+    expect(imports.filter(({ target, lazy }) => target === loader && !lazy)).toEqual([]);
   });
 
   test("the store and the search loop know nothing of Immutable", () => {

@@ -132,7 +132,11 @@ export class ActionGroups {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
       const isAlone = this.#keyingOf(instance, this.#publishedAt) === KEYED.alone;
-      const key = isAlone ? `alone ${instance.ordinal}` : this.#nodesReadBy(instance);
+      const key = !isAlone
+        ? this.#nodesReadBy(instance)
+        : this.#model.dialect === null
+          ? `alone ${instance.ordinal}`
+          : `reads ${this.#readsOf(instance)}`;
       const members = byNodes.get(key);
       if (members === undefined) byNodes.set(key, [instance]);
       else members.push(instance);
@@ -246,10 +250,27 @@ export class ActionGroups {
     const base = this.#readsAt + instance.ordinal * this.#noteWords;
     for (const read of reads) {
       const at = this.#partRead(read);
-      Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
-      if (at < this.#locationCount)
+      if ((tables[base + (at >>> 5)]! & (1 << (at & 31))) === 0)
+        Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
+      if (at < this.#locationCount && this.#model.dialect === null)
         Atomics.or(tables, this.#readsAt + this.#fieldsAt(instance, at), this.#fieldBit(read));
     }
+  }
+
+  /**
+   * Has a run that reads of no node, and gives a variable of one node a simple value, join the group of that node. Its effect
+   * is then words to replace, and no operation. `steps`: those of its one outcome.
+   */
+  noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
+    if (steps.length !== 2 || steps[1]! >= 0 || instance.location >= 0) return;
+    const location = steps[0]!;
+    const owner = this.#ownerAt[location];
+    if (owner === undefined || !Object.values(instance.bound).includes(owner)) return;
+    if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#locationCount] !== undefined)) return;
+    if (typeof this.#parts.value(this.#parts.kindAt[location]!, -1 - steps[1]!) === "object") return;
+    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, location, location + 1)) return;
+    this.noteReads(instance, [location]);
+    this.#memory.control[CONTROL.groupsGrew] = 1;
   }
 
   /** Returns the place that a key must hold for a read: the head of a channel, else the whole part. */
@@ -289,10 +310,17 @@ export class ActionGroups {
     const keying = Math.max(...instances.map((instance) => this.#keyingOf(instance, this.#publishedAt)));
     const isDivisible = link < 0 && instances.length > 1 && missed > MISS_RATE_TOGETHER_MAX;
     if (keying === KEYED.alone || (keying === KEYED.byFields && !isDivisible)) return false;
-    if (key.every((at) => this.#fieldsReadBy(instances, at, this.#readsAt) < 0)) return false;
+    // A model of TLA+ has no fields. Its instances stay together only if they read the same parts.
+    const isPlain = this.#model.dialect !== null;
+    if (
+      isPlain
+        ? instances.length === 1
+        : key.every((at) => this.#fieldsReadBy(instances, at, this.#readsAt) < 0)
+    )
+      return false;
     // Every worker writes the same word here, and reads the copy that is made at the barrier.
     for (const { ordinal } of instances)
-      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = keying + 1;
+      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = isPlain ? KEYED.alone : keying + 1;
     control[CONTROL.groupsGrew] = 1;
     return true;
   }
@@ -307,7 +335,7 @@ export class ActionGroups {
    * for the whole part, and for the head of a channel.
    */
   #fieldsReadBy(instances: readonly Instance[], location: number, notesAt: number): number {
-    if (location >= this.#locationCount) return -1;
+    if (location >= this.#locationCount || this.#model.dialect !== null) return -1;
     const { tables } = this.#memory;
     let fields = 0;
     for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, location)]!;

@@ -50,9 +50,13 @@ const NAMED_MAX = 3;
 
 /**
  * Returns a sentence that names the variables that keep growing, or "". `isExact`: the message must be the same in
- * every run, because the states are.
+ * every run, because the states are. `tla`: set for a spec in TLA+, whose parts are named for their variables.
  */
-export function growing(states: StoredStates, isExact: boolean): string {
+export function growing(
+  states: StoredStates,
+  isExact: boolean,
+  tla: { readonly hasIdleView: boolean } | null = null,
+): string {
   if (states.depth < STEPS_MIN) return "";
   const depths = LOOKS.map((share) => Math.round(states.depth * share));
   if (isExact && Math.max(...depths.map(states.width)) > STATES_MAX) return "";
@@ -70,6 +74,10 @@ export function growing(states: StoredStates, isExact: boolean): string {
     }
   }
   if (named.length === 0) return "";
+  if (tla !== null) {
+    const variables = new Set(named.map((text) => /^\w+/.exec(text)?.[0] ?? "the domain of a function"));
+    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasIdleView ? ", or apply the VIEW with --trust-view" : ""}`;
+  }
   return `still growing: ${named.join(", ")}; if nothing bounds that, the search never ends: use a budget, bound or constraint`;
 }
 
@@ -86,6 +94,10 @@ function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<
   const count = isExact ? Number.POSITIVE_INFINITY : SAMPLE;
   for (const parts of states.statesAt(depth, count)) for (const variable of variables) variable.look(parts);
   return variables.map(({ greatest }) => greatest);
+}
+
+function countedIn({ name, isBucket }: PartKind): string {
+  return `${isBucket ? "members of" : "messages in"} ${name}`;
 }
 
 /** The greatest values of the quantities in a variable. */
@@ -105,7 +117,7 @@ class Variable {
     this.#kind = kind;
     this.#decode = decode;
     // The message names the first quantity that grows, and for a network that is the number of messages.
-    if (kind.rules !== null) this.#put(`messages in ${kind.name}`, 0);
+    if (kind.rules !== null) this.#put(countedIn(kind), 0);
   }
 
   #put(what: string, value: number): void {
@@ -113,7 +125,7 @@ class Variable {
   }
 
   look(parts: ArrayLike<number>): void {
-    const { role, rules, name, firstLocation, locationCount } = this.#kind;
+    const { role, rules, firstLocation, locationCount } = this.#kind;
     if (role === "budget") return;
     let messages = 0;
     for (let at = firstLocation; at < firstLocation + locationCount; at++) {
@@ -121,14 +133,14 @@ class Variable {
       if (!this.#seen.has(part)) this.#seen.set(part, this.#measurePart(this.#decode(part)));
       messages += this.#seen.get(part)!;
     }
-    if (rules !== null) this.#put(`messages in ${name}`, messages);
+    if (rules !== null) this.#put(countedIn(this.#kind), messages);
   }
 
   /** Measures a part. Returns the number of messages in it. */
   #measurePart(part: unknown): number {
-    const { name, rules } = this.#kind;
+    const { name, rules, partOf, owners } = this.#kind;
     if (rules === null) {
-      this.#measure(name, part);
+      this.#measure(partOf !== null && owners.length > 0 ? `${name}[]` : name, part);
       return 0;
     }
     const link = part as Mailbox | Channel;

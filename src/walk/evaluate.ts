@@ -6,6 +6,7 @@ import { compareBytes } from "../engine/codec.ts";
 import { messagesFor, productOf } from "../engine/instances.ts";
 import { toItf } from "../engine/itf.ts";
 import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/observe.ts";
+import { wholeReads } from "../engine/plain-runs.ts";
 import { ask, type Question, runAction } from "../engine/run-spec.ts";
 import { callSite } from "../spec/call-site.ts";
 import type { SourceLocation } from "../spec/definitions.ts";
@@ -160,9 +161,9 @@ export function readValues(
   const last = states.length - 1;
   const { dialect } = stepper.model;
   const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
-  return (dialect === null ? reads : wholeParts(reads).filter(isShown))
+  const values = (dialect === null ? reads : wholeReads(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
-    .map(({ side, location, field }) => {
+    .map(({ side, location, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
       const value = valueAt(states[at]!, location, field);
@@ -177,13 +178,11 @@ export function readValues(
         writtenAt,
       };
     });
-}
-
-/** Returns a read of each part of which something was read. */
-function wholeParts(reads: readonly Read[]): Read[] {
-  return [
-    ...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values(),
-  ];
+  if (dialect === null) return values;
+  // Several parts may hold one value, which the last writer of any of them has written.
+  const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
+  const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
+  return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
 }
 
 /** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */
