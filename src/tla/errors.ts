@@ -28,12 +28,12 @@ export class NoValue extends Error {
   override readonly name = "NoValue";
   /** The innermost expression that failed. It is set before the error leaves a compiled formula. */
   at: Place | null = null;
-  readonly isAssertion: boolean;
-  constructor(message: string, isAssertion = false) {
-    super(message);
-    this.isAssertion = isAssertion;
-  }
 }
+
+export class FalseAssertion extends NoValue {}
+
+/** The expression has a value, which dscheck cannot compute. That is a refusal, and no error of the specification. */
+export class BeyondLimits extends NoValue {}
 
 export function fail(message: string): never {
   throw new NoValue(message);

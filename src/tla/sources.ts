@@ -1,5 +1,7 @@
 /** The texts of a specification: which modules it needs, and in which order TLC reads the words in them. */
+
 import { TlaError } from "./errors.ts";
+import { WORDS } from "./library/words.ts";
 import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
 import type { SourceText } from "./syntax/lexer.ts";
 import { type ParsedFile, parseModule } from "./syntax/parser.ts";
@@ -51,24 +53,51 @@ export function* textsInOrder(
   files: readonly ParsedFile[],
 ): Generator<string> {
   for (const { args, value } of constants) yield* textsIn([...args, value ?? []]);
-  const byName = new Map(files.map((file) => [file.module.name, file]));
+  const readings = new Map([
+    ...BUILT_IN,
+    ...files.map((file) => [file.module.name, readingOf(file)] as const),
+  ]);
   const parsed = new Set<string>();
   const parse = (name: string): void => {
-    if (parsed.has(name)) return;
+    if (parsed.has(name) || !readings.has(name)) return;
     parsed.add(name);
-    for (const base of byName.get(name)?.module.extended ?? []) parse(base.name);
+    readings.get(name)!.extended.forEach(parse);
   };
-  parse(files[0]!.module.name);
-  for (const name of parsed) for (const other of byName.get(name)?.imports ?? []) parse(other.name);
-  for (const name of parsed)
-    for (const { kind, text } of byName.get(name)?.tokens ?? []) if (kind !== "string") yield text;
+  // SANY parses all that the root extends first. Then it follows the first INSTANCE that it finds, again and again.
+  const followed = new Set<string>();
+  const follow = (name: string): void => {
+    if (followed.has(name) || !readings.has(name)) return;
+    followed.add(name);
+    const { imports } = readings.get(name)!;
+    imports.forEach(parse);
+    imports.forEach(follow);
+  };
+  const root = files[0]!.module.name;
+  parse(root);
+  follow(root);
+  for (const name of parsed) yield* readings.get(name)!.words;
   function* strings(name: string): Generator<string> {
-    const file = byName.get(name);
-    if (file === undefined || !parsed.delete(name)) return;
-    for (const other of file.imports) yield* strings(other.name);
-    for (const { kind, text } of file.tokens) if (kind === "string") yield text;
+    if (!parsed.delete(name)) return;
+    for (const other of readings.get(name)!.imports) yield* strings(other);
+    yield* readings.get(name)!.strings;
   }
-  yield* strings(files[0]!.module.name);
+  yield* strings(root);
+}
+
+type Reading = Readonly<Record<"extended" | "imports" | "words" | "strings", readonly string[]>>;
+
+const BUILT_IN = [...WORDS].map(([name, lists]): [string, Reading] => {
+  const [extended = [], instantiated = [], words = []] = lists.map((list) => list.match(/\S+/g) ?? []);
+  return [name, { extended, imports: [...extended, ...instantiated], words, strings: [] }];
+});
+
+function readingOf({ module, imports, tokens }: ParsedFile): Reading {
+  return {
+    extended: module.extended.map(({ name }) => name),
+    imports: imports.map(({ name }) => name),
+    words: tokens.filter(({ kind }) => kind !== "string").map(({ text }) => text),
+    strings: tokens.filter(({ kind }) => kind === "string").map(({ text }) => text),
+  };
 }
 
 function textsIn(value: ConfigValue): string[] {

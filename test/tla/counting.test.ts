@@ -26,6 +26,7 @@ test.each([
     "RECURSIVE operator",
   ],
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
+  [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
   [raw`Next == Up /\ y' = TLCGet("level")`, "TLCGet"],
 ])("refused by name: %s", (text, construct) => {
   expect(() => resultOf(modelOf(counters(text)))).toThrow(`${construct} is not supported`);

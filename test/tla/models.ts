@@ -202,6 +202,18 @@ Alike == Permutations(Node)`,
   "computed strings that count up": counters(
     raw`Next == Up /\ y' \in 1..Len(CHOOSE w \in {"n" \o ToString(k) : k \in 9..10} : TRUE)`,
   ),
+  "names in the standard modules come before strings": counters(
+    raw`At(q) == CHOOSE k \in DOMAIN q : q[k] = CHOOSE w \in {q[z] : z \in DOMAIN q} : TRUE
+Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", "d", "out">>)`,
+  ),
+  "a string of the configuration keeps its backslashes": counters(
+    raw`CONSTANT W Next == Up /\ y' \in 1..Len(W)`,
+    raw`CONSTANT W = "a\\b"`,
+  ),
+  "EXCEPT at a model value changes nothing": counters(
+    raw`CONSTANT W Next == Up /\ y' = [(1 :> x) EXCEPT ![W] = 7][1]`,
+    "CONSTANT W = W",
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -108,6 +108,7 @@ describe("a wrong configuration", () => {
   const module = moduleWith("CONSTANT N ASSUME Some == N > 0 Init == x = 0 Next == x' = x F(a) == a");
   test.each([
     ["", "2:10 the constant N has no value; add CONSTANT N = ... to the configuration"],
+    ["CHECK_DEADLOCK TRUE CHECK_DEADLOCK FALSE", "1:21 CHECK_DEADLOCK is given twice; keep one"],
     ["CONSTANT N", "1:11 expected = or <- after N, found the end of the file"],
     ["CONSTANT N = <<1>>", "1:14 expected a number, a string, a model value or a set of these, found <<"],
     ["CONSTANT N = 1", "1:46 the configuration needs either SPECIFICATION, or both INIT and NEXT"],

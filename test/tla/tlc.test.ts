@@ -1,13 +1,15 @@
 /**
  * Where TLA2TOOLS is the path of TLC's jar, the recorded results are compared with TLC's again; `-u` records them anew. The
- * expressions need the community modules too: COMMUNITY_MODULES is their class path.
+ * expressions need the community modules too: COMMUNITY_MODULES is their class path. ONLY_NEW=1 skips recorded models.
  */
+
 import { spawnSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
 import { CONSTANTS, EXPRESSIONS, moduleOf } from "./expressions.ts";
 import { filesOf, MODELS } from "./models.ts";
+import { recorded } from "./support.ts";
 import { moduleWith, TEXTS } from "./texts.ts";
 
 const { TLA2TOOLS, COMMUNITY_MODULES } = process.env;
@@ -43,7 +45,9 @@ describe.runIf(TLA2TOOLS !== undefined)(
   { timeout: 900_000 },
   () => {
     test("models", async () => {
+      const before = process.env.ONLY_NEW === undefined ? {} : recorded("models");
       const results = Object.entries(MODELS).map(([name, one]) => {
+        if (name in before) return [name, before[name]];
         const { status, stdout } = java(filesOf(one), ...TLC);
         const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
         expect(generated, stdout).toBeDefined();

@@ -102,7 +102,7 @@ export class ActionWriter {
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
         const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;
         const mayAssign = term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
-        return `if(${mayAssign ? `recursing(${this.#unit.refer(term.place)},()=>${run})` : run})return true;`;
+        return `if(${mayAssign ? this.#of.traced(term, `recursing(()=>${run})`) : run})return true;`;
       }
       case "local": {
         const { meaning, role } = term.local;

@@ -279,7 +279,7 @@ export class ExpressionWriter {
   }
 
   #member(term: Term): string {
-    return `asMember(${this.result(term)},${this.#unit.refer(term.place)})`;
+    return `asMember(${this.result(term)})`;
   }
 
   /** Of a function that is an argument, TLC computes only the values that are used. */

@@ -1,6 +1,5 @@
 /** All that generated code may call, by the names that it uses. */
-import { UnsupportedError } from "../../spec/errors.ts";
-import { fail, NoValue, type Place } from "../errors.ts";
+import { BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
 import {
@@ -84,11 +83,10 @@ function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): 
   return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]!);
 }
 
-function asMember(item: Result, place: Place): Value {
+function asMember(item: Result): Value {
   if (isListable(item)) return force(item);
-  throw new UnsupportedError(
+  throw new BeyondLimits(
     "an infinite set as a member of a set is not supported; put it into a tuple or a record",
-    place,
   );
 }
 
@@ -97,14 +95,13 @@ function writtenIfPossible(f: DefinedFunction): Result {
 }
 
 /** Runs a recursive action. Its arguments are evaluated and never solved, so they cannot assign. */
-function recursing(place: Place, run: Continuation): boolean | undefined {
+function recursing(run: Continuation): boolean | undefined {
   try {
     return run();
   } catch (error) {
     if (!(error instanceof Unassigned)) throw error;
-    throw new UnsupportedError(
+    throw new BeyondLimits(
       `${error.message}: an assignment by an argument of a RECURSIVE operator is not supported`,
-      place,
     );
   }
 }

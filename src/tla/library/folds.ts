@@ -2,7 +2,7 @@
  * The modules FiniteSets, FiniteSetsExt, Functions and Folds. TLC folds a set or a function from its first member on, which
  * is the other way round than the text of the modules does.
  */
-import { fail } from "../errors.ts";
+import { BeyondLimits, fail } from "../errors.ts";
 import {
   apply,
   asMapping,
@@ -61,7 +61,8 @@ export const FiniteSets: LibraryModule = {
       const isInfinite =
         set instanceof DescribedSet &&
         ["Nat", "Int", "STRING", "Seq(S)"].some((name) => name === set.listing);
-      return isInfinite ? false : fail("cannot tell whether a set that is made of an infinite one is finite");
+      if (isInfinite) return false;
+      throw new BeyondLimits("IsFiniteSet of a set that is made of an infinite one is not supported");
     },
   },
 };

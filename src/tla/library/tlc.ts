@@ -1,5 +1,5 @@
 /** The modules that come with TLC. An operator that is no function of its arguments is refused. */
-import { NoValue } from "../errors.ts";
+import { FalseAssertion } from "../errors.ts";
 import { itemsOf, merge } from "../values/functions.ts";
 import { equals, expected, force, Lazy, truth } from "../values/lazy.ts";
 import { DescribedSet, isListable, members } from "../values/sets.ts";
@@ -35,7 +35,7 @@ export const TLC: LibraryModule = {
     SortSeq: taking([0, 2], (s, isBefore) => sorted(itemsOf(s), isBefore)),
     Assert(condition, message) {
       if (truth(condition)) return true;
-      throw new NoValue(isString(message) ? message.text : textOf(force(message)), true);
+      throw new FalseAssertion(isString(message) ? message.text : textOf(force(message)));
     },
     Print(out, value) {
       this.print(force(out));

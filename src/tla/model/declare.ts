@@ -1,7 +1,7 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
 import { placing } from "../../spec/call-site.ts";
-import { AssertionFailure } from "../../spec/errors.ts";
+import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 import { takeOrderRead } from "../../spec/order-reads.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
@@ -12,9 +12,9 @@ import { Access, accessing, joined, type Step, taken } from "../cut/access.ts";
 import { Layout, type Part } from "../cut/layout.ts";
 import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";
-import { NoValue, type Place } from "../errors.ts";
+import { BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
 import type { Named, Program } from "../program.ts";
-import { type Local, operation, type Term, type Variable } from "../terms/term.ts";
+import type { Local, Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
 import { textOf } from "../values/text.ts";
@@ -175,16 +175,7 @@ class Declaration implements TlaModel {
 
   /** A constraint of the Model has no parameters, so rows that a renaming exchanges are tested together. */
   #constraint({ name, term }: Named): void {
-    const { constraints, compiler } = this.program;
-    // Where a piece has no value, all constraints up to this one decide: an earlier one may guard it.
-    const upToHere = constraints.slice(0, constraints.findIndex((one) => one.name === name) + 1);
-    const whole = compiler.predicate(
-      operation(
-        "and",
-        upToHere.map((one) => one.term),
-        term.place,
-      ),
-    );
+    const whole = this.program.compiler.predicate(term);
     for (const { run: holds, rows } of this.#division.predicate(term)) {
       for (const some of rows.flat().some(hasSymmetric) ? [rows] : rows.map((row) => [row])) {
         const test: Compiled<boolean> = (frame) =>
@@ -200,12 +191,13 @@ function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
   return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
 }
 
-/** Turns a false Assert into the failure that the engine knows. */
+/** Turns a false Assert, and a limit of ours, into the errors that the engine knows. */
 function asserting<T>(run: () => T): T {
   try {
     return run();
   } catch (error) {
-    if (!(error instanceof NoValue && error.isAssertion)) throw error;
+    if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+    if (!(error instanceof FalseAssertion)) throw error;
     throw Object.assign(new AssertionFailure(error.message), { at: error.at });
   }
 }

@@ -1,6 +1,8 @@
 /** Parses the configuration of a model, TLC's `.cfg` file. */
+
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { TlaError, unsupported } from "../errors.ts";
+import { quoted } from "../values/text.ts";
 import { Cursor } from "./cursor.ts";
 import { isOperator } from "./expressions.ts";
 import { type SourceText, tokensOf } from "./lexer.ts";
@@ -49,7 +51,7 @@ export function parseConfig(source: SourceText): Config {
   const constants: ConfigConstant[] = [];
   const names = {} as Record<Section, Name[]>;
   for (const section of SECTIONS.values()) names[section] = [];
-  let checksDeadlock = true;
+  let checksDeadlock: boolean | null = null;
   const isInSection = (): boolean => cursor.peek().kind !== "end" && !KEYWORDS.includes(cursor.peek().text);
   while (cursor.peek().kind !== "end") {
     const { text, place } = cursor.peek();
@@ -62,6 +64,7 @@ export function parseConfig(source: SourceText): Config {
     const section = SECTIONS.get(text);
     if (text === "CHECK_DEADLOCK") {
       if (!["TRUE", "FALSE"].includes(cursor.peek().text)) throw cursor.unexpected("TRUE or FALSE");
+      if (checksDeadlock !== null) throw new TlaError("config", place, `${text} is given twice; keep one`);
       checksDeadlock = cursor.next().text === "TRUE";
     } else if (section === undefined) while (isInSection()) constants.push(constant(cursor));
     else if (SEVERAL.some((one) => one === section)) while (isInSection()) names[section].push(path(cursor));
@@ -69,7 +72,7 @@ export function parseConfig(source: SourceText): Config {
     else if (names[section].push(path(cursor)) > 1)
       throw new TlaError("config", place, `${text} is given twice; keep one`);
   }
-  return { constants, names, checksDeadlock };
+  return { constants, names, checksDeadlock: checksDeadlock ?? true };
 }
 
 /** Parses a value alone, as it stands after `=`. */
@@ -118,11 +121,14 @@ function value(cursor: Cursor): ConfigValue {
   cursor.next();
   if (kind === "number") return isNegative ? 0 - Number(text) : Number(text);
   if (kind === "name" && (text === "TRUE" || text === "FALSE")) return text === "TRUE";
-  return { text, isModelValue: kind !== "string" };
+  // TLC leaves the backslashes in a string of a configuration.
+  return kind === "string"
+    ? { text: quoted(text).slice(1, -1), isModelValue: false }
+    : { text, isModelValue: true };
 }
 
 function written(given: ConfigValue): string {
   if (Array.isArray(given)) return `{${given.map(written).join(", ")}}`;
   if (typeof given !== "object") return String(given).toUpperCase();
-  return given.isModelValue ? given.text : JSON.stringify(given.text);
+  return given.isModelValue ? given.text : `"${given.text}"`;
 }

@@ -77,11 +77,11 @@ export class Modules {
     for (const base of module.extended ?? [])
       for (const [one, meaning] of this.library({ name: base, place }).exported) {
         const passed: Meaning =
-          module.isStandard || meaning.kind !== "definition" ? meaning : { ...meaning, role: "optional" };
+          module.isStandard || meaning.kind !== "definition" ? meaning : { ...meaning, role: "passed" };
         scope.adopt({ name: one, place }, passed, false);
       }
     for (const one of definitionsOf(name, place))
-      scope.add(one, this.meaningOf(one, one, module.isStandard ? "standard" : "optional"));
+      scope.add(one, this.meaningOf(one, one, module.isStandard ? "standard" : "community"));
     if (!this.files.has(name)) this.scopes.set(name, scope);
     return scope;
   }

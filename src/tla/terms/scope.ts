@@ -10,8 +10,11 @@ export interface DefinitionMeaning {
   readonly definition: Definition;
   /** The same for all copies that instances of a module have of one definition. */
   readonly origin: object;
-  /** `optional`: of a community module. Versions differ in the names that these pass on, so a spec may define them too. */
-  readonly role: "defined" | "constant" | "standard" | "optional";
+  /**
+   * Versions of the community modules differ in their names, so a spec may define one that is `community`. One that such a module
+   * has `passed` on from another also gives way to a later import.
+   */
+  readonly role: "defined" | "constant" | "standard" | "community" | "passed";
   /** Its text, for the names of subexpressions. */
   readonly source?: { readonly body: Expression; readonly scope: Scope };
 }
@@ -73,7 +76,12 @@ export class Scope {
   /** Adds a name of another module. Of two definitions the first one stays. */
   adopt({ name, place }: Name, meaning: Meaning, isLocal: boolean): void {
     const before = this.find(name);
-    const kept = before === undefined || (isOptional(before) && !isOptional(meaning)) ? meaning : before;
+    const kept =
+      before === undefined ||
+      (isPassed(before) && !isPassed(meaning)) ||
+      (isOptional(before) && isDeclared(meaning))
+        ? meaning
+        : before;
     if (kept !== meaning && !isOptional(meaning) && isDeclared(kept) !== isDeclared(meaning))
       throw wrong(place, `${name} of this module has a meaning here already; rename one of them`);
     this.#meanings.set(name, kept);
@@ -85,6 +93,10 @@ export class Scope {
   }
 }
 
+function isPassed(meaning: Meaning): boolean {
+  return meaning.kind === "definition" && meaning.role === "passed";
+}
+
 function isOptional(meaning: Meaning): boolean {
-  return meaning.kind === "definition" && meaning.role === "optional";
+  return meaning.kind === "definition" && (meaning.role === "community" || meaning.role === "passed");
 }

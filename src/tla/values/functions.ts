@@ -4,7 +4,7 @@ import { noteOrderRead } from "../../spec/order-reads.ts";
 import { fail } from "../errors.ts";
 import { codeOf } from "./code.ts";
 import { expected, force, LazyFunction, noting, type Result } from "./lazy.ts";
-import { compare, search } from "./order.ts";
+import { compare, isUntyped, search } from "./order.ts";
 import { Interval, isIn, isListable, members } from "./sets.ts";
 import { brief } from "./text.ts";
 import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value.ts";
@@ -82,7 +82,8 @@ export function except(f: Result, path: readonly Value[], change: (old: Result) 
   const key = path[from]!;
   const isLast = from === path.length - 1;
   if (f instanceof Mapping) {
-    if (f.keys === null && f.values.length > 0 && typeof key !== "number") expected("an index", key);
+    if (f.keys === null && f.values.length > 0 && typeof key !== "number" && !isUntyped(key))
+      expected("an index", key);
     const at = positionOf(f, key);
     if (at < 0) return f;
     const values = f.values.slice();

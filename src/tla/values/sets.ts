@@ -1,6 +1,6 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
 import { noteOrderRead } from "../../spec/order-reads.ts";
-import { fail } from "../errors.ts";
+import { BeyondLimits, fail } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
@@ -9,7 +9,10 @@ import { Atom, FiniteSet, type Value } from "./value.ts";
 const LISTED_MAX = 10_000_000;
 
 export function expectListable(count: number): void {
-  if (count > LISTED_MAX) fail(`cannot list a set of ${count} members; the most is ${LISTED_MAX}`);
+  if (count > LISTED_MAX)
+    throw new BeyondLimits(
+      `going through a set of ${count} members is not supported; the most is ${LISTED_MAX}`,
+    );
 }
 
 /** A set that is given by a test for membership and, unless it is infinite, by a way to list it. */
@@ -108,6 +111,8 @@ function isSmall(set: Result): boolean {
 }
 
 export function isSubset(some: Result, all: Result): boolean {
+  if (some instanceof Interval && all instanceof Interval)
+    return some.size === 0 || (all.has(some.low) && all.has(some.high));
   if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
   // An invariant about types asks again and again about the same members, as a set changes by few.
   if (all.readsOrder) noteOrderRead();

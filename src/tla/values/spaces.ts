@@ -121,7 +121,10 @@ export function functionsFrom(from: Result, to: Result): Result {
     );
   }
   return new DescribedSet(
-    (f) => equals(domain(f), from) && members(from).every((key) => isIn(apply(f, key), to)),
+    (f) =>
+      (isFunction(f) || noMember("a function", f)) &&
+      equals(domain(f), from) &&
+      members(from).every((key) => isIn(apply(f, key), to)),
     "a set of functions on an infinite set",
   );
 }

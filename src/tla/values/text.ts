@@ -21,7 +21,7 @@ export function brief(value: Value): string {
   return text.length > BRIEF_LENGTH_MAX ? `${text.slice(0, BRIEF_LENGTH_MAX)}...` : text;
 }
 
-function quoted(text: string): string {
+export function quoted(text: string): string {
   return `"${text.replace(/["\\\n\t\r\f]/g, (one) => `\\${ESCAPES[one] ?? one}`)}"`;
 }
 
