@@ -1,7 +1,7 @@
 /** Errors as data, so that one thread or process can throw what another has caught. */
 
 import { ownPlaceOf } from "../spec/call-site.ts";
-import { messageOf, SpecError } from "../spec/errors.ts";
+import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";
 import { EXIT, InternalError, oneLine, UserError } from "./errors.ts";
 import { exitCodeOfError } from "./exit-code.ts";
@@ -31,7 +31,7 @@ export function errorData(thrown: unknown): ErrorData {
 
 /** Returns an error that begins with file, line and column, if the one that was thrown knows its place; else null. */
 export function placedError(thrown: unknown): UserError | null {
-  const at = ownPlaceOf(thrown);
+  const at = ownPlaceOf(thrown instanceof EvaluationError ? thrown.thrown : thrown);
   if (at === null) return null;
   const place = { ...at, file: displayPath(at.file) };
   return new UserError(

@@ -7,7 +7,9 @@
  * is, any order gives the same state. What other ties there are is broken in tie-breaker.ts.
  * Nothing depends on ids of parts, so representatives are the same in every run.
  */
+
 import type { Model } from "../spec/model.ts";
+import { ColouredSignatures } from "./coloured-signatures.ts";
 import { EMPTY_LINK, type PartStore } from "./part-store.ts";
 import type { Permutation } from "./permutation.ts";
 import { TieBreaker } from "./tie-breaker.ts";
@@ -33,6 +35,8 @@ export interface CachedPermutation extends Permutation {
 export class Canonicalizer {
   readonly nameCount: number;
   readonly #parts: PartStore;
+  /** For a spec in TLA+, whose parts take long to sign; else null. */
+  readonly #coloured: ColouredSignatures | null;
   readonly #model: Model;
   readonly #starts: number[];
   readonly #sizes: number[];
@@ -54,6 +58,7 @@ export class Canonicalizer {
     const { names } = parts;
     this.#model = model;
     this.#parts = parts;
+    this.#coloured = model.dialect && new ColouredSignatures(parts);
     this.nameCount = names.nameCount;
     this.#starts = [...names.starts];
     this.#sizes = [...names.sizes];
@@ -290,6 +295,7 @@ export class Canonicalizer {
     return new TieBreaker(
       {
         sign: (colours, into) => {
+          if (this.#coloured !== null) return this.#coloured.add(ids, colours, into);
           for (let location = 0; location < ids.length; location++)
             this.#parts.signColoured(kindAt[location]!, ids[location]!, location, colours, into);
         },

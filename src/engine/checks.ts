@@ -19,7 +19,7 @@ import { productOf } from "./instances.ts";
 import { type Read, Recorder } from "./observe.ts";
 import type { PartStore } from "./part-store.ts";
 import { PartViews } from "./part-views.ts";
-import { PlainRuns, wholeReads } from "./plain-runs.ts";
+import { PlainRuns } from "./plain-runs.ts";
 import { RenamedInstances, type Renaming, swapsOf } from "./renamings.ts";
 import { ask, finalThrew, type Question } from "./run-spec.ts";
 import { StateValues } from "./state-values.ts";
@@ -329,7 +329,9 @@ export class Checks {
 
   /** The bits of step properties that concern every step. A state's are noted before it is expanded. */
   get irreflexiveBits(): number {
-    return this.#memory.tables[this.#irreflexiveAt]!;
+    if (this.plain === null) return this.#memory.tables[this.#irreflexiveAt]!;
+    // Also of those that are decided: marking asks for them.
+    return this.all.reduce((bits, check) => (this.#isToldChanges(check) ? bits | check.bit : bits), 0);
   }
 
   /** Whether an instance ever read one of the changed locations. */
@@ -435,7 +437,7 @@ export class Checks {
 
   #answer(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const tree = this.#tree;
-    let node = instance.root;
+    let node = this.#rootOf(check, instance, before, after);
     while (node !== 0) {
       const what = tree.at(node);
       if (what === 0) break;
@@ -443,6 +445,27 @@ export class Checks {
       node = tree.next(node, this.#found(this.#readOf(what), before, after));
     }
     return this.#run(check, instance, before, after);
+  }
+
+  /**
+   * Whether a check is told which parts a step changes, so that it need not read the others to find them equal. Its reads then do
+   * not show what concerns it: it is asked on every step, and is in no group.
+   */
+  #isToldChanges({ kind }: Check): boolean {
+    return kind === "step" && this.plain !== null;
+  }
+
+  /** Such a check has a tree for each set of changed locations. Returns 0 if there is no room. */
+  #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
+    if (!this.#isToldChanges(check)) return root;
+    let node = root;
+    for (let first = 0; first < before.length && node !== 0; first += 30) {
+      let changed = 0;
+      for (let at = Math.min(first + 30, before.length) - 1; at >= first; at--)
+        changed = 2 * changed + Number(before[at] !== after[at]);
+      node = this.#tree.grow(node, changed);
+    }
+    return node;
   }
 
   /** The number of what a read finds in a state or step. */
@@ -474,15 +497,15 @@ export class Checks {
     const { answer, reads } = this.observe(check, instance.bound, before, after);
     const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
-    const own = this.plain === null ? reads : wholeReads(reads);
-    return [answer, [...own.map(numberOf), ...beyond.map((read) => BEYOND + numberOf(read))]];
+    // The reads of a plain run that was given up come first: they decide that it is.
+    return [answer, [...path, ...reads.map(numberOf), ...beyond.map((read) => BEYOND + numberOf(read))]];
   }
 
   #runAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const [answer, path] = this.#observedPath(check, instance, before, after);
     // Other workers may find the answer as soon as it is remembered; what was read must be noted by then. Final tests are
     // not skipped.
-    if (check.kind !== "final")
+    if (check.kind !== "final" && !this.#isToldChanges(check))
       this.#note(
         check,
         instance,
@@ -491,7 +514,7 @@ export class Checks {
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);
     try {
-      const said = this.#tree.remember(instance.root, path, found, end);
+      const said = this.#tree.remember(this.#rootOf(check, instance, before, after), path, found, end);
       if (said !== 0 && said !== end) this.#refuse(check);
     } catch (error) {
       if (error instanceof NotDeterministicError) this.#refuse(check);

@@ -29,6 +29,7 @@ class PlainSource implements Source {
   readonly #first: number;
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
+  #before = this.#ids;
   #reads: number[] = [];
 
   constructor(parts: PartStore, first: number, step: number) {
@@ -38,7 +39,9 @@ class PlainSource implements Source {
     this.#notedIn = Array.from(parts.kindAt, () => null);
   }
 
-  stateOf(ids: Int32Array, reads: number[]): State {
+  /** `before`: the state from which a step leads to this one. */
+  stateOf(ids: Int32Array, reads: number[], before = ids): State {
+    this.#before = before;
     this.#ids = ids;
     this.#reads = reads;
     return stateOver(this);
@@ -50,6 +53,11 @@ class PlainSource implements Source {
       this.#reads.push(this.#first + this.#step * location);
     }
     return this.#parts.value(this.#parts.kindAt[location]!, this.#ids[location]!);
+  }
+
+  /** This is no read: the answers of step properties are remembered under the locations that change. */
+  isKept(location: number): boolean {
+    return this.#ids[location] === this.#before[location];
   }
 
   hitBound(): void {}
@@ -99,7 +107,7 @@ export class PlainRuns {
     const from = this.#before.stateOf(before, reads);
     return plainly(question.kind, question.of.name, () =>
       question.kind === "step"
-        ? question.of.step(from, this.#after.stateOf(after, reads), bound)
+        ? question.of.step(from, this.#after.stateOf(after, reads, before), bound)
         : question.of.test(from, bound),
     );
   }

@@ -85,7 +85,7 @@ export class Session {
     this.#initial = differentInitialStates(this.#stepper);
     if (this.#initial.length === 0)
       throw new SpecError(
-        "the spec has no initial state; what m.initial() is given must return at least one",
+        `the spec has no initial state; ${model.dialect === null ? "what m.initial() is given must return at least one" : "no state satisfies the initial predicate"}`,
       );
   }
 

@@ -3,9 +3,11 @@
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
 import type { Call, Dialect, Shown } from "../spec/dialect.ts";
+import type { Place } from "./errors.ts";
 import { surveyOf } from "./model/survey.ts";
 import { PIECE, type TlaModel } from "./model/tla-model.ts";
 import type { Program } from "./program.ts";
+import { childrenOf, type Term } from "./terms/term.ts";
 import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
@@ -31,11 +33,18 @@ export function declareNotation(tla: TlaModel): Printing {
         arguments: Object.fromEntries(given.map(([key, value]) => [key, shown(value)])),
       };
     };
-  for (const [at, action] of model.actions.entries())
+  for (const [at, action] of model.actions.entries()) {
+    const { definitionName, term } = tla.actions.find(({ name }) => name === action.name)!;
+    // The disjuncts of one definition are told apart by their places.
+    const isAlone = tla.actions.every(
+      (other) => other.definitionName !== definitionName || other.term.place === term.place,
+    );
     model.actions[at] = {
       ...action,
-      call: callOf(tla.actions.find(({ name }) => name === action.name)!.definitionName),
+      call: callOf(definitionName),
+      location: isAlone ? action.location : startOf(term),
     };
+  }
   for (const [at, property] of model.properties.entries())
     model.properties[at] = { ...property, call: callOf(property.name) };
   return {
@@ -90,6 +99,16 @@ function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
     })),
     idSets: [...new Map(sets).values()],
   };
+}
+
+/** Returns where a term begins: the place of an infix operation is that of its operator. */
+function startOf(term: Term): Place {
+  const [first] = childrenOf(term);
+  const { file, line, column } = term.place;
+  const inner = first && startOf(first);
+  return inner?.file === file && inner.line === line && inner.column < column
+    ? inner
+    : { file, line, column };
 }
 
 function shownValue(value: Value, modelValues: readonly string[]): Shown {

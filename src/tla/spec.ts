@@ -1,15 +1,15 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 import { Spec } from "../spec/define-spec.ts";
 import type { Remark } from "../spec/dialect.ts";
-import { AssumptionError, ParameterError } from "../spec/errors.ts";
+import { AssumptionError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
-import { type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
 import { TlaError } from "./errors.ts";
 import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
+import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
-import { parseConfig, parseConfigValue } from "./syntax/config.ts";
 import { variablesOf } from "./temporal/closed.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
@@ -31,7 +31,7 @@ export interface TlaOptions {
 
 export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
   const { file } = sources.modules[0]!;
-  const parameters = parametersOf(sources.config);
+  const parameters = parametersOf(sources.modules, sources.config);
   const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
     const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
     const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
@@ -43,29 +43,8 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     }
   };
   return new Spec(
-    { name: nameOf(file).replace(/\.tla$/i, ""), parameters, model },
+    { name: fileName(file).replace(/\.tla$/i, ""), parameters, model },
     { file, line: 1, column: 1 },
-  );
-}
-
-function nameOf(file: string): string {
-  return file.replace(/^.*[\\/]/, "");
-}
-
-function parametersOf(config: SourceText): Record<string, Parameter> {
-  const plain = parseConfig(config).constants.filter(
-    ({ module, args }) => module === null && args.length === 0,
-  );
-  return Object.fromEntries(
-    plain.map(({ name, text, replacement, place }) => {
-      const parameter = {
-        type: "constant",
-        default: "",
-        meaning: `${nameOf(place.file)}:${place.line}`,
-      } as const;
-      const value = replacement === null ? readParameter(name, parameter, text) : `<-${replacement.name}`;
-      return [name, { ...parameter, default: value as number | string }];
-    }),
   );
 }
 
@@ -111,18 +90,4 @@ function unusedIn({ alias, subscript, variables }: Program): Remark[] {
       location: subscript!.place,
     });
   return remarks;
-}
-
-/** Returns the text of a value that the user has set. Throws a ParameterError if a configuration could not have it. */
-function valueText(name: string, value: ParameterValue): string {
-  const text = String(value);
-  const wrong = (why: string): Error => new ParameterError(`constant ${name}: ${text} ${why}`);
-  if (text === "true" || text === "false") throw wrong(`would be a model value; write ${text.toUpperCase()}`);
-  try {
-    parseConfigValue({ file: name, text });
-  } catch (error) {
-    if (!(error instanceof TlaError)) throw error;
-    throw wrong(`is no value (${error.message}); write it as in a .cfg, such as 4, TRUE, "text" or {a, b}`);
-  }
-  return text;
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { fairRows, NOTHING_MUST_HAPPEN } from "../report/endless.ts";
 import { format, MESSAGE_WORDS } from "../report/itf.ts";
 import { capital } from "../report/layout.ts";
+import { notation } from "../report/notation.ts";
 import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../walk/trace.ts";
 import { Icon } from "./shapes.tsx";
 import { Change, StatePanel } from "./state-tree.tsx";
@@ -177,7 +178,7 @@ function FairTable({ view, ending }: { readonly view: View; readonly ending: End
 
 function withoutReads(kind: string): string {
   if (kind === "deadlock")
-    return "No action is enabled in the last state, and the state is not declared final.";
+    return `No action is enabled in the last state${notation() === undefined ? ", and the state is not declared final" : ""}.`;
   if (kind === "assertion" || kind === "action-error") return "The action ran in the last state.";
   return "It read no part of the state.";
 }

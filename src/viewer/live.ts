@@ -18,6 +18,7 @@ import {
 } from "../explore/api.ts";
 import { type Change, isSetChange, itemTexts } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
+import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import type { Choice, LiveCommands, LiveSnapshot, Snapshot, TraceSource } from "./source.ts";
 
@@ -269,6 +270,7 @@ export class LiveSource implements TraceSource {
 
   #made(): Snapshot {
     const { run, status } = this.#model;
+    useNotation(run.declared.notation);
     const { title, failures } = this.#answer;
     const { search } = status;
     return {

@@ -9,6 +9,7 @@ import { packSnapshot } from "../../viewer/pack.ts";
 import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
 import type { ReportInput } from "../kinds.ts";
 import { duration, grouped, plural } from "../layout.ts";
+import { inNotation } from "../notation.ts";
 import { storyOf } from "../story.ts";
 import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
@@ -77,7 +78,7 @@ const ICON =
 function snapshotOf({ run, result }: ReportInput): Snapshot {
   const traces = result.violations.map(
     (violation): ShownTrace => ({
-      title: headline(violation),
+      title: inNotation(run, () => headline(violation)),
       steps: violation.trace,
       failure: {
         kind: violation.kind,

@@ -240,7 +240,9 @@ function violationCase(name: string, violation: Violation, { run, expected }: Re
     place: violation.location ?? lastPlace(violation),
     outcome: isError ? "error" : expected?.met === true ? "passed" : "failure",
     message:
-      violation.message === "" ? shortTitle(violation) : `${shortTitle(violation)}: ${violation.message}`,
+      violation.message === ""
+        ? shortTitle(violation, run)
+        : `${shortTitle(violation, run)}: ${violation.message}`,
     type: violation.kind,
     text: [...violationLines(violation, run, PLAIN), "", "To print this again:", run.command].join("\n"),
   };

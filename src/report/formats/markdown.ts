@@ -141,7 +141,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const story = storyOf(violation, run);
   const meaning = violation.kind === "deadlock" ? "" : (run.meanings[violation.property] ?? "");
   const lines = [
-    `### ${escaped(shortTitle(violation))}`,
+    `### ${escaped(shortTitle(violation, run))}`,
     "",
     ...(meaning === "" ? [] : [escaped(meaning), ""]),
     ...(violation.message === "" ? [] : [escaped(cutLine(violation.message)), ""]),

@@ -151,7 +151,7 @@ class Diagram {
   /** What failed; how it goes on for ever has a line of its own, as a line may be cut. */
   #titles(): string[] {
     const { ending, ...violation } = this.#violation;
-    const title = shortTitle(violation);
+    const title = shortTitle(violation, this.#run);
     return ending === undefined ? [title] : [title, goesOn(ending, violation.trace.length - 1)];
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
+import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
 import { comment } from "./vitest.ts";
@@ -16,7 +17,7 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
   const parameters = Object.entries(run.parameters);
   const lines = [
     ...[
-      headline(violation),
+      inNotation(run, () => headline(violation)),
       ...(meaning === "" ? [] : [meaning]),
       ...(ending === undefined
         ? []

@@ -17,7 +17,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
   const { kind, property, instance, location, trace, ending } = violation;
   const claim = claimOf(kind, property);
   const initial = trace[0]?.choice?.place ?? null;
-  const title = headline({ ...violation, location: null });
+  const title = inNotation(run, () => headline({ ...violation, location: null }));
   const failing =
     kind === "scenario" || ending !== undefined
       ? []

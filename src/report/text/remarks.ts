@@ -9,6 +9,7 @@ import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../endless.ts";
 import type { ReportInput } from "../kinds.ts";
 import { capital } from "../layout.ts";
+import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { toldReads } from "../told.ts";
@@ -70,7 +71,7 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
       kind: isError ? "error" : kindOf(violation),
       level: expectedHere ? "notice" : "error",
       name: violation.kind === "deadlock" ? null : violation.property,
-      title: shortTitle(violation),
+      title: shortTitle(violation, run),
       message: violationMessage(violation, run),
       place: violation.location ?? lastPlace(violation) ?? top,
       violation,
@@ -151,8 +152,8 @@ function kindOf({ kind }: Violation): RemarkKind {
 }
 
 /** `ElectionSafety is violated after 7 steps`. */
-export function shortTitle(violation: Violation): string {
-  return headline({ ...violation, location: null });
+export function shortTitle(violation: Violation, run: RunInfo): string {
+  return inNotation(run, () => headline({ ...violation, location: null }));
 }
 
 function violationMessage(violation: Violation, run: RunInfo): string {
@@ -165,7 +166,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   );
   const last = trace.at(-1);
   return lines(
-    `${shortTitle(violation)}.`,
+    `${shortTitle(violation, run)}.`,
     kind === "deadlock" ? "" : sentence(meaning),
     sentence(violation.message),
     ending !== undefined

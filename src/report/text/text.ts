@@ -208,6 +208,8 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
   }
   if (violations.length > 0) return violationsInWords(violations, result.properties);
+  if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
+    return "HOLDS: every assumption is true; the module has no variables.";
   if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
     return "COUNTED, nothing else: no property was checked, and deadlocks were not looked for.";
   switch (result.verdict) {

@@ -7,11 +7,12 @@ import type { PropertyDefinition } from "../../spec/definitions.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
+import { fileName } from "../parameters.ts";
 import type { Named } from "../program.ts";
 import { type Assumed, decider } from "./decide.ts";
 import type { Fairness, Formula } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
-import { safetyOf, safetyTest } from "./safety.ts";
+import { safetyOf, safetyTest, stepTest, stutteringFirst } from "./safety.ts";
 
 /** The name of a property while it is declared: a model refuses a name that it has. */
 const UNNAMED = "#part";
@@ -54,8 +55,8 @@ class Declaring {
     if (states !== null) this.#add(property, {}, () => tla.invariant(UNNAMED, states, place));
     const steps = safetyTest(property.term, "steps");
     if (steps !== null) {
-      const test = tla.stepPredicate(steps);
-      this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, (before, after) => test(before, after)));
+      const test = stepTest(tla, safetyTest(property.term, "steps", stutteringFirst)!, steps);
+      this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, test));
     }
     // A formula whose constant condition is false, or whose set is empty, is listed all the same.
     if (others.length === 0 && (initial ?? states ?? steps) === null) this.#add(property, {});
@@ -97,6 +98,5 @@ class Declaring {
 }
 
 function conjunctText({ file, line, column }: Place, given: readonly string[]): string {
-  const module = file.replace(/^.*[\\/]/, "");
-  return `The run violates the conjunct at ${module}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
+  return `The run violates the conjunct at ${fileName(file)}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
 }

@@ -20,6 +20,7 @@ import {
   type Shortcut,
 } from "./formula.ts";
 import { locationsOf } from "./locations.ts";
+import { stepTest } from "./safety.ts";
 import { Subactions } from "./subactions.ts";
 
 export class FormulaReader {
@@ -138,7 +139,11 @@ export class FormulaReader {
   #stepAtom(action: Term, subscript: Term): Atom {
     const { place } = action;
     const change = operation("~", [operation("UNCHANGED", [subscript], place)], place);
-    const test = this.#tla.stepPredicate(operation("and", [change, action], place));
+    const test = stepTest(
+      this.#tla,
+      operation("and", [change, action], place),
+      operation("and", [action, change], place),
+    );
     this.#subactions ??= new Subactions(this.#tla);
     const isOfAction = this.#subactions.instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };

@@ -1,7 +1,11 @@
 /** Finds the conjuncts of a property that the search can check: those of initial states, of all states, and of all steps. */
+
+import type { StepTest } from "../../spec/dialect.ts";
+import { NoValue } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { isOperation, literal, operation, type Term } from "../terms/term.ts";
+import { childrenOf, isOperation, literal, operation, type Term } from "../terms/term.ts";
 
 export type SafetyKind = "initial" | "states" | "steps";
 
@@ -11,31 +15,52 @@ export function safetyOf(term: Term): { readonly kind: SafetyKind; readonly test
   if (!isOperation(term, "[]")) return null;
   if (levelOf(term.args[0]!) <= LEVEL.state) return { kind: "states", test: term.args[0]! };
   const step = unfolded(term.args[0]!);
-  if (!isOperation(step, "[A]_v")) return null;
-  // Most steps of a refinement leave v as it is, and then A need not be evaluated.
-  const stutters = operation("UNCHANGED", [step.args[1]!], step.place);
-  return { kind: "steps", test: operation("or", [stutters, step.args[0]!], step.place) };
+  return isOperation(step, "[A]_v") ? { kind: "steps", test: step } : null;
 }
 
 /**
  * Returns one test for all conjuncts of a kind, or null. It descends as FormulaReader.conjunctsOf does, but keeps the
  * quantifiers: under symmetry no test may name a member of their sets.
  */
-export function safetyTest(whole: Term, kind: SafetyKind): Term | null {
+export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term) => test): Term | null {
   const term = levelOf(whole) === LEVEL.temporal ? unfolded(whole) : whole;
   const own = safetyOf(term);
-  if (own !== null) return own.kind === kind ? own.test : null;
+  if (own !== null) return own.kind === kind ? rewrite(own.test) : null;
   if (term.kind === "binder" && term.binder === "\\A") {
-    const body = safetyTest(term.body, kind);
+    const body = safetyTest(term.body, kind, rewrite);
     return body && { ...term, body };
   }
   if (isOperation(term, "and")) {
-    const args = term.args.flatMap((one) => safetyTest(one, kind) ?? []);
+    const args = term.args.flatMap((one) => safetyTest(one, kind, rewrite) ?? []);
     return args.length === 0 ? null : { ...term, args };
   }
   if (!isOperation(term, "if") && !isOperation(term, "=>")) return null;
   const [condition, ...branches] = term.args;
-  const tests = branches.map((one) => safetyTest(one, kind));
+  const tests = branches.map((one) => safetyTest(one, kind, rewrite));
   if (levelOf(condition!) !== LEVEL.constant || tests.every((test) => test === null)) return null;
   return { ...term, args: [condition!, ...tests.map((test) => test ?? literal(true, term.place))] };
+}
+
+/** Returns [A]_v so that A is evaluated only where v changes: most steps of a refinement leave v as it is. */
+export function stutteringFirst(step: Term): Term {
+  const [action, subscript] = childrenOf(step);
+  return operation("or", [operation("UNCHANGED", [subscript!], step.place), action!], step.place);
+}
+
+/**
+ * Compiles a test of steps in two equivalent forms. Where the quick one has no value, the one in TLC's order decides: the
+ * values of a subscript before and after a step may not be comparable.
+ */
+export function stepTest(tla: TlaModel, quick: Term, written: Term): StepTest {
+  const first = tla.stepPredicate(quick);
+  let second: StepTest | null = null;
+  return (before, after) => {
+    try {
+      return first(before, after);
+    } catch (error) {
+      if (!(error instanceof NoValue)) throw error;
+      second ??= tla.stepPredicate(written);
+      return second(before, after);
+    }
+  };
 }

@@ -138,6 +138,10 @@ export const CASES: Readonly<Record<string, TlaCase>> = {
   "rejected steps are generated, and no deadlock": limited("x' > x", "TRUE"),
   "rejected steps lead to no states": limited("(x' - x) % 2 = 0", "TRUE"),
   "rejected steps are checked": limited("(x' - x) % 2 = 0", "x # 3"),
+  "a subscript whose values cannot be compared": {
+    text: 'VARIABLE x\nNext == x\' = "s"\nSpec == x = 0 /\\ [][Next]_x\nP == [][Next]_x',
+    config: OF_PROPERTY,
+  },
   "a constraint guards the later ones": {
     text: "VARIABLE x\nInit == x = 1\nNext == x' = x + 1\nA == x < 3\nB == <<1, 2>>[x] > 0\nC == B'",
     config: "INIT Init NEXT Next ACTION_CONSTRAINT C CONSTRAINT A B",

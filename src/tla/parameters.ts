@@ -1,0 +1,61 @@
+/** The constants of a spec in TLA+ as parameters, which `--set` replaces. */
+import { ParameterError } from "../spec/errors.ts";
+import { type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
+import { TlaError } from "./errors.ts";
+import type { SourceText } from "./sources.ts";
+import { parseConfig, parseConfigValue } from "./syntax/config.ts";
+import { parseModule } from "./syntax/parser.ts";
+import type { Name } from "./syntax/tree.ts";
+
+/** The default of a constant that the configuration lacks is its name, as is that of a model value. Reports list neither. */
+export function parametersOf(modules: readonly SourceText[], config: SourceText): Record<string, Parameter> {
+  const parameters = new Map<string, Parameter>();
+  const add = ({ name, place }: Name, text: string): void => {
+    const parameter = {
+      type: "constant",
+      default: "",
+      meaning: `${fileName(place.file)}:${place.line}`,
+    } as const;
+    parameters.set(name, { ...parameter, default: readParameter(name, parameter, text) as number | string });
+  };
+  for (const constant of parseConfig(config).constants) {
+    const { module, args, replacement, text } = constant;
+    if (module === null && args.length === 0)
+      add(constant, replacement === null ? text : `<-${replacement.name}`);
+  }
+  for (const constant of declaredIn(modules))
+    if (!parameters.has(constant.name)) add(constant, constant.name);
+  // Values of parameters travel in plain objects.
+  return Object.fromEntries([...parameters].filter(([name]) => !(name in Object.prototype)));
+}
+
+/** Returns the constants of the root module and of those that it extends. */
+function declaredIn(sources: readonly SourceText[]): Name[] {
+  const reached = new Set(sources.slice(0, 1));
+  const names: Name[] = [];
+  for (const source of reached) {
+    const { extended, units } = parseModule(source).module;
+    for (const unit of units) if (unit.kind === "constants") names.push(...unit.names);
+    for (const other of sources)
+      if (extended.some(({ name }) => fileName(other.file) === `${name}.tla`)) reached.add(other);
+  }
+  return names;
+}
+
+export function fileName(path: string): string {
+  return path.replace(/^.*[\\/]/, "");
+}
+
+/** Returns the text of a value that the user has set. Throws a ParameterError if a configuration could not have it. */
+export function valueText(name: string, value: ParameterValue): string {
+  const text = String(value);
+  const wrong = (why: string): Error => new ParameterError(`constant ${name}: ${text} ${why}`);
+  if (text === "true" || text === "false") throw wrong(`would be a model value; write ${text.toUpperCase()}`);
+  try {
+    parseConfigValue({ file: name, text });
+  } catch (error) {
+    if (!(error instanceof TlaError)) throw error;
+    throw wrong(`is no value (${error.message}); write it as in a .cfg, such as 4, TRUE, "text" or {a, b}`);
+  }
+  return text;
+}
