@@ -32,6 +32,14 @@ test.each([
   expect(() => resultOf(modelOf(counters(text)))).toThrow(`${construct} is not supported`);
 });
 
+test("a trace shows a set whose parts hold members that cannot be compared", () => {
+  const one = MODELS["a set gets other members late"]!;
+  const text = one.text
+    .replace('[tag |-> "c", n |-> t]', '"odd"')
+    .replace("Inv == TRUE", raw`Inv == t <= 100 \/ "odd" \notin v`);
+  expect(resultOf(modelOf({ ...one, text }))).toBe("violated after 101 steps");
+});
+
 describe("symmetry", () => {
   const picking = (next: string, alike = "Permutations(Node)"): TlaCase => ({
     text: raw`CONSTANTS Node, a, b, c VARIABLE taken Init == taken = {} Alike == ${alike}

@@ -99,7 +99,7 @@ function search(one: TlaCase, cut: boolean): ReturnType<typeof plainSearch> {
     { deadlock: false, keepGoing: true },
     memoryFor(model),
   );
-  return { generated, distinct, violated: violations.map(({ name }) => name).sort() };
+  return { generated, distinct, violated: violations.map(({ property }) => String(property)).sort() };
 }
 
 test("random specifications have the same results cut and whole", () => {

@@ -5,11 +5,13 @@
  * A part that is not null shows that its variable fits. If the run used a variable without reading a part of it, or if it
  * writes, the cell of misfits is read at its end. Where the supposition was wrong, the run is made again without it.
  */
+
 import type { Id } from "../../spec/ids.ts";
 import { State, type StateView } from "../../spec/state.ts";
 import { type Assigned, Frame, KEPT } from "../compile/frame.ts";
 import { NoValue } from "../errors.ts";
 import { force, type Result } from "../values/lazy.ts";
+import { tolerantly } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
 import { type Layout, type Misfits, misfitsOf, type Part } from "./layout.ts";
 import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
@@ -162,5 +164,5 @@ export function joined(layout: Layout, partAt: (location: number) => unknown): V
     { get: ({ kind }: Pick<Part, "kind">, ...owners: readonly Id[]) => partAt(kind.locate(owners)) },
     true,
   );
-  return layout.cuts.map((_, index) => force(access.load(index)));
+  return tolerantly(() => layout.cuts.map((_, index) => force(access.load(index))));
 }

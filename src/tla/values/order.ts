@@ -3,7 +3,7 @@
  * A model value can be compared with anything, unless it has a type: a letter and `_` before its name.
  */
 import { fail } from "../errors.ts";
-import { brief } from "./text.ts";
+import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
 
 /** Returns a number below, at or above 0. Smaller sets and functions come first. */
@@ -41,8 +41,25 @@ function compareAll(some: readonly Value[], others: readonly Value[]): number {
   return 0;
 }
 
+let isTolerant = false;
+
+/** For printing: orders values that cannot be compared by their text. Different parts of one set may hold such values. */
+export function tolerantly<T>(run: () => T): T {
+  isTolerant = true;
+  try {
+    return run();
+  } finally {
+    isTolerant = false;
+  }
+}
+
 function compareUnlike(a: Value, b: Value): number {
-  if (!isUntyped(a) && !isUntyped(b)) fail(`cannot compare ${brief(a)} with ${brief(b)}`);
+  if (!isUntyped(a) && !isUntyped(b))
+    return isTolerant
+      ? textOf(a) < textOf(b)
+        ? -1
+        : 1
+      : fail(`cannot compare ${brief(a)} with ${brief(b)}`);
   if (isModelValue(a) && isModelValue(b)) return compareAtoms(a, b);
   return isModelValue(a) ? -1 : 1;
 }
