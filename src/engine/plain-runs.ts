@@ -29,7 +29,11 @@ class PlainSource implements Source {
   readonly #first: number;
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
-  #before = this.#ids;
+  /**
+   * Set for the second state of a step property: whether the step leaves a part as it is. This is no read, as the answers are
+   * remembered under the locations that change.
+   */
+  isKept: ((location: number) => boolean) | undefined;
   #reads: number[] = [];
 
   constructor(parts: PartStore, first: number, step: number) {
@@ -40,8 +44,8 @@ class PlainSource implements Source {
   }
 
   /** `before`: the state from which a step leads to this one. */
-  stateOf(ids: Int32Array, reads: number[], before = ids): State {
-    this.#before = before;
+  stateOf(ids: Int32Array, reads: number[], before?: Int32Array): State {
+    this.isKept = before && ((location) => ids[location] === before[location]);
     this.#ids = ids;
     this.#reads = reads;
     return stateOver(this);
@@ -53,11 +57,6 @@ class PlainSource implements Source {
       this.#reads.push(this.#first + this.#step * location);
     }
     return this.#parts.value(this.#parts.kindAt[location]!, this.#ids[location]!);
-  }
-
-  /** This is no read: the answers of step properties are remembered under the locations that change. */
-  isKept(location: number): boolean {
-    return this.#ids[location] === this.#before[location];
   }
 
   hitBound(): void {}

@@ -2,12 +2,11 @@
  * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
-import type { Call, Dialect, Shown } from "../spec/dialect.ts";
-import type { Place } from "./errors.ts";
+import type { Dialect, Shown } from "../spec/dialect.ts";
 import { surveyOf } from "./model/survey.ts";
-import { PIECE, type TlaModel } from "./model/tla-model.ts";
+import type { TlaModel } from "./model/tla-model.ts";
+import { declareCalls } from "./notation-calls.ts";
 import type { Program } from "./program.ts";
-import { childrenOf, type Term } from "./terms/term.ts";
 import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
@@ -18,35 +17,10 @@ const FIELD = /^\w*[A-Za-z]\w*$/;
 
 /** Returns how states are printed, and has the actions and properties of the model printed in TLA+. */
 export function declareNotation(tla: TlaModel): Printing {
-  const { model, program } = tla;
+  const { program } = tla;
   const modelValues = [...program.modelValues];
   const shown = (value: Value): Shown => shownValue(value, modelValues);
-  const callOf =
-    (name: string) =>
-    (bound: Readonly<Record<string, unknown>>): Call => {
-      const given = Object.keys(bound)
-        .filter((key) => key !== PIECE)
-        .map((key) => [key, tla.fromStored(bound[key])] as const);
-      return {
-        name,
-        text: given.length === 0 ? "" : `(${given.map(([, value]) => textOf(value)).join(", ")})`,
-        arguments: Object.fromEntries(given.map(([key, value]) => [key, shown(value)])),
-      };
-    };
-  for (const [at, action] of model.actions.entries()) {
-    const { definitionName, term } = tla.actions.find(({ name }) => name === action.name)!;
-    // The disjuncts of one definition are told apart by their places.
-    const isAlone = tla.actions.every(
-      (other) => other.definitionName !== definitionName || other.term.place === term.place,
-    );
-    model.actions[at] = {
-      ...action,
-      call: callOf(definitionName),
-      location: isAlone ? action.location : startOf(term),
-    };
-  }
-  for (const [at, property] of model.properties.entries())
-    model.properties[at] = { ...property, call: callOf(property.name) };
+  declareCalls(tla, shown);
   return {
     modelValues,
     ...nodesOf(program),
@@ -99,16 +73,6 @@ function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
     })),
     idSets: [...new Map(sets).values()],
   };
-}
-
-/** Returns where a term begins: the place of an infix operation is that of its operator. */
-function startOf(term: Term): Place {
-  const [first] = childrenOf(term);
-  const { file, line, column } = term.place;
-  const inner = first && startOf(first);
-  return inner?.file === file && inner.line === line && inner.column < column
-    ? inner
-    : { file, line, column };
 }
 
 function shownValue(value: Value, modelValues: readonly string[]): Shown {

@@ -1,7 +1,6 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 import { Spec } from "../spec/define-spec.ts";
-import type { Remark } from "../spec/dialect.ts";
-import { AssumptionError } from "../spec/errors.ts";
+import { AssumptionError, ParameterError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { TlaError } from "./errors.ts";
@@ -10,10 +9,10 @@ import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
-import { variablesOf } from "./temporal/closed.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
+import { isDeclared, unusedIn } from "./unused.ts";
 
 export interface TlaSources {
   /** The root module comes first. */
@@ -36,7 +35,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
     const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
     try {
-      declare(declared, programOf(sources, constants), options);
+      declare(declared, programOf(sources, constants), sources.config, options);
     } catch (error) {
       if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
       throw Object.assign(new AssumptionError(error.message), { at: error.at });
@@ -55,12 +54,20 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   const key = JSON.stringify([sources, constants]);
   if (last?.key === key) return last.program;
   const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
+  const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
+  if (stray !== undefined)
+    throw new ParameterError(`a value for ${stray} has no effect: no module declares that name`);
   program.checkAssumptions();
   last = { key, program };
   return program;
 }
 
-function declare(model: Model, program: Program, { cut = true, properties = true }: TlaOptions): void {
+function declare(
+  model: Model,
+  program: Program,
+  config: SourceText,
+  { cut = true, properties = true }: TlaOptions,
+): void {
   const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
   if (properties) declareProperties(tla);
   completeConstraints(tla);
@@ -69,25 +76,6 @@ function declare(model: Model, program: Program, { cut = true, properties = true
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
     view: viewOf(tla),
-    unused: unusedIn(program),
+    unused: unusedIn(program, config),
   };
-}
-
-function unusedIn({ alias, subscript, variables }: Program): Remark[] {
-  const remarks: Remark[] = [];
-  if (alias !== null)
-    remarks.push({
-      name: "ALIAS",
-      message: `ALIAS ${alias.name} is not applied: traces show the variables`,
-      location: alias.place,
-    });
-  const named = subscript && variablesOf(subscript);
-  const free = variables.find((variable) => named?.includes(variable) === false);
-  if (free !== undefined)
-    remarks.push({
-      name: free.name,
-      message: `The subscript of the next-state relation lacks ${free.name}, which may therefore change at any time; as in TLC, such steps are not explored`,
-      location: subscript!.place,
-    });
-  return remarks;
 }

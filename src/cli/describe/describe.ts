@@ -106,10 +106,13 @@ function inOwnTerms(described: Description, model: Model): Description {
     ids: idSets.map(({ name, members, ordered }) => ({ name, members, interchangeable: !ordered })),
     variables: variables.map((one) => ({ ...one, network: null, persistent: [], feature: null })),
     bounds: [...new Map(described.bounds.map((one) => [one.name, one])).values()],
-    actions: described.actions.map((one) => ({
-      ...one,
-      parameters: one.parameters.filter(({ name }) => !name.startsWith("#")),
-    })),
+    actions: model.actions.map(({ bindings, call }, at) => {
+      const first = Object.fromEntries(bindings.map(({ name, values }) => [name, values[0]]));
+      return {
+        ...described.actions[at]!,
+        parameters: Object.keys(call!(first).arguments).map((name) => ({ name, values: null })),
+      };
+    }),
     properties: byName(model.properties).map(({ ordinal, refusal }) => ({
       ...described.properties[ordinal]!,
       parameters: [],

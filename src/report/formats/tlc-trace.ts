@@ -66,7 +66,9 @@ class Values {
     const items = listItems(value) ?? setMembers(value) ?? tupleItems(value);
     if (items !== null) return items.map((item) => this.json(item));
     const map = mapEntries(value);
-    if (map === null) return scalarText(value as ItfFields) ?? this.fields(value as ItfFields);
+    // A string of TLA+ that is named as a model value has its quotes.
+    if (map === null)
+      return scalarText(value as ItfFields)?.replace(/^"(\w+)"$/, "$1") ?? this.fields(value as ItfFields);
     const byNumber = [...map].sort(([a], [b]) => Number(a) - Number(b));
     if (byNumber.every(([key], at) => key === at + 1)) return byNumber.map(([, item]) => this.json(item));
     return Object.fromEntries(map.map(([key, item]) => [this.key(key), this.json(item)]));

@@ -119,7 +119,12 @@ function besidesSteps(text: string, { paint, width }: TextOptions): string[] {
 /** What failed, in words, with its place: `invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
 export function headline(violation: Violation): string {
   const { kind, property, instance, location, trace, ending } = violation;
-  const place = location === null ? "" : ` (${location.file}:${location.line})`;
+  // An error in TLA+ is that of one expression.
+  const isOfExpression = notation() !== undefined && kind !== "temporal" && violation.message !== "";
+  const place =
+    location === null
+      ? ""
+      : ` (${location.file}:${location.line}${isOfExpression ? `:${location.column}` : ""})`;
   const steps = trace.length - 1;
   const when =
     trace.length === 0 ? "" : steps === 0 ? " in an initial state" : ` after ${plural(steps, "step")}`;

@@ -8,7 +8,7 @@ import type { Program } from "../program.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import { variablesOf } from "./closed.ts";
+import { termsIn, variablesOf } from "./closed.ts";
 import { locationsOf } from "./locations.ts";
 
 /** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */
@@ -53,17 +53,6 @@ function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[])
     if (read !== undefined) return doubt(name, read);
   }
   return null;
-}
-
-/** Returns a term, and all that are within it or within what it uses. */
-function termsIn(term: Term): Term[] {
-  const all = new Set([term]);
-  for (const one of all) {
-    for (const child of childrenOf(one)) all.add(child);
-    if (one.kind === "call") all.add(one.definition.body);
-    if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);
-  }
-  return [...all];
 }
 
 function mentioned(term: Term, hidden: readonly Variable[]): Variable[] {

@@ -1,0 +1,88 @@
+/**
+ * How steps are printed: as the call of the operator that names the action, `Send(n1, 7)`. Names that `\E` binds within that
+ * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is `_`.
+ */
+import type { ActionDefinition } from "../spec/definitions.ts";
+import type { Shown } from "../spec/dialect.ts";
+import { NO_STATE } from "./compile/compiler.ts";
+import { attempt } from "./compile/runtime.ts";
+import type { Place } from "./errors.ts";
+import type { TlaAction, TlaModel } from "./model/tla-model.ts";
+import { LEVEL, levelOf } from "./terms/level.ts";
+import { childrenOf, localsOf, type Term } from "./terms/term.ts";
+import { textOf } from "./values/text.ts";
+import type { Value } from "./values/value.ts";
+
+export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): void {
+  const { actions, properties } = tla.model;
+  for (const [at, declared] of actions.entries()) {
+    const action = tla.actions.find(({ name }) => name === declared.name)!;
+
+    // The disjuncts of one definition are told apart by their places.
+    const isDisjunct = action.path
+      .slice(namerOf(action) + 1)
+      .some((one) => one.kind === "operator" && one.operator === "or");
+    actions[at] = {
+      ...declared,
+      call: callOf(tla, action, shown),
+      location: isDisjunct ? startOf(action.term) : declared.location,
+    };
+  }
+  // A property has parameters only because it is divided for speed.
+  for (const [at, property] of properties.entries())
+    properties[at] = { ...property, call: () => ({ name: property.name, text: "", arguments: {} }) };
+}
+
+/** Returns the position of the naming call in the path of an action, or -1. */
+function namerOf({ path, definitionName }: TlaAction): number {
+  return path.findLastIndex((one) => one.kind === "call" && one.definition.name === definitionName);
+}
+
+function callOf(
+  tla: TlaModel,
+  action: TlaAction,
+  shown: (value: Value) => Shown,
+): NonNullable<ActionDefinition["call"]> {
+  const { path, parameters, definitionName } = action;
+  const at = namerOf(action);
+  const call = path[at];
+  const args =
+    call?.kind === "call"
+      ? call.args.map((term, n) => ({ name: call.definition.parameters[n]!.name, term }))
+      : [];
+  const inner = path.slice(at + 1).flatMap(localsOf);
+  const locals = parameters.map(({ local }) => local);
+  const compiled: ((state: typeof NO_STATE, row: readonly Value[]) => Value)[] = [];
+  return (bound) => {
+    const row = parameters.map(({ name }) => tla.fromStored(bound[name]));
+    const given = args.map(({ name, term }, n) => {
+      if (term.kind === "lambda" || levelOf(term) > LEVEL.constant) return { name, value: null };
+      compiled[n] ??= tla.program.compiler.value(term, locals);
+      return { name, value: attempt(() => compiled[n]!(NO_STATE, row), null) };
+    });
+    const chosen = locals.flatMap((local, n) =>
+      inner.includes(local) ? [{ name: local.name, value: row[n]! }] : [],
+    );
+    const texts = [
+      ...given.map(({ value }) => (value === null ? "_" : textOf(value))),
+      ...chosen.map(({ name, value }) => `${name} = ${textOf(value)}`),
+    ];
+    return {
+      name: definitionName,
+      text: texts.length === 0 ? "" : `(${texts.join(", ")})`,
+      arguments: Object.fromEntries(
+        [...given, ...chosen].flatMap(({ name, value }) => (value === null ? [] : [[name, shown(value)]])),
+      ),
+    };
+  };
+}
+
+/** Returns where a term begins: the place of an infix operation is that of its operator. */
+function startOf(term: Term): Place {
+  const [first] = childrenOf(term);
+  const { file, line, column } = term.place;
+  const inner = first && startOf(first);
+  return inner?.file === file && inner.line === line && inner.column < column
+    ? inner
+    : { file, line, column };
+}

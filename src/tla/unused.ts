@@ -1,0 +1,55 @@
+/** Finds the parts of a spec and of its configuration that have no effect on a check, so that a report can say so. */
+import type { Remark } from "../spec/dialect.ts";
+import { type Place, TlaError } from "./errors.ts";
+import type { Program } from "./program.ts";
+import type { SourceText } from "./sources.ts";
+import { parseConfig } from "./syntax/config.ts";
+import { termsIn, variablesOf } from "./temporal/closed.ts";
+
+export function unusedIn(program: Program, config: SourceText): Remark[] {
+  const { alias, subscript, variables, init, next, invariants, constraints, actionConstraints, properties } =
+    program;
+  const remarks: Remark[] = [];
+  const say = (name: string, location: Place, message: string): void =>
+    void remarks.push({ name, message, location });
+  if (alias !== null)
+    say("ALIAS", alias.place, `ALIAS ${alias.name} is not applied: traces show the variables`);
+  const named = subscript && variablesOf(subscript);
+  const free = variables.find((variable) => named?.includes(variable) === false);
+  if (free !== undefined)
+    say(
+      free.name,
+      subscript!.place,
+      `The subscript of the next-state relation lacks ${free.name}, which may therefore change at any time; as in TLC, such steps are not explored`,
+    );
+  for (const { name, text, module, place } of parseConfig(config).constants)
+    if (module === null && text !== name && !isDeclared(program, name))
+      say(name, place, `The value for ${name} has no effect: no module declares that name`);
+  const checked = [...invariants, ...constraints, ...actionConstraints, ...properties].map(
+    ({ term }) => term,
+  );
+  const print = termsIn(...[init, next, ...checked].filter((term) => term !== null)).find(
+    (term) =>
+      term.kind === "call" &&
+      term.definition.body.kind === "native" &&
+      /^PrintT?$/.test(term.definition.body.native.name),
+  );
+  if (print !== undefined)
+    say(
+      "Print",
+      print.place,
+      "Print and PrintT write only in assumptions, as other formulas are not evaluated in every state; look at states with dscheck repl",
+    );
+  return remarks;
+}
+
+export function isDeclared(program: Program, name: string): boolean {
+  try {
+    program.expression({ file: name, text: name });
+    return true;
+  } catch (error) {
+    if (!(error instanceof TlaError)) throw error;
+    // An operator that lacks its arguments has another message.
+    return !error.message.startsWith(`${name} is not defined`);
+  }
+}
