@@ -32,6 +32,7 @@ const CHANGES = choices`
   s' = s \cup {Msg("c", p, f[p].n)} /\ UNCHANGED <<f, b>>
   \E m \in s : m.to = p /\ s' = s \ {m} /\ b' = b (+) SetToBag({m}) /\ f' = f
   s' = {m \in s : m.to # p} /\ UNCHANGED <<f, b>>
+  b' = [m \in DOMAIN b \ {Msg("a", p, 0)} |-> b[m]] /\ UNCHANGED <<f, s>>
   s' = DOMAIN b /\ b' = SetToBag(s) /\ f' = f
   \E m \in DOMAIN b : m.tag = "a" /\ m.to = p /\ b' = [b EXCEPT ![m] = 0] /\ UNCHANGED <<f, s>>
   IF f[p].on THEN UNCHANGED <<f, s, b>> ELSE b' = b (-) SetToBag({Msg("b", p, 0)}) /\ UNCHANGED <<f, s>>`;

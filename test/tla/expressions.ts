@@ -29,6 +29,8 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     Twice(LAMBDA n : Twice(LAMBDA m : m + n, 1), 1)
     LET k == 3 RECURSIVE Down(_) Down(n) == IF n = 0 THEN <<k>> ELSE <<n>> \o Down(n - 1) IN Down(k)
     <<CASE 1 = 2 -> 1 [] 1 = 1 -> 2 [] 2 = 2 -> 3, CASE FALSE -> 1 [] OTHER -> 4>>
+    LET g[i \in 0..2] == [j \in 0..i |-> IF j = 0 THEN i ELSE g[i][j - 1] + g[i - 1][j - 1]] IN g[2][2]
+    <<[next |-> [i \in Int |-> i + 1]].next[4], SUBSET (1..23) \subseteq SUBSET (1..42)>>
     CHOOSE p \in Procs : TRUE
     CHOOSE p \in Procs \cup {Zed, 1} : TRUE
     CHOOSE w \in {"pear", "apple", "quince"} : TRUE

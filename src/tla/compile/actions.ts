@@ -6,8 +6,10 @@
  * In the code `s` is the state and `n` the one that is built; for an initial predicate they are the same. `return true` ends
  * the search. The parameter `then` holds the statements to run for each solution.
  */
+
+import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
-import { expand } from "../terms/substitute.ts";
+import { expand, unfold } from "../terms/substitute.ts";
 import {
   isOperation,
   type Local,
@@ -17,8 +19,12 @@ import {
   type TermOf,
   type Variable,
 } from "../terms/term.ts";
-import { appliesItself, armsOf, ExpressionWriter, isFunctionTerm, meant, NO_ARM } from "./expressions.ts";
+import { ExpressionWriter, NO_ARM } from "./expressions.ts";
 import type { Mode, Unit } from "./unit.ts";
+
+/** The arguments of a recursive action are evaluated and never solved. */
+const BY_ARGUMENT = "an assignment by an argument of a RECURSIVE operator";
+const OPEN_STEP = "an operand of \\cdot that leaves a variable open";
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
@@ -102,7 +108,7 @@ export class ActionWriter {
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
         const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;
         const mayAssign = term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
-        return `if(${mayAssign ? this.#of.traced(term, `recursing(()=>${run})`) : run})return true;`;
+        return `if(${mayAssign ? this.#of.traced(term, `assigning(${this.#unit.refer(BY_ARGUMENT)},()=>${run})`) : run})return true;`;
       }
       case "local": {
         const { meaning, role } = term.local;
@@ -192,6 +198,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
   /** Follows names, but not a mapped variable that has a next value of its own. */
   #plain(written: Term): Term {
     const term = meant(written);
+    if (term.kind === "let") return this.#plain(unfold(term)!);
     return term.kind === "mapped" && !this.#mode.own.includes(term.variable)
       ? this.#plain(term.args[0]!)
       : term;
@@ -264,7 +271,8 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from}.copy(${all}));`;
     // TLC counts the state between the steps as generated. A successor that is found twice stands for it.
     const both = `${step("n", second, `${found}.push(${all}.map(v=>n.get(v)));`)}${found}.push(...${found}.slice(-1));`;
-    return `{const ${found}=[];${step("s", first, both)}
+    const run = `assigning(${this.#unit.refer(OPEN_STEP)},()=>{${step("s", first, both)}})`;
+    return `{const ${found}=[];${this.#of.traced(first, run)};
 for(const ${last} of ${found}){const ${given}=[];if(n.takeAll(${all},${last},${given})){${then}}n.retractAll(${given});}}`;
   }
 }

@@ -5,6 +5,7 @@
 import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Host } from "../library/native.ts";
+import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
 import { capturedBy, factsOf } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
@@ -14,7 +15,6 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import type { Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
-import { appliesItself, isFunctionTerm } from "./expressions.ts";
 import { Frame } from "./frame.ts";
 import { attempt, type Continuation } from "./runtime.ts";
 import { type Linker, type Mode, Unit } from "./unit.ts";

@@ -3,11 +3,11 @@
  * Thunk, and a parameter either; an operator is a function that takes the state first.
  */
 import { unsupported } from "../errors.ts";
+import { appliesItself, armsOf, fieldsOf, isFunctionTerm, meant, removalIn } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
-import { expand, unfold } from "../terms/substitute.ts";
+import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Operator, type Term, type TermOf } from "../terms/term.ts";
-import { compare } from "../values/order.ts";
-import { hasSymmetric, type Value } from "../values/value.ts";
+import { hasSymmetric } from "../values/value.ts";
 import { sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
 
@@ -32,21 +32,6 @@ const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "map", "CHO
 
 function formOf(term: Term): string {
   return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
-}
-
-export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonly binder: "function" } {
-  return term.kind === "binder" && term.binder === "function";
-}
-
-export function appliesItself({ self, body }: TermOf<"binder">): boolean {
-  return self !== null && factsOf(body).free.has(self);
-}
-
-/** Follows definitions without parameters. */
-export function meant(term: Term): Term {
-  const isName = (term.kind === "call" || term.kind === "local") && term.args.length === 0;
-  const next = isName ? unfold(term) : null;
-  return next === null ? term : meant(next);
 }
 
 export class ExpressionWriter {
@@ -134,9 +119,18 @@ export class ExpressionWriter {
       .join("");
   }
 
-  function(term: TermOf<"binder">, isLazy: boolean): string {
-    const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${this.result(term.body)}}`;
-    if (!appliesItself(term)) return `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
+  function(term: TermOf<"binder">, isLazy: boolean, isRow = false): string {
+    // A row of a recursive table may use its own earlier entries.
+    const { body } = term;
+    const rule =
+      (isRow || appliesItself(term)) && isFunctionTerm(body)
+        ? this.function(body, true, true)
+        : this.result(body);
+    const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${rule}}`;
+    const plain = `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
+    const removal = removalIn(term);
+    if (removal !== null) return `(removed(${removal.map((one) => this.result(one))})??${plain})`;
+    if (!appliesItself(term)) return plain;
     const self = this.#unit.name(term.self!);
     return block(`const ${self}=new DefinedFunction(${given});return ${self}`);
   }
@@ -359,21 +353,6 @@ export class ExpressionWriter {
 }
 
 export const NO_ARM = "no condition of the CASE is true";
-
-export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; other: Term | null } {
-  const arms = Array.from({ length: args.length >> 1 }, (_, n): [Term, Term] => [
-    args[2 * n]!,
-    args[2 * n + 1]!,
-  ]);
-  return { arms, other: args.length % 2 === 1 ? args.at(-1)! : null };
-}
-
-/** Returns the fields of `[a |-> x]` or `[a : S]`, sorted. */
-export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
-  return armsOf(term)
-    .arms.map(([key, one]): [Value, Term] => [(key as TermOf<"value">).value, one])
-    .sort(([one], [other]) => compare(one, other));
-}
 
 function thunk(term: Term, code: string): string {
   const { level, carried } = factsOf(term);

@@ -11,6 +11,7 @@ import {
   itemsOf,
   outside,
   positionOf,
+  put,
 } from "../values/functions.ts";
 import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
 import { search, setOf } from "../values/order.ts";
@@ -27,7 +28,7 @@ import {
 } from "../values/sets.ts";
 import { functionsFrom, PowerSet, Product, STRINGS } from "../values/spaces.ts";
 import { brief } from "../values/text.ts";
-import { hasSymmetric, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 import { type Frame, Thunk, Unassigned } from "./frame.ts";
 
 /** Goes on with a state that is being built. Returns true to end the search for further states. */
@@ -71,7 +72,8 @@ function compound(keys: readonly Value[] | null, items: Result[]): Result {
     const item = items[at]!;
     if (!(item instanceof Lazy)) continue;
     const isLarge =
-      !isListable(item) || ((item instanceof Product || item instanceof PowerSet) && item.size > HELD_MAX);
+      !isListable(item instanceof DefinedFunction ? item.domain() : item) ||
+      ((item instanceof Product || item instanceof PowerSet) && item.size > HELD_MAX);
     if (isLarge) return lazyCompound(keys, items);
     items[at] = item.force();
   }
@@ -90,19 +92,17 @@ function asMember(item: Result): Value {
   );
 }
 
-function writtenIfPossible(f: DefinedFunction): Result {
-  return isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
+function writtenIfPossible(f: Result): Result {
+  return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
 }
 
-/** Runs a recursive action. Its arguments are evaluated and never solved, so they cannot assign. */
-function recursing(run: Continuation): boolean | undefined {
+/** Runs an action in which a variable without a value is a limit of ours, which `construct` names. */
+function assigning(construct: string, run: Continuation): boolean | undefined {
   try {
     return run();
   } catch (error) {
     if (!(error instanceof Unassigned)) throw error;
-    throw new BeyondLimits(
-      `${error.message}: an assignment by an argument of a RECURSIVE operator is not supported`,
-    );
+    throw new BeyondLimits(`${error.message}: ${construct} is not supported`);
   }
 }
 
@@ -120,6 +120,18 @@ function select(set: Result, decide: Decide, test: (member: Value) => boolean): 
   const lazy =
     set instanceof LazySet ? set.selected((known) => attempt(() => decide(known), null), test) : null;
   return lazy ?? filter(set, test);
+}
+
+function includes(some: Result, all: Result): boolean {
+  return some instanceof PowerSet && all instanceof PowerSet
+    ? includes(some.base, all.base)
+    : isSubset(some, all);
+}
+
+/** Takes keys out of a variable without reading the others. Returns null for any other function. */
+function removed(f: Result, keys: Result): Result | null {
+  if (!(f instanceof Lazy && f.isView && keys instanceof FiniteSet)) return null;
+  return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
 }
 
 function isKey(key: Result, f: Result): boolean {
@@ -150,7 +162,33 @@ function trial(state: Frame, variables: readonly Variable[], own: readonly Varia
 
 export const RUNTIME = {
   ...{ Thunk, PowerSet, Product, DefinedFunction, STRINGS },
-  ...{ fail, at, force, truth, equals, choose, unpack, sift, select, isKey, inDomain, forAll, trial },
-  ...{ members, setOf, isIn, isSubset, union, unionOf, intersection, difference, filter, functionsFrom },
-  ...{ apply, domain, except, functionOn, positionOf, compound, asMember, writtenIfPossible, recursing },
+  ...{
+    fail,
+    at,
+    force,
+    truth,
+    equals,
+    choose,
+    unpack,
+    sift,
+    select,
+    isKey,
+    removed,
+    inDomain,
+    forAll,
+    trial,
+  },
+  ...{
+    members,
+    setOf,
+    isIn,
+    isSubset: includes,
+    union,
+    unionOf,
+    intersection,
+    difference,
+    filter,
+    functionsFrom,
+  },
+  ...{ apply, domain, except, functionOn, positionOf, compound, asMember, writtenIfPossible, assigning },
 };

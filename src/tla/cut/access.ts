@@ -16,10 +16,24 @@ import type { Value } from "../values/value.ts";
 import { type Layout, type Misfits, misfitsOf, type Part } from "./layout.ts";
 import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
 
-/** The overloads of State as one signature each. */
-interface Untyped {
-  get(part: Pick<Part, "kind">, ...owners: readonly Id[]): unknown;
-  set(part: Pick<Part, "kind">, ...ownersAndValue: readonly unknown[]): State;
+/** Returns the stored values of a state. */
+interface Reader {
+  read(location: number): unknown;
+}
+
+/** A state that nothing was assigned in is read from its source, which saves finding each location from its owners. */
+export function readerOf(layout: Layout, state: StateView): Reader {
+  if (state instanceof State && State.operationsOf(state).length === 0) {
+    const source = State.sourceOfReturned(state);
+    if (source.onRead === null) return source;
+  }
+  const untyped = state as { get(part: Pick<Part, "kind">, ...owners: readonly Id[]): unknown };
+  return {
+    read(location) {
+      const part = layout.byLocation.get(location);
+      return part === undefined ? state.get(layout.misfits!) : untyped.get(part, ...part.owners);
+    },
+  };
 }
 
 /** The changes of one step. `misfits` is null if the cell stays as it is. */
@@ -33,17 +47,17 @@ const MISFIT = new Error("a variable does not have its shape");
 export class Access implements Parts {
   declare readonly frame: Frame;
   declare readonly layout: Layout;
-  declare readonly state: Pick<Untyped, "get">;
+  declare readonly state: Reader;
   declare readonly misfits: Misfits;
   /** By part. */
   declare readonly known: (Value | undefined)[];
   /** The variables that are supposed to fit; -1 for all of them. */
   declare readonly supposed: number[];
 
-  constructor(layout: Layout, state: StateView | Pick<Untyped, "get">, isCareful: boolean) {
+  constructor(layout: Layout, state: Reader, isCareful: boolean) {
     this.frame = new Frame((index) => this.load(index));
     this.layout = layout;
-    this.state = state as Untyped;
+    this.state = state;
     this.known = [];
     this.supposed = [];
     this.misfits = isCareful ? this.readMisfits() : null;
@@ -51,7 +65,7 @@ export class Access implements Parts {
 
   readMisfits(): Misfits {
     const cell = this.layout.misfits;
-    return cell && (this.state.get(cell) as Misfits);
+    return cell && (this.state.read(cell.kind.firstLocation) as Misfits);
   }
 
   get wasRight(): boolean {
@@ -70,7 +84,7 @@ export class Access implements Parts {
     const known = this.known[number];
     if (known !== undefined) return known;
     const part = this.layout.parts[number]!;
-    const stored = this.state.get(part, part.owners[0]!, part.owners[1]!);
+    const stored = this.state.read(part.location);
     if (stored === null) throw MISFIT;
     const at = this.supposed.indexOf(part.variable.index);
     if (at >= 0) {
@@ -100,21 +114,27 @@ export class Access implements Parts {
         misfits[index] = store.encode(force(value));
       }
     }
-    return { writes, misfits };
+    // Under symmetry the audit compares writes, and other names may read other parts.
+    if (store.sets.length > 0) return { writes, misfits };
+    return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), misfits };
   }
 }
 
-/** Returns the state after a step. */
-export function taken(layout: Layout, from: State, { writes, misfits }: Step): State {
-  let state = from;
-  for (const [number, value] of writes) {
-    const part = layout.parts[number]!;
-    state = (state as Untyped).set(part, ...part.owners, layout.store.encode(value));
-  }
-  if (misfits === null) return state;
-  for (const part of layout.parts)
-    if (misfits[part.variable.index] !== null) state = (state as Untyped).set(part, ...part.owners, null);
-  return state.set(layout.misfits!, misfitsOf(misfits));
+/** Returns the state after a step from one in which nothing was assigned. */
+export function taken(
+  { parts, store, misfits: cell }: Layout,
+  from: State,
+  { writes, misfits }: Step,
+): State {
+  let last: ConstructorParameters<typeof State>[1] = null;
+  const assign = ({ location, kind }: Part, operand: unknown): void => {
+    last = { operation: { location, kind, code: "assign", operand }, before: last ?? null };
+  };
+  for (const write of writes) assign(parts[write[0]]!, store.encode(write[1]));
+  if (misfits !== null)
+    for (const part of parts) if (misfits[part.variable.index] !== null) assign(part, null);
+  const state = new State(State.sourceOfReturned(from), last);
+  return misfits === null ? state : state.set(cell!, misfitsOf(misfits));
 }
 
 /** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */
@@ -125,8 +145,8 @@ export function accessing<T>(
   run: (access: Access) => T,
 ): T {
   for (let isCareful = false; ; isCareful = true) {
-    const first = new Access(layout, before, isCareful);
-    const second = after && new Access(layout, after, isCareful);
+    const first = new Access(layout, readerOf(layout, before), isCareful);
+    const second = after && new Access(layout, readerOf(layout, after), isCareful);
     first.frame.next = second && ((isCareful ? null : changesFrom(first, second, after)) ?? second.frame);
     try {
       const result = run(first);
@@ -159,10 +179,6 @@ function changesFrom(first: Access, second: Access, after: StateView | null): Fr
 }
 
 export function joined(layout: Layout, partAt: (location: number) => unknown): Value[] {
-  const access = new Access(
-    layout,
-    { get: ({ kind }: Pick<Part, "kind">, ...owners: readonly Id[]) => partAt(kind.locate(owners)) },
-    true,
-  );
+  const access = new Access(layout, { read: partAt }, true);
   return tolerantly(() => layout.cuts.map((_, index) => force(access.load(index))));
 }

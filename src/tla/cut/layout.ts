@@ -37,6 +37,7 @@ export function misfitsOf(values: readonly unknown[]): Misfits {
 export class Layout {
   readonly store: Store;
   readonly parts: Part[] = [];
+  readonly byLocation: ReadonlyMap<number, Part>;
   /** By variable. */
   readonly cuts: readonly Cut[];
   /** Null if no variable is cut. */
@@ -51,6 +52,7 @@ export class Layout {
     this.cuts = [...plan].map(([variable, shape]) =>
       placing(variable.place, () => this.#cut(variable, shape, [], null)),
     );
+    this.byLocation = new Map(this.parts.map((part) => [part.location, part]));
     const isCut = this.cuts.some(({ kind }) => kind !== "whole");
     this.misfits = isCut
       ? placing(this.parts[0]!.variable.place, () => model.cell("#misfits", misfitsOf([])))

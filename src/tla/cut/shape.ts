@@ -4,7 +4,7 @@
  */
 
 import { codeOf } from "../values/code.ts";
-import { areSame, same } from "../values/order.ts";
+import { areSame } from "../values/order.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import {
   Atom,
@@ -41,6 +41,9 @@ export const OWNERS_MAX = 2;
 
 /** Each part costs some time in every state. */
 const PARTS_MAX = 64;
+
+/** A part with no more values in the sample is not cut further. */
+const FEW_VALUES = 10;
 
 /** A collection whose sample has fewer different members has too few values to be worth cutting. */
 const MEMBERS_MIN = 6;
@@ -94,9 +97,9 @@ export class Shaper {
       const within = [
         ...new Set(values.flatMap((one) => one.values.filter((_, at) => groups[at] === group))),
       ];
-      const isConstant = within.every((one) => same(one, within[0]!));
+      const hasFew = distinct(within).length <= FEW_VALUES;
       const left = owners - needed[groups.indexOf(group)]!;
-      shapes.set(group, isConstant ? WHOLE : this.shapeOf(within, parts / keys.length, left));
+      shapes.set(group, hasFew ? WHOLE : this.shapeOf(within, parts / keys.length, left));
     }
     return { kind: "keyed", example, children: groups.map((group) => shapes.get(group)!) };
   }

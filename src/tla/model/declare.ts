@@ -8,7 +8,7 @@ import type { PartKind } from "../../spec/part-kind.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
-import { Access, accessing, joined, type Step, taken } from "../cut/access.ts";
+import { Access, accessing, joined, readerOf, type Step, taken } from "../cut/access.ts";
 import { Layout, type Part } from "../cut/layout.ts";
 import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";
@@ -127,7 +127,7 @@ class Declaration implements TlaModel {
   }
 
   pathAt(location: number): Part | null {
-    return this.#layout.parts.find((part) => part.location === location) ?? null;
+    return this.#layout.byLocation.get(location) ?? null;
   }
 
   #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
@@ -137,7 +137,7 @@ class Declaration implements TlaModel {
   #initial(survey: Survey): void {
     const layout = this.#layout;
     this.model.initial(function* (blank) {
-      const access = new Access(layout, blank, false);
+      const access = new Access(layout, readerOf(layout, blank), false);
       for (const values of asserting(survey.initialStates)) yield taken(layout, blank, access.stepTo(values));
     });
   }

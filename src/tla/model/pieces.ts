@@ -4,10 +4,11 @@
  *
  * The pieces of an action have together the successors of the action, each as often. A predicate holds if all its pieces do.
  */
-import { fieldsOf } from "../compile/expressions.ts";
+
 import type { Buckets } from "../cut/buckets.ts";
 import { type Cut, slice } from "../cut/views.ts";
 import type { Program } from "../program.ts";
+import { fieldsOf } from "../terms/forms.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, operation, type Term, type TermOf, use } from "../terms/term.ts";

@@ -1,6 +1,6 @@
 /** What is found out about a program once in a thread, for all models that are declared of it. */
 import { attempt } from "../compile/runtime.ts";
-import { sieveOf } from "../compile/sieve.ts";
+import { type Condition, sieveOf } from "../compile/sieve.ts";
 import { type Shape, Shaper, type Usage } from "../cut/shape.ts";
 import type { Program } from "../program.ts";
 import { isFixed } from "../terms/level.ts";
@@ -64,6 +64,11 @@ export function surveyOf(program: Program): Survey {
   return survey;
 }
 
+/** A comparison by order, as `m.term > t`, leaves out too few members to sort by its field. */
+function selectedBy({ term, fields }: Condition): readonly Value[] {
+  return term.kind === "native" ? [] : fields;
+}
+
 function usageIn(next: Term): Usage {
   const sifted = new Map<Value, number>();
   let subtractsBags = false;
@@ -75,7 +80,7 @@ function usageIn(next: Term): Usage {
     if (term.kind === "native" && term.native.name === "(-)") subtractsBags = true;
     if (term.kind !== "binder") continue;
     for (const bound of term.bounds.filter(({ set }) => set !== null && !isFixed(set)))
-      for (const field of new Set(sieveOf(term, bound).conditions.flatMap(({ fields }) => fields)))
+      for (const field of new Set(sieveOf(term, bound).conditions.flatMap(selectedBy)))
         sifted.set(field, (sifted.get(field) ?? 0) + 1);
   }
   return { sifted, subtractsBags };

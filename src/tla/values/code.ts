@@ -50,6 +50,8 @@ function composed(value: Atom | FiniteSet | Mapping): string {
 }
 
 function listed(opening: string, values: readonly Value[], closing: string): string {
+  if (values.length <= 3)
+    return values.reduce<string>((code, value) => code + codeOf(value), opening) + closing;
   const codes = [opening];
   for (const value of values) codes.push(codeOf(value));
   codes.push(closing);

@@ -1,0 +1,56 @@
+/** Recognizes and takes apart some forms of terms. */
+import { compare } from "../values/order.ts";
+import type { Value } from "../values/value.ts";
+import { factsOf } from "./level.ts";
+import { unfold } from "./substitute.ts";
+import { isOperation, type Term, type TermOf } from "./term.ts";
+
+export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonly binder: "function" } {
+  return term.kind === "binder" && term.binder === "function";
+}
+
+export function appliesItself({ self, body }: TermOf<"binder">): boolean {
+  return self !== null && factsOf(body).free.has(self);
+}
+
+/** Follows definitions without parameters. */
+export function meant(term: Term): Term {
+  const isName = (term.kind === "call" || term.kind === "local") && term.args.length === 0;
+  const next = isName ? unfold(term) : null;
+  return next === null ? term : meant(next);
+}
+
+export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; other: Term | null } {
+  const arms = Array.from({ length: args.length >> 1 }, (_, n): [Term, Term] => [
+    args[2 * n]!,
+    args[2 * n + 1]!,
+  ]);
+  return { arms, other: args.length % 2 === 1 ? args.at(-1)! : null };
+}
+
+/** Returns the fields of `[a |-> x]` or `[a : S]`, sorted. */
+export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
+  return armsOf(term)
+    .arms.map(([key, one]): [Value, Term] => [(key as TermOf<"value">).value, one])
+    .sort(([one], [other]) => compare(one, other));
+}
+
+/** Returns `f` and `S` of `[k \in DOMAIN f \ S |-> f[k]]`, which takes keys out of a function; else null. */
+export function removalIn({ bounds, body }: TermOf<"binder">): [f: Term, keys: Term] | null {
+  const { set, locals, isTuple } = bounds[0]!;
+  if (bounds.length > 1 || isTuple || set === null || !isOperation(set, "\\") || !isOperation(body, "apply"))
+    return null;
+  const [all, gone] = set.args as [Term, Term];
+  const [f, key] = body.args as [Term, Term];
+  const isOfSame = isOperation(all, "DOMAIN") && nameIn(all.args[0]!) === nameIn(f);
+  return isOfSame && nameIn(key) === locals[0] ? [f, gone] : null;
+}
+
+/** Returns the variable or local that a term names, or else the term. */
+function nameIn(term: Term): object {
+  return term.kind === "variable"
+    ? term.variable
+    : term.kind === "local" && term.args.length === 0
+      ? term.local
+      : term;
+}
