@@ -5,7 +5,6 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { documentPath } from "../../check/documents.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { shellWord } from "../../check/shell.ts";
 import { columns } from "../../report/layout.ts";
@@ -54,7 +53,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const end = [
     "",
     `Commit ${lockFile} with the rest: CI installs what it names.`,
-    `For specs in TLA+ see ${documentPath("TLA.md")}`,
+    "For specs in TLA+ see node_modules/dscheck/docs/TLA.md.",
   ];
   await print(`${[...toldFiles(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
