@@ -6,6 +6,7 @@
  *   npm run bench -- --workers 1,2,4
  *   npm run bench -- --against main    this tree's times against those of another revision (against.js)
  *   npm run bench -- --peers           the same models in TLC, Spin, Rumur and Stateright (peers/peers.js)
+ *   npm run bench -- --collections     protocols with one Map and one Set, against the same with a network (collections/)
  *   npm run bench -- --scale           one model with 1, 10 and 100 million states (scale.js)
  *
  * Prints, for each case and worker count, generated and distinct states a second (best run, mean and standard
@@ -18,6 +19,7 @@ import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { compareWith } from "./against.js";
+import { compareForms } from "./collections/pairs.js";
 import { BenchError } from "./measured-run.js";
 import { compareWithPeers } from "./peers/peers.js";
 import { measureScale } from "./scale.js";
@@ -125,6 +127,7 @@ const AGAINST_ONLY = ["quick", "old", "new"];
 /** The options that mean nothing in a mode. */
 const IDLE_IN = {
   peers: ["against", "scale", "workers", "old", "new"],
+  collections: ["against", "peers", "scale", "old", "new"],
   scale: ["against", "only", "old", "new"],
 };
 
@@ -136,6 +139,7 @@ async function main() {
       workers: { type: "string" },
       against: { type: "string" },
       peers: { type: "boolean" },
+      collections: { type: "boolean" },
       scale: { type: "boolean" },
       quick: { type: "boolean" },
       old: { type: "string" },
@@ -153,7 +157,7 @@ async function main() {
     const idle = names.find((name) => given[mode] && given[name]);
     if (idle !== undefined) throw new BenchError(`--${idle} has no effect with --${mode}`);
   }
-  if (given.against === undefined && !given.peers && !given.scale) {
+  if (given.against === undefined && !given.peers && !given.scale && !given.collections) {
     const idle = AGAINST_ONLY.find((name) => given[name] !== undefined);
     if (idle !== undefined) throw new BenchError(`--${idle} has no effect without --against`);
     return measureCases(runs, given.only, workers ?? [1, availableParallelism()]);
@@ -165,6 +169,7 @@ async function main() {
   const more = { old: words(given.old), new: words(given.new) };
   const options = { runs, only: given.only, workers: workers ?? [2, 1], quick: given.quick === true, more };
   if (given.peers) return compareWithPeers(ROOT, options, interrupt.signal);
+  if (given.collections) return compareForms(ROOT, { ...options, workers: workers ?? [1] }, interrupt.signal);
   if (given.scale) {
     const counts = workers ?? [1, 2, 16].filter((count) => count <= availableParallelism());
     return measureScale(ROOT, { ...options, workers: counts }, interrupt.signal);

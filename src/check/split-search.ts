@@ -5,11 +5,10 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { REMEMBERS_CALLS } from "../engine/module-text.ts";
-import type { Plans } from "../engine/split/plan.ts";
+import { type Plans, SplitWanted } from "../engine/split/plan.ts";
 import { lastStateFile, readManifest } from "../search/checkpoint-file.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
-import { SplitWanted } from "../search/slow-collections.ts";
 import { ownParts } from "./load/module-mistakes.ts";
 import type { CheckAsk } from "./prepare.ts";
 
@@ -30,7 +29,7 @@ export async function splitSearch(
     return plans === undefined ? search(spec, options, hooks) : searchBy(plans, spec, options, hooks);
   }
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
-  return found instanceof SplitWanted ? searchBy(found.plans, spec, anew(options), hooks) : found;
+  return found instanceof SplitWanted ? searchBy(found.plans, spec, anew(options, hooks), hooks) : found;
 }
 
 async function searchBy(
@@ -42,13 +41,13 @@ async function searchBy(
   const { file } = ((await spec.ask) as CheckAsk).bundle;
   const text = readFileSync(file, "utf8");
   const reporting = await forSplitting(text);
-  if (reporting === null) return search(spec, anew(options), hooks);
+  if (reporting === null) return search(spec, anew(options, hooks), hooks);
   writeFileSync(file, reporting);
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   writeFileSync(file, text);
-  if (found instanceof SplitWanted) return searchBy(found.plans, spec, anew(options), hooks);
+  if (found instanceof SplitWanted) return searchBy(found.plans, spec, anew(options, hooks), hooks);
   if (found.failure?.kind !== "rule" && found.failure?.kind !== "internal") return found;
-  return { ...(await search(spec, anew(options), hooks)), whyWhole: found.failure };
+  return { ...(await search(spec, anew(options, hooks), hooks)), whyWhole: found.failure };
 }
 
 /** Returns a module that reports its comparisons, and says whether its functions remember calls; null if there is none. */
@@ -67,9 +66,10 @@ function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | Split
 }
 
 /** Returns the options of a search that begins where another may have left a checkpoint. */
-function anew(options: SearchOptions): SearchOptions {
+function anew(options: SearchOptions, { onBegunAnew }: SearchHooks): SearchOptions {
   const { checkpoint } = options;
   if (checkpoint === undefined) return options;
+  if (checkpoint.resume) onBegunAnew?.("has variables that must be split in another way");
   const filesBefore = lastStateFile(checkpoint.directory);
   return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
 }

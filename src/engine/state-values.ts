@@ -10,8 +10,8 @@ import { compareBytes } from "./codec.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "./observe.ts";
 import { CapacityError, type PartStore } from "./part-store.ts";
 import { fieldOfKey, KEY_OF_ENTRY, KEY_POSITION, SIZE, SIZE_POSITION } from "./split/key-reads.ts";
-import type { Plans } from "./split/plan.ts";
-import type { Entry, PartReader, Split, Write } from "./split/split.ts";
+import { type Plans, SplitWanted, UNSPLIT } from "./split/plan.ts";
+import { type Entry, Misfit, type PartReader, type Split, type Write } from "./split/split.ts";
 import { splittingOf } from "./split/split-model.ts";
 
 export class StateValues {
@@ -86,23 +86,32 @@ export class StateValues {
   /** Puts a value at a location of the declared model into a state. */
   put(ids: Int32Array, location: number, value: unknown): void {
     const parts = this.#parts;
-    const split = this.#splits.get(location);
-    ids[location] = parts.intern(parts.kindAt[location]!, split === undefined ? value : null);
+    const isSplit = this.isSplitAt(location);
+    ids[location] = parts.intern(parts.kindAt[location]!, isSplit ? null : value);
+    if (!isSplit) return;
+    for (const write of this.#writes(location, value, null))
+      ids[write.location] = parts.intern(write.kind.ordinal, write.operand);
+  }
+
+  /** Returns the writes that store a value of a split variable. Throws a SplitWanted if it does not fit the plan. */
+  #writes(location: number, value: unknown, reader: PartReader | null): Write[] {
     const writes: Write[] = [];
-    split?.write(value, null, writes);
-    for (const write of writes) ids[write.location] = parts.intern(write.kind.ordinal, write.operand);
+    try {
+      this.#splits.get(location)!.write(value, reader, writes);
+    } catch (error) {
+      if (!(error instanceof Misfit)) throw error;
+      throw new SplitWanted({ ...this.plans, [this.#parts.kindAt[location]!]: UNSPLIT });
+    }
+    return writes;
   }
 
   /** Returns the operations of an outcome, with writes to parts in place of assignments to split variables. */
   writesOf(operations: readonly Operation[], source: ObservedSource): readonly (Operation | Write)[] {
     if (!this.isSplit) return operations;
-    return operations.flatMap((operation): (Operation | Write)[] => {
-      const split = this.#splits.get(operation.location);
-      if (split === undefined) return [operation];
-      const writes: Write[] = [];
-      split.write(operation.operand, this.#readers.get(source) ?? null, writes);
-      return writes;
-    });
+    const reader = this.#readers.get(source) ?? null;
+    return operations.flatMap((one): (Operation | Write)[] =>
+      this.isSplitAt(one.location) ? this.#writes(one.location, one.operand, reader) : [one],
+    );
   }
 
   /** Returns the argument of a run without views, which cannot be read when the run is over. */
@@ -138,6 +147,12 @@ export class StateValues {
     }
   }
 }
+
+/** By the locations of a collection: the entries that were read last, with the ids of their buckets. */
+const lastEntries = new WeakMap<
+  readonly number[],
+  { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly Entry[] }
+>();
 
 /** Reads the parts of split variables in a state, and tells the source of a run, if there is one. */
 class StateReader implements PartReader {
@@ -185,10 +200,20 @@ class StateReader implements PartReader {
     return this.#parts.member(this.#parts.kindAt[location]!, this.#ids[location]!, SIZE_POSITION);
   }
 
-  entries(locations: readonly number[]): Entry[] {
+  entries(locations: readonly number[]): readonly Entry[] {
+    for (const location of locations) this.#source?.note(location, null);
+    if (this.isReversed) return this.#sorted(locations);
+    const buckets = locations.map((location) => this.#ids[location]).join();
+    const last = lastEntries.get(locations);
+    if (last?.parts === this.#parts && last.buckets === buckets) return last.entries;
+    const entries = this.#sorted(locations);
+    lastEntries.set(locations, { parts: this.#parts, buckets, entries });
+    return entries;
+  }
+
+  #sorted(locations: readonly number[]): Entry[] {
     const parts = this.#parts;
     const all = locations.flatMap((location) => {
-      this.#source?.note(location, null);
       const kind = parts.kindAt[location]!;
       const entries = parts.messageKindAt(location);
       return parts.messagesIn(kind, this.#ids[location]!, false).map((entry) => ({

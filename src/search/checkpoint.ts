@@ -74,7 +74,7 @@ export function outlineOf({ model, parts, checks, transitions, ignored, findings
       checks: checks.all.map(({ kind, name, instances }) => [kind, name, instances.length]),
       limits: transitions.boundNames,
       kinds: kinds.map(({ kind, form, members }) => ({ kind, form, members })),
-      ...(values.isSplit && { plans: values.plans }),
+      ...(Object.keys(values.plans).length > 0 && { plans: values.plans }),
     },
     tables: [checks, ignored, transitions, findings].flatMap(({ lasting }) => lasting),
     kinds,

@@ -2,10 +2,12 @@
  * Starts a search in worker threads and makes its result. No function of the spec runs in this thread, not even to
  * load it, so that whatever a spec does the limits are kept and a signal is heard (see watch.ts).
  */
+
 import { setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import type { Worker } from "node:worker_threads";
 import Pool from "worker-threads-pool";
+import { SplitWanted } from "../engine/split/plan.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import type { Violation } from "../walk/trace.ts";
@@ -20,7 +22,6 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "./result.ts";
-import { SplitWanted } from "./slow-collections.ts";
 import { callMemory } from "./spec-calls.ts";
 import { resultOf, withCauses } from "./summary.ts";
 import { Watch } from "./watch.ts";

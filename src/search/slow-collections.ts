@@ -17,16 +17,6 @@ const STATES_PER_VALUE = 8;
 /** A plan is made from so many values of a variable at most. */
 const SAMPLES_MAX = 2000;
 
-/** Ends a search that is to begin anew with these plans. */
-export class SplitWanted extends Error {
-  override readonly name = "SplitWanted";
-  readonly plans: Plans;
-  constructor(plans: Plans) {
-    super("the search is to begin anew with split variables");
-    this.plans = plans;
-  }
-}
-
 export interface Level {
   readonly width: number;
   /** The array is the same each time. */
@@ -42,7 +32,10 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   /** Returns the variable, and those of its parts that belong to no id. */
   const globalParts = (cell: PartKind): PartKind[] =>
     model.kinds.filter((kind) => (kind.partOf ?? kind) === cell && kind.owners.length === 0);
-  const cells = values.declared.kinds.filter(({ role, takesEvents }) => role === "cell" && !takesEvents);
+  const cells = values.declared.kinds.filter(
+    ({ role, takesEvents, ordinal }) =>
+      role === "cell" && !takesEvents && values.plans[ordinal]?.by !== "nothing",
+  );
   const combinations = (some: readonly PartKind[]): number =>
     some.flatMap(globalParts).reduce((count, { ordinal }) => count * parts.countOf(ordinal), 1);
   if (combinations(cells) < least) return null;

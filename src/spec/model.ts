@@ -44,6 +44,7 @@ import {
   type CellRanges,
   type ElementOf,
   fixedAndCells,
+  isCell,
   type OneOfEach,
   type OneOfEachCell,
   type Range,
@@ -640,7 +641,12 @@ export class Model {
       ActionOptions | undefined,
     ];
     checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
-    const [fixed, cells] = fixedAndCells(ranges);
+    const [fixed, cells] = fixedAndCells(name, ranges);
+    for (const [parameter, values] of Object.entries(computed))
+      if (isCell(values))
+        throw new SpecError(
+          `${name}: ${parameter} ranges over a cell; put it into the first object of ranges`,
+        );
     this.#addAction({
       name,
       bindings: bindingsOf(name, fixed),
@@ -1299,6 +1305,10 @@ function names(set: string, size: number): string[] {
 
 function bindingsOf(declared: string, ranges: Ranges): Binding[] {
   return Object.entries(ranges).map(([name, values]) => {
+    if (!(values instanceof Unordered) && (values as { readonly kind?: unknown })?.kind instanceof PartKind)
+      throw new SpecError(
+        `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
+      );
     if (!(values instanceof Unordered) && typeof values?.[Symbol.iterator] !== "function")
       throw new SpecError(
         `${declared}: ${name} ranges over ${String(values)}; give a set of ids, an array or a collection`,

@@ -1,6 +1,7 @@
 /** What parameters of actions and properties range over. */
 import { type Map as ImmutableMap, isMap } from "immutable";
 import type { ComputedBinding } from "./definitions.ts";
+import { SpecError } from "./errors.ts";
 import { PartKind } from "./part-kind.ts";
 import type { Cell } from "./variables.ts";
 
@@ -19,16 +20,21 @@ export type OneOfEachCell<R extends CellRanges> = {
 };
 
 /** Returns the ranges that are fixed, and a computed one for each cell: its members, or the keys of its Map. */
-export function fixedAndCells(ranges: CellRanges): [Ranges, ComputedBinding[]] {
+export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, ComputedBinding[]] {
   const fixed: [string, Range<unknown>][] = [];
   const cells: ComputedBinding[] = [];
   for (const [name, range] of Object.entries(ranges))
     if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
-    else fixed.push([name, range]);
+    else if (cells.length === 0) fixed.push([name, range]);
+    // Traces list computed parameters last, and faults take the first node among the parameters for the one that acts.
+    else
+      throw new SpecError(
+        `${action}: ${cells[0]!.name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
+      );
   return [Object.fromEntries(fixed), cells];
 }
 
-function isCell(range: unknown): range is Cell<Range<unknown>> {
+export function isCell(range: unknown): range is Cell<Range<unknown>> {
   if (typeof range !== "object" || range === null || !Object.hasOwn(range, "kind")) return false;
   const { kind } = range as { readonly kind: unknown };
   return kind instanceof PartKind && kind.role === "cell";

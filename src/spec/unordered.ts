@@ -294,7 +294,7 @@ export class Unordered<T> extends Guarded<T> {
 const SEES_ONE = /^(?:\(\s*(?:[\w$]+|\{[^{}()=]*\}|\[[^[\]()=]*\])?\s*\)|[\w$]+)\s*=>/;
 
 /** Whether a function may look at more than the first thing that it is given. */
-function seesPositions(run: unknown): boolean {
+export function seesPositions(run: unknown): boolean {
   return (
     typeof run === "function" && (run.length > 1 || !SEES_ONE.test(Function.prototype.toString.call(run)))
   );

@@ -38,10 +38,10 @@ test("a comparison by identity has the search repeated on whole values, which fi
   expect(report).toMatch(/Faster Sets and Maps were searched as whole values.*spec\.ts:8: Lacks: compares/);
 });
 
-test("so has a value that does not fit", () => {
+test("a variable stays whole if a later value does not fit", () => {
   const report = run(specWith(`m.action("End", (s) => s.get(sent)?.size === 11 && s.set(sent, null));`));
   expect(report).toContain("2,049 distinct");
-  expect(report).toContain("action End: gives sent a value that is no Set");
+  expect(report).not.toContain("Split");
 });
 
 test("a split search goes on from its checkpoint", () => {

@@ -49,6 +49,16 @@ describe("a search with split variables", () => {
     ]);
   });
 
+  test("refuses a cell where it cannot be a range, or would change who takes the step", () => {
+    const declaring = (declare: (m: Model, cell: never) => void) => () =>
+      modelOf((m) => declare(m, m.cell("all", Set()) as never));
+    expect(declaring((m, i) => m.action("A", { i, j: [1] }, (s) => s))).toThrow(
+      /i ranges over a cell and stands before j/,
+    );
+    expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/first object/);
+    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(/only an action can/);
+  });
+
   const withSet = (next: (set: Set<unknown>) => unknown): Model =>
     modelOf((m) => {
       m.scalarset("nodes", 2);
@@ -57,7 +67,7 @@ describe("a search with split variables", () => {
     });
 
   test.each<[string, (set: Set<unknown>) => unknown, RegExp]>([
-    ["another kind of value", (set) => set.toOrderedSet(), /gives set a value that is no Set/],
+    ["another kind of value", (set) => set.toOrderedSet(), /begin anew/],
     [
       "a member that equals one of another type",
       (set) => set.add(Stack([1])),

@@ -4,20 +4,18 @@ import { type RecordType, recordTypeOf } from "../../spec/record-types.ts";
 import { isValueObject, value as valueObject } from "../../spec/value.ts";
 import { fieldOf } from "../observe.ts";
 import { type FieldReader, RecordView, viewOf } from "../record-view.ts";
-import { misfit, type PartReader, type Split, type Write } from "./split.ts";
+import { Misfit, type PartReader, type Split, type Write } from "./split.ts";
 
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
 
 export class ByField implements Split {
-  readonly #name: string;
   /** Null for a value object. */
   readonly #type: RecordType | null;
   readonly #fields: ReadonlyMap<string, Split>;
   /** The reader behind each view of the record. */
   readonly #readers = new WeakMap<FieldReader, PartReader>();
 
-  constructor(name: string, type: RecordType | null, fields: ReadonlyMap<string, Split>) {
-    this.#name = name;
+  constructor(type: RecordType | null, fields: ReadonlyMap<string, Split>) {
     this.#type = type;
     this.#fields = fields;
   }
@@ -54,7 +52,7 @@ export class ByField implements Split {
       for (const [field, made] of view.changed) this.#fields.get(field)!.write(made, reader, writes);
     else if (this.#fits(value))
       for (const [field, split] of this.#fields) split.write(fieldOf(value, field), reader, writes);
-    else throw misfit(this.#name, "a value with other fields than it had at first");
+    else throw new Misfit();
   }
 
   #fits(value: unknown): boolean {

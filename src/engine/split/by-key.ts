@@ -2,7 +2,7 @@
 import { Map as ImmutableMap, is } from "immutable";
 import type { PartKind } from "../../spec/part-kind.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
-import { type Entry, isPlainMap, misfit, type PartReader, type Write } from "./split.ts";
+import { type Entry, isPlainMap, Misfit, type PartReader, type Write } from "./split.ts";
 
 /** The part of a key that the Map does not have. */
 const ABSENT = "\u0000absent";
@@ -15,13 +15,11 @@ export interface Slot {
 
 export class ByKey implements SplitCollection {
   readonly isMap = true;
-  readonly #name: string;
   readonly #slots: readonly Slot[];
   readonly #byKey: ReadonlyMap<unknown, Slot>;
 
   /** `slots`: in the order of the encodings of their keys. */
-  constructor(name: string, slots: readonly Slot[]) {
-    this.#name = name;
+  constructor(slots: readonly Slot[]) {
     this.#slots = slots;
     this.#byKey = new Map(slots.map((slot) => [slot.key, slot]));
   }
@@ -55,8 +53,7 @@ export class ByKey implements SplitCollection {
     const parts = new Map<Slot, unknown>();
     const put = (key: unknown, entry: Entry | null): void => {
       const slot = this.#byKey.get(key);
-      if (slot === undefined) throw misfit(this.#name, "another key than those that it had at first");
-      if (entry?.value === ABSENT) throw misfit(this.#name, "the text that stands for no value");
+      if (slot === undefined || entry?.value === ABSENT) throw new Misfit();
       parts.set(slot, entry === null ? ABSENT : entry.value);
     };
     const changes = changesOf(map, this, reader);
@@ -64,7 +61,7 @@ export class ByKey implements SplitCollection {
     else if (isPlainMap(map)) {
       for (const { key } of this.#slots) put(key, null);
       for (const [key, value] of map) put(key, { key, value });
-    } else throw misfit(this.#name, "a value that is no Map");
+    } else throw new Misfit();
     for (const [{ location, kind }, operand] of parts)
       writes.push({ location, kind, code: "assign", operand });
   }

@@ -4,17 +4,17 @@ import type { PartKind } from "../../spec/part-kind.ts";
 import { value as valueObject } from "../../spec/value.ts";
 import { bucketOf } from "./buckets.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
-import { type Entry, isPlainMap, isPlainSet, misfit, type PartReader, type Write } from "./split.ts";
+import { type Entry, isPlainMap, isPlainSet, Misfit, type PartReader, type Write } from "./split.ts";
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
   /** See `bucketOf`. */
   readonly kinds: readonly PartKind[];
-  readonly #name: string;
   readonly #locations: readonly number[];
+  /** Many runs in one state go through the whole collection. */
+  #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
-  constructor(name: string, isMap: boolean, kinds: readonly PartKind[]) {
-    this.#name = name;
+  constructor(isMap: boolean, kinds: readonly PartKind[]) {
     this.isMap = isMap;
     this.kinds = kinds;
     this.#locations = kinds.flatMap(({ locations }) => locations);
@@ -30,7 +30,12 @@ export class ByMember implements SplitCollection {
 
   joined(reader: PartReader): unknown {
     const entries = reader.entries(this.#locations);
-    if (reader.isReversed) entries.reverse();
+    if (reader.isReversed) return this.#collectionOf(entries.toReversed());
+    if (this.#last?.entries !== entries) this.#last = { entries, joined: this.#collectionOf(entries) };
+    return this.#last.joined;
+  }
+
+  #collectionOf(entries: readonly Entry[]): unknown {
     return this.isMap
       ? ImmutableMap(entries.map(({ key, value }) => [key, value]))
       : ImmutableSet(entries.map(({ key }) => key));
@@ -52,8 +57,7 @@ export class ByMember implements SplitCollection {
   }
 
   #writeAll(collection: unknown, writes: Write[]): void {
-    if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection)))
-      throw misfit(this.#name, `a value that is no ${this.isMap ? "Map" : "Set"}`);
+    if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection))) throw new Misfit();
     // A bucket is stored as a mailbox is, with one copy of each entry.
     const buckets = new Map(this.#locations.map((location) => [location, [] as [Entry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())

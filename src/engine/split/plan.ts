@@ -1,6 +1,6 @@
 /**
  * Plans how a variable that holds Sets and Maps is split into parts, from values that it has had. A plan decides how fast
- * a search is, never what it finds: a later value that does not fit it ends the split search.
+ * a search is, never what it finds: after a value that does not fit it, the search begins anew.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isList, isRecord } from "immutable";
 import { type IdSet, isId } from "../../spec/ids.ts";
@@ -23,10 +23,20 @@ export type Plan =
       readonly fields: readonly (readonly [string, Plan])[];
     };
 
-/** The plans of the variables that are split, by the ordinals of these. */
+/** The plans of the variables that are split, by their ordinals; UNSPLIT for one that must stay whole. */
 export type Plans = Readonly<Record<number, Plan>>;
 
 export const UNSPLIT: Plan = { by: "nothing" };
+
+/** Ends a search that is to begin anew with these plans. */
+export class SplitWanted extends Error {
+  override readonly name = "SplitWanted";
+  readonly plans: Plans;
+  constructor(plans: Plans) {
+    super("the search is to begin anew with split variables");
+    this.plans = plans;
+  }
+}
 
 /** A collection has at most so many parts of one kind. */
 const PARTS_MAX = 100;

@@ -5,9 +5,10 @@
  * whether that member is among its own. It can be filtered again and returned; any other use ends the split search.
  */
 import { RuleError } from "../../spec/errors.ts";
+import { seesPositions } from "../../spec/unordered.ts";
 import type { Entry } from "./split.ts";
 
-export const SELECTING_METHODS: readonly string[] = ["filter", "filterNot", "keySeq", "keys"];
+export const SELECTING_METHODS: readonly string[] = ["filter", "filterNot", "keySeq"];
 
 interface Selectable {
   readonly isMap: boolean;
@@ -55,10 +56,12 @@ export function selection(of: Selectable, method: string, given: readonly unknow
 }
 
 function select(from: Selection, method: string, [test, context]: readonly unknown[]): object {
+  // In a sequence of keys, positions are the keys.
+  if (from.isKeys && (!method.startsWith("filter") || seesPositions(test))) refuse();
   if (!method.startsWith("filter")) return proxyOf({ ...from, isKeys: true });
   const { of, entry } = from;
   if (entry === null) return proxyOf({ ...from, isFiltered: true });
-  const given = [of.isMap ? entry.value : entry.key, entry.key, proxyOf(from)];
+  const given = from.isKeys ? [entry.key] : [of.isMap ? entry.value : entry.key, entry.key, proxyOf(from)];
   const answer = during(null, () => Reflect.apply(test as () => unknown, context, given));
   return proxyOf(Boolean(answer) === (method === "filter") ? from : { ...from, entry: null });
 }
@@ -69,7 +72,7 @@ function refuse(): never {
 
 function proxyOf(selected: Selection): object {
   const get = (_: object, name: string | symbol): unknown =>
-    typeof name === "string" && SELECTING_METHODS.includes(name) && !selected.isKeys && current !== null
+    typeof name === "string" && SELECTING_METHODS.includes(name) && current !== null
       ? (...given: unknown[]) => select(selected, name, given)
       : refuse();
   const proxy = new Proxy({}, { get, has: refuse, ownKeys: refuse, getPrototypeOf: refuse });

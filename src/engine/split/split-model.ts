@@ -37,7 +37,8 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   const splits = new Map<number, Split>();
   for (const kind of declared.kinds) {
     const plan = plans[kind.ordinal];
-    if (plan !== undefined) splits.set(kind.firstLocation, parts.splitOf(kind, kind.name, plan));
+    if (plan !== undefined && plan.by !== "nothing")
+      splits.set(kind.firstLocation, parts.splitOf(kind, kind.name, plan));
   }
   const model = Object.assign(copyOf(declared), {
     kinds: parts.kinds,
@@ -76,33 +77,33 @@ class AddedParts {
       case "id": {
         const kind = this.#add(of, name, [plan.set]);
         const slots = membersOf(kind.owners[0]!).map((key) => ({ key, kind, location: kind.locate([key]) }));
-        return this.#byKey(name, slots);
+        return this.#byKey(slots);
       }
       case "key": {
         const slots = plan.keys.map((key) => {
           const kind = this.#add(of, `${name}[${key}]`, []);
           return { key, kind, location: kind.firstLocation };
         });
-        return this.#byKey(name, slots);
+        return this.#byKey(slots);
       }
       case "member": {
         const kinds = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
-        return new ByMember(name, plan.isMap, kinds);
+        return new ByMember(plan.isMap, kinds);
       }
       case "field": {
         const fields = new Map(
           plan.fields.map(([field, inner]) => [field, this.splitOf(of, `${name}.${field}`, inner)]),
         );
         const type = plan.type === null ? undefined : findRecordType(plan.type, [...fields.keys()]);
-        return new ByField(name, type ?? null, fields);
+        return new ByField(type ?? null, fields);
       }
     }
   }
 
-  #byKey(name: string, slots: Slot[]): Split {
+  #byKey(slots: Slot[]): Split {
     const codec = new Codec(this.#sets);
     slots.sort((a, b) => compareBytes(codec.encode(a.key), codec.encode(b.key)));
-    return new ByKey(name, slots);
+    return new ByKey(slots);
   }
 
   #add(partOf: PartKind, name: string, owners: readonly number[], isBucket = false): PartKind {

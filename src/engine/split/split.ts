@@ -2,7 +2,6 @@
  * A value that the search keeps in several parts. by-key.ts, by-member.ts and by-field.ts each split one kind of value.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isMap, isOrdered, isSet } from "immutable";
-import { RuleError } from "../../spec/errors.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
 
 /** A member of a Set, whose value is null, or an entry of a Map. */
@@ -19,8 +18,8 @@ export interface PartReader {
   /** Returns the entry of a key in a bucket, or null. */
   entry(location: number, key: unknown): Entry | null;
   size(location: number): number;
-  /** Returns all entries of some buckets, in the order of their encodings. */
-  entries(locations: readonly number[]): Entry[];
+  /** Returns all entries of some buckets, in the order of their encodings. Equal buckets may give the same array. */
+  entries(locations: readonly number[]): readonly Entry[];
   /** Throws when the run is over. */
   assertOpen(): void;
 }
@@ -53,10 +52,8 @@ export function inOnePart(kind: PartKind): Split {
   };
 }
 
-/** Returns the error that ends a split search, which is then repeated on whole values. */
-export function misfit(name: string, what: string): RuleError {
-  return new RuleError(`gives ${name} ${what}`);
-}
+/** Thrown by `write` for a value that cannot be split in this way. */
+export class Misfit extends Error {}
 
 export function isPlainMap(value: unknown): value is ImmutableMap<unknown, unknown> {
   return isMap(value) && !isOrdered(value);
