@@ -12,8 +12,11 @@
  * Three servers: the leader, a follower, and one that comes and goes. Terms are relative, or each round would be a new
  * state: of the third server only whether its term is later matters. Elections are one step, and clients ask again for
  * what was lost.
+ *
+ * The leader and the follower are always a connected majority, and the model has no votes. So `Availability` only says that a
+ * cluster without a leader can take the step Elect. It holds also where `Committed` fails: an invariant does not see a livelock.
  */
-import { defineSpec, flag } from "dscheck";
+import { defineSpec, flag, type StateView } from "dscheck";
 
 export default defineSpec({
   name: "raft-disruption",
@@ -55,12 +58,16 @@ export default defineSpec({
       return p.preVote ? next : next.set(hasLeader, false).set(entry, "appended");
     });
     // One of the two others is elected. Its client asks again.
-    if (!p.preVote) m.action("Elect", {}, (s) => !s.get(hasLeader) && s.set(hasLeader, true));
+    const canElect = (s: StateView): boolean => !p.preVote && !s.get(hasLeader);
+    if (!p.preVote) m.action("Elect", {}, (s) => canElect(s) && s.set(hasLeader, true));
 
     m.fair("weak", p.preVote ? ["Return"] : ["Timeout", "Return", "Elect"]);
     m.fair(p.steady ? "strong" : "weak", ["Accept", "Commit"]);
     m.eventually("Committed", (s) => s.get(entry) === "committed", {
       meaning: "in the end a client has its entry committed",
+    });
+    m.invariant("Availability", (s) => s.get(hasLeader) || canElect(s), {
+      meaning: "one of the two servers that stay connected leads, or would be elected if it stood",
     });
   },
 });

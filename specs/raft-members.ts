@@ -57,6 +57,10 @@ export default defineSpec({
     crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
     started: flag({ default: false, meaning: "begin when n1 has been elected" }),
+    askAvailability: flag({
+      default: false,
+      meaning: "check Availability also with effective=commit, which can leave a cluster without a leader",
+    }),
   },
   assumptions: [
     { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders are servers: raise nodes" },
@@ -105,7 +109,8 @@ export default defineSpec({
       { ...p, maxTerm: p.maxElections, powerLoss: 0, lemmas: false, guarantees: "alone" },
       { ...cluster, isQuorum: rules.isQuorum },
     );
-    declareAvailability(m, cluster, environment, rules);
+    // Checks with effective=commit that are older than this property expect the spec to hold.
+    if (p.effective === "append" || p.askAvailability) declareAvailability(m, cluster, environment, rules);
     if (p.started)
       m.startAfter([
         "Timeout(n1)",

@@ -29,6 +29,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/cli/users-text.test.ts",
   "test/cli/wrong-inputs.test.ts",
   "test/compat/compat.test.ts",
+  "test/compat/packaged.test.ts",
   "test/compat/stored/stored.test.ts",
   "test/engine/symmetry.test.ts",
   "test/package.test.ts",

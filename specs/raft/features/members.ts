@@ -4,6 +4,9 @@
  * A configuration is an entry of the log. The first is there from the start, committed, on every server that it names; a
  * server that is in none takes no part until it is sent one. `effective`: a server goes by the latest configuration in its
  * log, or (etcd 0.x) by the latest that it knows to be committed. `pending`: how many changes may be under way.
+ *
+ * New variants should build on ../modules/configurations.ts, which combines with the other modules. This file has what that
+ * one lacks: `effective`, servers that begin without a configuration, and a leader that steps down in the step of its commit.
  */
 import { type IdSet, type Model, type State, type StateView, type Value, value } from "dscheck";
 import { List, Map } from "immutable";
@@ -12,13 +15,13 @@ import type { Rules } from "../protocol.ts";
 import {
   asFollower,
   type Entry,
+  hasCommittedInTerm,
   isUpToDate,
   type Log,
   lastTerm,
   type Node,
   Server,
   type ServerRecord,
-  termAt,
 } from "../server.ts";
 
 /** A spare has the log, and neither votes nor counts. */
@@ -44,8 +47,8 @@ export interface MembersOptions {
   readonly effective: "append" | "commit";
   /** Which leader steps down when a configuration is committed: one that is no member of it, or one without a vote in it. */
   readonly leaves: "no-member" | "no-voter";
-  /** Which servers start elections: also those that a change removes, until they know it to be committed, or voters alone. */
-  readonly stands: "removed-too" | "voters";
+  /** Which servers start elections: also those that a change removes, until they know it to be committed (the default), or voters alone. */
+  readonly stands?: "removed-too" | "voters";
 }
 
 export interface Membership {
@@ -125,8 +128,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
     const mayChange = (me: ServerRecord): boolean => {
       if (options.pending === "unlimited") return true;
       if (!isSettled(me)) return false;
-      const { log, commitIndex, currentTerm } = me;
-      return options.pending === "one" || termAt(log, commitIndex) === currentTerm;
+      return options.pending === "one" || hasCommittedInTerm(me);
     };
 
     /** Leader i appends a configuration. */
