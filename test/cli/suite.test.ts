@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import rows from "../../specs/manifest.ts";
 import type { RecordedCheck } from "../../src/cli/ci/config.ts";
-import { commandOf, differencesOf } from "../../src/cli/suite/suite.ts";
+import { commandOf, differencesOf, sameChecks } from "../../src/cli/suite/suite.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { result, run, step, violation } from "../report/results.ts";
 import { dscheck } from "./binary.ts";
@@ -24,6 +24,27 @@ test("a row becomes the command that checks it", () => {
     / --set nodes=3 --set bug=none --property A --property B --no-symmetry --no-deadlock --expect holds$/,
   );
   expect(command({ properties: [] })).toContain(" --no-properties ");
+});
+
+test("rows share a run only if they differ in nothing but their records", () => {
+  const changes: Partial<RecordedCheck>[] = [
+    {},
+    { spec: "zab.ts" },
+    { parameters: { nodes: 2, bug: "none" } },
+    { faults: { loss: 1 } },
+    { symmetry: false },
+    { properties: [] },
+    { expect: "deadlock" },
+    { expect: "holds", counts: { distinct: 1 }, source: "another" },
+  ];
+  const groups = sameChecks(changes.map((change) => ({ ...ROW, ...change })));
+  expect(groups).toEqual([[0, 7], [1], [2], [3], [4], [5], [6]]);
+});
+
+test("rows that share a run are all reported, in their order", () => {
+  const { stdout } = dscheck(["suite", "etcd-check-quorum"]);
+  expect(stdout.match(/\d+(?= +\d+ +\d+ +[\d.]+ s$)/gm)).toEqual(["4", "17", "4", "17"]);
+  expect(stdout).toMatch(/\n4 of 4 models as recorded\n$/);
 });
 
 describe("a report that differs from its row", () => {

@@ -65,6 +65,8 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
 
 /** Runs up to this long are small enough for every run of the suite. */
 const SMALL_SECONDS_MAX = 5;
+/** The limit for a repair is lower: it cannot show a missed violation. */
+const SMALL_REPAIR_SECONDS_MAX = 1;
 
 /** Returns a run in the form that the suite has. */
 export function recordedCheck({ id }: PublishedBug, run: BugRun): RecordedCheck {
@@ -73,6 +75,6 @@ export function recordedCheck({ id }: PublishedBug, run: BugRun): RecordedCheck 
     ...check,
     counts: { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) },
     source: `dscheck reproduce ${id}: ${shows}`,
-    small: seconds <= SMALL_SECONDS_MAX,
+    small: seconds <= (steps === null ? SMALL_REPAIR_SECONDS_MAX : SMALL_SECONDS_MAX),
   };
 }

@@ -1,7 +1,7 @@
 /**
  * `dscheck suite`: compares the packaged specs with their recorded verdicts and counts (specs/manifest.ts). Each row
  * runs in a process of its own, so that rows do not share memory, and a failure affects no other row. Any difference is
- * a failure.
+ * a failure. Rows that ask for the same check share one run, and each is compared with its own record.
  */
 import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
@@ -42,15 +42,16 @@ function inSpecs(file: string): string {
 /** Runs rows, several at a time, and calls `onRow` in their order. */
 export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOptions): Promise<SuiteRow[]> {
   const ran: (SuiteRow | undefined)[] = [];
+  const groups = sameChecks(rows);
   let next = 0;
   let told = 0;
   const lane = async (): Promise<void> => {
-    while (next < rows.length && !options.signal.aborted) {
-      const at = next++;
-      const row = await runRow(rows[at]!, options);
+    while (next < groups.length && !options.signal.aborted) {
+      const group = groups[next++]!;
+      const report = await reportOf(rows[group[0]!]!, options.resources, options.signal);
       // An interrupt also ends the runs, so their counts are no result.
       if (options.signal.aborted) return;
-      ran[at] = row;
+      for (const at of group) ran[at] = rowOf(rows[at]!, report, options.resources);
       for (let done = ran[told]; done !== undefined; done = ran[++told]) options.onRow(done);
     }
   };
@@ -58,8 +59,17 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
   return ran.slice(0, told) as SuiteRow[];
 }
 
-async function runRow(check: RecordedCheck, { resources, signal }: SuiteOptions): Promise<SuiteRow> {
-  const report = await reportOf(check, resources, signal);
+/** Returns the indexes of the rows, grouped by spec and options. Many published bugs have the same repair. */
+export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
+  const groups = new Map<string, number[]>();
+  for (const [at, row] of rows.entries()) {
+    const key = JSON.stringify([row.spec, optionsOf(row)]);
+    groups.set(key, [...(groups.get(key) ?? []), at]);
+  }
+  return [...groups.values()];
+}
+
+function rowOf(check: RecordedCheck, report: CheckReport, resources: Resources): SuiteRow {
   const {
     spec,
     parameters = {},
