@@ -23,6 +23,19 @@ jobs:
       - run: npm ci
       - run: npx dscheck suite --all
 
+  # All cases and the large models of the tests that .ci/run samples.
+  full-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "22"
+          cache: npm
+      - run: npm ci
+      - run: DSCHECK_FULL=1 npm run test:all
+
   # What a reduction hides would be a wrong verdict: the same properties fail with it and without it.
   reductions:
     runs-on: ubuntu-latest
@@ -38,7 +51,7 @@ jobs:
       - run: npm run test:nightly -- raft-modules
       - run: npm run test:nightly -- reductions
 
-  # Others each night: the first seed comes of the date. The log of a failure has the spec, and the command that repeats it.
+  # Each night goes on from the last seed. The log of a failure has the spec, and the command that repeats it.
   written-specs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
@@ -49,7 +62,17 @@ jobs:
           node-version: "22"
           cache: npm
       - run: npm ci
+      - uses: actions/cache/restore@v5
+        with:
+          path: .vitest/next-seed
+          key: next-seed-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: next-seed-
       - run: npm run test:nightly -- written-specs
+      - uses: actions/cache/save@v5
+        if: always()
+        with:
+          path: .vitest/next-seed
+          key: next-seed-${{ github.run_id }}-${{ github.run_attempt }}
       - run: DSCHECK_RANDOM=1000 DSCHECK_SEED=$(date +%Y%m%d) npx vitest run test/search/random-models
 
   # Time and memory grow no faster than a trace, a network or a value.

@@ -1,16 +1,21 @@
 /**
- * Written specs for an hour, others each day: `npm run test:nightly -- written-specs`. DSCHECK_SEED is where to begin, and
- * DSCHECK_RANDOM how many specs; so one that differed is looked at again.
+ * Written specs for an hour: `npm run test:nightly -- written-specs`. Each run goes on from the seed that the last one stored.
+ * DSCHECK_SEED begins elsewhere and stores nothing; DSCHECK_RANDOM limits the number of specs.
  */
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { ROOT } from "../cli/binary.ts";
+import { keepingSeed, readNextSeed, SEED_FILE } from "../support/written/next-seed.ts";
 import { sampled } from "../support/written/sample.ts";
 
 const HOUR_MS = 3_600_000;
-/** More than an hour is enough for. */
+/** More than a run compares. Without a stored seed, the date therefore gives one that no earlier night has reached. */
 const SPECS_A_DAY = 20_000;
 
 const today = Math.floor(Date.now() / (24 * HOUR_MS));
-const first = Number(process.env.DSCHECK_SEED ?? today * SPECS_A_DAY);
+const file = join(ROOT, SEED_FILE);
+const given = process.env.DSCHECK_SEED;
+const first = Number(given ?? readNextSeed(file) ?? today * SPECS_A_DAY);
 const count = Number(process.env.DSCHECK_RANDOM ?? Number.POSITIVE_INFINITY);
 
 test(`searches of written specs from ${first} on find what the oracles find`, {
@@ -18,7 +23,11 @@ test(`searches of written specs from ${first} on find what the oracles find`, {
 }, async () => {
   console.log(`The first seed is ${first}.`);
   const end = Date.now() + HOUR_MS;
-  const { searched, refused } = await sampled(first, (done) => done < count && Date.now() < end);
+  const goesOn = (done: number): boolean => done < count && Date.now() < end;
+  const { searched, refused } = await sampled(
+    first,
+    given === undefined ? keepingSeed(file, first, goesOn) : goesOn,
+  );
   console.log(`${searched.length} specs were searched, ${refused} were refused.`);
   expect(refused).toBeLessThanOrEqual(searched.length / 8);
 });
