@@ -1,15 +1,19 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig } from "vitest/config";
 import { SLOW_FILES } from "./test/slow-files.ts";
+import { plainExports } from "./test/support/plain-exports.ts";
 
 // They need a browser, Spark, Go, or hours: npm run test:browser, test:spark, test:systems, test:nightly.
 const OTHERS = ["test/browser/**", "test/spark/**", "test/systems/**", "test/nightly/**"];
 
 export default defineConfig({
+  plugins: [plainExports],
   resolve: { alias: { dscheck: new URL("./src/index.ts", import.meta.url).pathname } },
   test: {
     // Most wait for processes, which begin with work for one core. Without this a machine with two runs one file at a time.
     maxWorkers: Math.max(2, availableParallelism() - 1),
+    // Otherwise each use of a name from immutable goes through a Proxy.
+    deps: { interopDefault: false },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // What belongs to neither list of files is quick: a new file runs with `npm test` until it is found to be slow.

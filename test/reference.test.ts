@@ -1,7 +1,7 @@
 /**
  * docs/REFERENCE.md and docs/RECIPES.md are complete and true: there is an entry for everything that a spec can use, signatures are
  * those of the built package, examples compile and are checked, and what commands print and how many states something costs is what
- * comes out. `npx vitest run test/reference.test.ts -u` writes both anew.
+ * comes out. `DSCHECK_FULL=1 npx vitest run test/reference.test.ts -u` writes both anew.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { ROOT } from "./cli/binary.ts";
 import { DocumentProject } from "./document-project.ts";
 import { asComments, exportedNames, memberNames, type Owner, signaturesOf } from "./signatures.ts";
+import { IS_FULL } from "./support/full.ts";
 
 const REFERENCE = join(ROOT, "docs/REFERENCE.md");
 const RECIPES = join(ROOT, "docs/RECIPES.md");
@@ -154,8 +155,10 @@ function withCosts(whole: string): string {
       },
     )
     .replaceAll(
-      /^(\| [^|]+ \| )([^|]*)( \| )[\d,]+ \|$/gm,
-      (_, habit: string, change: string, bar: string) => {
+      /^(\| [^|]+ \| )([^|]*)( \| )([\d,]+) \|$/gm,
+      (row, habit: string, change: string, bar: string, stated: string) => {
+        // The table of networks has the same changes with fewer elections.
+        if (!IS_FULL && Number(stated.replaceAll(",", "")) > 100_000) return row;
         const { states } = searchTerms(change, 4);
         return `${habit}${change}${bar}${states} |`;
       },

@@ -9,6 +9,7 @@ import lateReads from "../fixtures/late-reads.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { exploreOnCluster, type Tasks } from "../support/cluster.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 import { table } from "../support/tables.ts";
 
 /** All but what depends on where the states are, on who was asked what, on all values at once, and causes. */
@@ -65,7 +66,7 @@ test("random specs, with and without symmetry, ending at the first violation and
     }),
     {
       seed: Number(process.env.DSCHECK_SEED ?? 20261218),
-      numRuns: Math.max(25, Number(process.env.DSCHECK_RANDOM ?? 0)),
+      numRuns: Math.max(IS_FULL ? 25 : 12, Number(process.env.DSCHECK_RANDOM ?? 0)),
     },
   );
 });

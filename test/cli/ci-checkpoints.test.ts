@@ -18,23 +18,23 @@ import { ENGINE } from "../../src/formats.ts";
 import { ofOtherBuild } from "../support/other-build.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
-const LIMIT = 1000;
+/** Each step waits for 5 ms. So this many take more than one run on any machine, and the default more than three. */
+const LIMIT = 400;
 
 /** Counts to a limit, slowly: a run of a second does not come to the end. */
-const slow = (invariant = "true"): string => `import { defineSpec, integer } from "dscheck";
-const work = (count) => {
-  let sum = count;
-  for (let at = 0; at < 500_000; at++) sum = (sum * 31 + at) | 0;
-  return sum === 0.5 ? 2 : 1;
+const slow = (invariant = "true", limit = 1500): string => `import { defineSpec, integer } from "dscheck";
+const work = () => {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+  return 1;
 };
 export default defineSpec({
   name: "slow",
-  parameters: { limit: integer({ default: ${LIMIT}, min: 1, meaning: "where it ends" }) },
+  parameters: { limit: integer({ default: ${limit}, min: 1, meaning: "where it ends" }) },
   model(m, p) {
     const count = m.cell("count", 0);
     m.action("Up", {}, (s) => {
       const now = s.get(count);
-      return now < p.limit ? s.set(count, now + work(now)) : undefined;
+      return now < p.limit ? s.set(count, now + work()) : undefined;
     });
     m.final("Done", (s) => s.get(count) === p.limit);
     m.invariant("Holds", (s) => ${invariant} || s.get(count) < 0);
@@ -107,6 +107,7 @@ function begin(): number {
 
 describe("a check that its budget ends", { timeout: 300_000 }, () => {
   test("is no pass, and goes on in the next run until it ends as one that was let alone", () => {
+    write("slow.ts", slow("true", LIMIT));
     const runs = [ci()];
     while (runs.at(-1)!.code === 1) runs.push(ci());
     expect(runs.length).toBeGreaterThan(1);
@@ -187,12 +188,13 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
       const named = ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words];
       expect(spawnSync("git", named, { cwd: directory }).status).toBe(0);
     };
+    write("slow.ts", slow("true", LIMIT));
     write(".gitignore", "cache/\ndscheck-report/\n");
     git("init", "-q", "-b", "main");
     git("add", "-A");
     git("commit", "-q", "-m", "base");
     const states = begin();
-    write("slow.ts", slow("s.get(count) >= 0"));
+    write("slow.ts", slow("s.get(count) >= 0", LIMIT));
     const change = ci("--base", "main");
     expect(change).toMatchObject({ stderr: "", check: { verdict: "stopped", statesBefore: 0 } });
     expect(ci("--base", "main").check.statesBefore).toBe(change.check.statesKept);

@@ -1,9 +1,19 @@
 /** `dscheck init`: a project that works as it was written, also on another machine, and one that is left as it was. */
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
-import { afterEach, expect, test } from "vitest";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+} from "node:fs";
+import { delimiter, join } from "node:path";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
+import { IS_FULL } from "../support/full.ts";
 import { dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
 import { PACKED, WRITTEN } from "./written-project.ts";
 
@@ -18,7 +28,22 @@ afterEach(() => {
 
 const at = (...names: string[]): string => join(scratch.directory, ...names);
 const read = (...names: string[]): string => readFileSync(at(...names), "utf8");
-const init = (...words: string[]): Ran => dscheck(["init", ...words], scratch.directory);
+
+// Packing takes seconds. So it is done once, and the tests that install nothing have an npm that copies the result.
+const once = new Scratch();
+const TARBALL = join(once.directory, "dscheck-0.2.0.tgz");
+beforeAll(() => {
+  const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", once.directory);
+  expect(pack.code, pack.stderr).toBe(0);
+  chmodSync(
+    once.write("npm", '#!/bin/sh\n[ "$1" = pack ] && cp "$TARBALL" "$npm_config_pack_destination"\n'),
+    0o755,
+  );
+});
+afterAll(() => once.remove());
+
+const NPM = IS_FULL ? {} : { TARBALL, PATH: `${once.directory}${delimiter}${process.env.PATH}` };
+const init = (...words: string[]): Ran => dscheck(["init", ...words], scratch.directory, NPM);
 
 /** Runs a program in a directory as a user does. */
 function ran(cwd: string, program: string, ...words: string[]): Ran {
@@ -43,7 +68,7 @@ test(
   "what it wrote installs, is accepted by the compiler, and is checked as its configuration expects, here and in a clone",
   () => {
     const project = at("project");
-    expect(init("project").code).toBe(0);
+    expect(dscheck(["init", "project"], scratch.directory).code).toBe(0);
     expect(ran(project, "npm", "install", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
     expect(ran(project, process.execPath, TYPESCRIPT, "-p", ".")).toEqual({
       code: 0,
@@ -81,8 +106,7 @@ test(
 test(
   "from an installed package it packs that, so that a project that has it from outside works elsewhere too",
   () => {
-    const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", scratch.directory);
-    expect(pack.code, pack.stderr).toBe(0);
+    cpSync(TARBALL, at("dscheck-0.2.0.tgz"));
     const project = at("project");
     mkdirSync(project);
     expect(ran(project, "npm", "install", ...QUIET, "../dscheck-0.2.0.tgz").code).toBe(0);

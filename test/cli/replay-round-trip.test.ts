@@ -7,6 +7,7 @@ import { join, relative } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
 import type { ReportedStep, ReportedViolation } from "../../src/report/formats/json.ts";
+import { IS_FULL } from "../support/full.ts";
 import { ROOT, Scratch } from "./binary.ts";
 
 // The built package, past the test runner's own module loader: specs are the built package's.
@@ -39,6 +40,14 @@ const recorded: Case[] = manifest
     symmetry,
   }));
 
+/** The first counterexample of each spec, and the first of a step property, of a restart and of a duplicate in Raft. */
+const sample = new Set([
+  ...recorded.filter(({ spec }, at) => recorded.findIndex((one) => one.spec === spec) === at),
+  ...["truncate-when-longer", "vote-not-persisted", "match-index-not-monotone"].map(
+    (bug) => recorded.find(({ parameters }) => parameters.bug === bug)!,
+  ),
+]);
+
 const others: Case[] = [
   ...["invariant", "step", "deadlock", "assertion", "action-throws", "property-throws"].map((bug) => ({
     spec: "test/fixtures/counters.ts",
@@ -64,7 +73,9 @@ function toldOf({ kind, property, instance, message, trace, reads }: ReportedVio
   };
 }
 
-describe.each([...recorded, ...others])("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
+const cases = [...(IS_FULL ? recorded : sample), ...others];
+
+describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
   test("is the same trace again from JSON, from ITF and from a scenario", async () => {
     const checked = await runCheck(
       join(ROOT, spec),

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { IS_FULL } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -116,6 +117,9 @@ describe.each<NodeJS.Signals>(["SIGINT", "SIGTERM"])("%s ends", (signal) => {
     expect(JSON.parse(stdout)).toMatchObject({ stopped: { by: "interrupt", unended: name }, exitCode: 130 });
     expect({ code, stderr }).toEqual({ code: 130, stderr: "" });
   });
+
+  // Both signals have the same handler, so the other commands take SIGTERM in the full form alone.
+  if (signal === "SIGTERM" && !IS_FULL) return;
 
   test.each([
     ["describe", ["describe", "model.ts"], "model()"],

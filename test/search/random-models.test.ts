@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectOutcomes, expectResult, expectTraces } from "../support/agreement.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 import { oracleOf } from "../support/oracle.ts";
 import { MORE, parameters, STATES_MAX, TIMEOUT_MS } from "../support/random-runs.ts";
 import { table } from "../support/tables.ts";
@@ -81,7 +82,7 @@ describe("worker threads", () => {
           }
         }
       }),
-      parameters(MORE === 0 ? 6 : Math.ceil(MORE / 10), true),
+      parameters(Math.ceil(MORE / 10) || (IS_FULL ? 6 : 3), true),
     );
   });
 });

@@ -5,6 +5,7 @@ import { shortened } from "../../src/search/shorten.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectTraces } from "../support/agreement.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 import { Oracle, TooManyStates } from "../support/oracle.ts";
 import { table } from "../support/tables.ts";
 
@@ -69,7 +70,7 @@ test("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }
       }
       expect(found[1]).toEqual(found[0]);
     }),
-    { seed: SEED, numRuns: 6 },
+    { seed: SEED, numRuns: IS_FULL ? 6 : 3 },
   );
 });
 

@@ -12,6 +12,7 @@ import type { Addressed, Model, ModelValue } from "../../src/index.ts";
 import { Model as EmptyModel } from "../../src/spec/model.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 
 type Node = ModelValue<"node">;
 
@@ -239,7 +240,7 @@ describe("actions", () => {
     return model.seal();
   }
 
-  test("may be 65,536, and the last of them is told from the others", () => {
+  test.runIf(IS_FULL)("may be 65,536, and the last of them is told from the others", () => {
     const { actions } = explore(withActions(65_536), { audit: false, deadlock: false });
     const enabled = Object.entries(actions).filter(([, { enabled }]) => enabled > 0);
     expect(enabled).toEqual([["Last", { enabled: 1, generated: 1 }]]);

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { IS_FULL } from "../support/full.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const FIXTURES = join(ROOT, "test/fixtures/types");
@@ -20,7 +21,8 @@ function compile(project: string) {
   return { status, output: stdout + stderr };
 }
 
-test("every announced line is wrong, and nothing else is", { timeout: 120_000 }, () => {
+// In .ci/run, `npm run types` compiles the same files.
+test.runIf(IS_FULL)("every announced line is wrong, and nothing else is", { timeout: 120_000 }, () => {
   expect(compile(FIXTURES)).toEqual({ status: 0, output: "" });
 });
 

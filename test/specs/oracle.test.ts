@@ -22,10 +22,13 @@ import zookeeperStartup from "../../specs/zookeeper-startup.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
 import { expectAgreement } from "../support/agreement.ts";
+import { inFullForm } from "../support/full.ts";
 
 type AnySpec = Pick<Spec, "name" | "resolve" | "instantiate">;
 
-const cases: readonly (readonly [AnySpec, Readonly<Record<string, ParameterValue>>])[] = [
+type Case = readonly [AnySpec, Readonly<Record<string, ParameterValue>>];
+
+const cases: readonly Case[] = [
   [raft, { nodes: 2, requests: 1, restart: 1 }],
   [raft, { nodes: 2, requests: 1, partition: 1 }],
   [dqlite, { nodes: 2, requests: 1 }],
@@ -33,7 +36,7 @@ const cases: readonly (readonly [AnySpec, Readonly<Record<string, ParameterValue
   [dqlite, { nodes: 2, snapshots: 0, restart: 0, writeError: 1, defect: "failed-write-kept" }],
   [raftMembers, { nodes: 2, founders: 2, does: "remove-itself", writes: "late-asserting" }],
   [raftMembers, { nodes: 2, founders: 1, does: "add", effective: "commit", crash: 1, operator: true }],
-  [raftClients, { nodes: 2, retries: 1, partition: 1 }],
+  [raftClients, { nodes: 2, maxElections: 1, retries: 1, partition: 1 }],
   [raftModules, { nodes: 2, maxElections: 1, readIndex: true, leaderWrites: true, checkQuorum: true }],
   [raftPreVote, { nodes: 2, forgets: true }],
   [redisFailover, { failovers: 2 }],
@@ -44,17 +47,20 @@ const cases: readonly (readonly [AnySpec, Readonly<Record<string, ParameterValue
   [dqliteDemotion, {}],
   [raftDisruption, {}],
   [zab, { nodes: 2, restart: 1 }],
-  [zab, { nodes: 2, calm: true, lazy: true }],
-  [zab, { requests: 0, split: true, equalEpoch: "counted", giveUp: false }],
-  [zab, { nodes: 2, restart: 1, unreduced: "forgetting", bug: "answer-before-write" }],
-  [zab, { election: "coarse", requests: 0 }],
   [zab, { election: "fast", disconnect: 0 }],
-  [zab, { nodes: 2, election: "fast", restart: 1, lazy: true }],
   [zabProtocol, { nodes: 2, maxRestarts: 1 }],
   [zookeeper, { restart: 0, disconnect: 0, version: "hole-in-memory" }],
   [zookeeperElection, { nodes: 2, epochs: 2, comparesEpochs: false }],
   [zookeeperDiskError, { permanent: true, turns: true }],
   [zookeeperStartup, { start: "always" }],
+  ...inFullForm<Case>([
+    [raftClients, { nodes: 2, retries: 1, partition: 1 }],
+    [zab, { requests: 0, split: true, equalEpoch: "counted", giveUp: false }],
+    [zab, { nodes: 2, restart: 1, unreduced: "forgetting", bug: "answer-before-write" }],
+    [zab, { election: "coarse", requests: 0 }],
+    [zab, { nodes: 2, election: "fast", restart: 1, lazy: true }],
+    [zab, { nodes: 2, calm: true, lazy: true }],
+  ]),
 ];
 
 test.each(cases.map(([spec, parameters]) => [spec.name, parameters, spec] as const))(

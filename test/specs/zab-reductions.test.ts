@@ -11,6 +11,7 @@ import { REDUCTIONS, reductionsFor } from "../../specs/zab/reductions.ts";
 import { firstZxid, type ServerRecord, zxidOf } from "../../specs/zab/server.ts";
 import zab from "../../specs/zab.ts";
 import { explore } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
 interface PublishedServer {
@@ -86,17 +87,19 @@ describe("a reduction is off where its ground is gone", () => {
 });
 
 test("elected by votes or in one step, servers come to the same, and an oracle can bring them there", () => {
-  const elected = reachable({ election: "coarse" });
-  expect(reachable({ election: "fast" })).toEqual(elected);
+  const bounds = IS_FULL ? {} : { disconnect: 0 };
+  const elected = reachable({ ...bounds, election: "coarse" });
+  expect(reachable({ ...bounds, election: "fast" })).toEqual(elected);
   expect(reduced).toEqual(expect.arrayContaining(elected));
 });
 
 test("as apache/zookeeper's specification has it, the same is reachable", () => {
+  const requests = IS_FULL ? 1 : 0;
   const published = reachableTexts<PublishedServer>(
     zabProtocol,
-    { nodes: 3, maxTimeouts: 1, maxTransactions: 1, maxEpoch: 9 },
+    { nodes: 3, maxTimeouts: 1, maxTransactions: requests, maxEpoch: 9 },
     ({ acceptedEpoch, currentEpoch, history, lastCommitted }) =>
       `${acceptedEpoch} ${currentEpoch} ${history.map(({ epoch, counter }) => firstZxid(epoch) + counter - 1).join()} ${lastCommitted}`,
   );
-  expect(published).toEqual(reduced);
+  expect(published).toEqual(reachable({ requests }));
 });

@@ -332,6 +332,13 @@ export class Oracle {
   /** One state for each orbit (a shallowest), or all states. Throws if the model is not symmetric. */
   #counted(symmetry: boolean): Node[] {
     if (!symmetry) return [...this.states.values()];
+    this.#orbits ??= this.#oneOfEachOrbit();
+    return [...this.#orbits];
+  }
+
+  #orbits: readonly Node[] | null = null;
+
+  #oneOfEachOrbit(): Node[] {
     const byOrbit = new Map<string, Node>();
     for (const node of [...this.states.values()].sort((a, b) => a.depth - b.depth)) {
       const [least] = [...this.orbit(node.parts)].sort();

@@ -11,6 +11,7 @@ import type { SearchResult } from "../../../src/search/result.ts";
 import cases, { CASE_NAMES } from "../../fixtures/engine-cases.ts";
 import { declareTable } from "../../fixtures/random-spec.ts";
 import { type BundledSpec, bundled, type Explored, explore, modelOf } from "../../support/engine.ts";
+import { IS_FULL } from "../../support/full.ts";
 import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumption.ts";
 import { table } from "../../support/tables.ts";
 
@@ -67,16 +68,16 @@ describe("in worker threads", () => {
 
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
 
-  test.each([
-    ["one-cell", 20],
-    ["growth", 1000],
-  ])("%s of size %d", async (name, size) => {
+  test.each<[string, number, number]>([
+    IS_FULL ? ["one-cell", 20, 1000] : ["one-cell", 12, 250],
+    IS_FULL ? ["growth", 1000, 1000] : ["growth", 150, 150],
+  ])("%s of size %d, with %d states in memory", async (name, size, statesInMemory) => {
     const options = { deadlock: false, keepGoing: true, secondOpinion: false };
     const whole = await spec.search(options, { case: name, size });
     for (const workers of [1, 2, 3]) {
       const directory = mkdtempSync(join(tmpdir(), "dscheck-disk-"));
       try {
-        const checkpoint = { ...keeping(1000), directory, everySeconds: 600 };
+        const checkpoint = { ...keeping(statesInMemory), directory, everySeconds: 600 };
         const result = await spec.search({ ...options, workers, checkpoint }, { case: name, size });
         expect(same(result)).toEqual(same(whole));
         // Whoever has told the result removes them.

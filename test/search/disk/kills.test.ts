@@ -8,10 +8,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { IS_FULL } from "../../support/full.ts";
 
 const KILLS = Number(process.env.DSCHECK_KILLS ?? 6);
 const PROGRAM = fileURLToPath(new URL("../../fixtures/disk-run.mjs", import.meta.url));
-const PARAMETERS = JSON.stringify({ case: "one-cell", size: 22 });
+/** The memory holds from a twentieth to a fifth of the states. */
+const [SIZE, IN_MEMORY_MIN] = IS_FULL ? [22, 500] : [15, 160];
+const PARAMETERS = JSON.stringify({ case: "one-cell", size: SIZE });
 
 const scratch = mkdtempSync(join(tmpdir(), "dscheck-kills-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -37,7 +40,7 @@ test("a search on disk outlasts being killed", { timeout: 120_000 + KILLS * 30_0
   const started = performance.now();
   const whole = await run("whole", 2, 1e9, 300_000);
   const wholeMs = performance.now() - started;
-  expect(JSON.parse(whole!)).toMatchObject({ failure: null, states: { distinct: 22 ** 3 } });
+  expect(JSON.parse(whole!)).toMatchObject({ failure: null, states: { distinct: SIZE ** 3 } });
   let state = Number(process.env.DSCHECK_SEED ?? 20261218);
   const next = (): number => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -47,7 +50,12 @@ test("a search on disk outlasts being killed", { timeout: 120_000 + KILLS * 30_0
   for (let kills = 0; ; ) {
     if (existsSync(join(scratch, "parts", "checkpoint.json"))) resumed++;
     const ms = kills >= KILLS ? 600_000 : (0.3 + next()) * wholeMs;
-    const told = await run("parts", 1 + Math.floor(next() * 3), 500 + Math.floor(next() * 1500), ms);
+    const told = await run(
+      "parts",
+      1 + Math.floor(next() * 3),
+      Math.floor((1 + 3 * next()) * IN_MEMORY_MIN),
+      ms,
+    );
     if (told === null) {
       kills++;
       continue;

@@ -9,6 +9,7 @@ import type { Spec } from "../../../src/spec/define-spec.ts";
 import { isTemporal } from "../../../src/spec/definitions.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../../support/engine.ts";
+import { inFullForm } from "../../support/full.ts";
 
 interface Row {
   readonly name: string;
@@ -161,7 +162,7 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
       if (states !== undefined) expect([first.states.distinct, first.states.generated]).toEqual(states);
       const isSymmetric = spec.instantiate(resolved).idSets.some(({ ordered }) => !ordered);
       for (const symmetry of isSymmetric ? [false, true] : [false])
-        for (const workers of symmetry ? [1, 2, 4] : [2, 4])
+        for (const workers of [2, ...inFullForm(symmetry ? [1, 4] : [4])])
           expect(found(await search(symmetry, workers)), `symmetry ${symmetry}, ${workers} workers`).toEqual(
             found(first),
           );
