@@ -16,6 +16,7 @@ test.each([
   ["(b, a) == (a || b)", 1],
   ["a != b === (a === b)", 2],
   ["Object.is(a, b)", 1],
+  ["(() => { switch (1, a) { case b: return 1; } })()", 1],
   ["a === null", 0],
   ['"a === b"', 0],
 ])("%s reports %i comparisons of objects", (expression, count) => {

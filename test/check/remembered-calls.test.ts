@@ -25,6 +25,9 @@ test.each([
   "try {\n    nodes.every((i) => {\n      throw i;\n    });\n  } catch (first) {\n    return first;\n  }",
   "function ask(i) {\n    ask.first ??= i;\n    return true;\n  }\n  nodes.every(ask);",
   "class Seen {\n    one = null;\n    see(i) {\n      this.one ??= i;\n      return true;\n    }\n  }",
+  "const note = (c, i) => (c.first ??= i, true);\n  const c = {};\n  nodes.every((i) => note(c, i));",
+  "const note = (all, i) => {\n    all.push(i);\n    return true;\n  };",
+  "const c = { n: 0 };\n  nodes.map(() => {\n    const same = c;\n    return same.n++;\n  });",
   "const most = nodes.reduce((n, i) => Math.max(n, i.hashCode()), 0);",
 ])("what is remembered of calls: %s", (body) => {
   expect(hasMemory(inAction(body), () => true)).toBe(true);

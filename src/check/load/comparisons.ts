@@ -15,10 +15,12 @@ const NAMES: Readonly<Record<string, string>> = {
   "==": "\u1403",
   "!=": "\u1404",
   [OBJECT_IS]: "\u1405",
+  switch: "\u1406",
 };
 
 const FUNCTIONS = Object.entries(NAMES)
   .map(([operator, name]) => {
+    if (operator === "switch") return `function ${name}(a) { ${NAMES["==="]}(a, a); return a; }`;
     const result = operator === OBJECT_IS ? `${OBJECT_IS}(a, b)` : `a ${operator} b`;
     const report = `globalThis[Symbol.for("${COMPARED}")]?.(a, b)`;
     return `function ${name}(a, b) { if (a && b && typeof a === "object" && typeof b === "object") ${report}; return ${result}; }`;
@@ -47,6 +49,13 @@ export function reportingComparisons(text: string): string | null {
 
 /** Returns false if an operator does not stand where esbuild puts it. */
 function addEdits(node: Node, text: string, edits: Edit[]): boolean {
+  if (node.type === "SwitchStatement") {
+    const { discriminant, cases } = node;
+    edits.push([discriminant.start, 0, `${NAMES.switch}((`]);
+    const isDone = addEdits(discriminant, text, edits);
+    edits.push([discriminant.end, 0, "))"]);
+    return isDone && cases.every((one) => addEdits(one, text, edits));
+  }
   if (node.type === "MemberExpression" && text.slice(node.start, node.end) === OBJECT_IS)
     edits.push([node.start, OBJECT_IS.length, NAMES[OBJECT_IS]!.padEnd(OBJECT_IS.length)]);
   if (

@@ -57,16 +57,16 @@ function remembers(node: Node, scope: Scope, parent: Node | null, isOwn: IsOwn):
 function changesOutside(node: Node, scope: Scope, parent: Node | null): boolean {
   switch (node.type) {
     case "AssignmentExpression":
-      return targetsOf(node.left as Node).some((target) => isOutside(target, scope));
+      return targetsOf(node.left as Node).some((target) => writesOutside(target, scope));
     case "UpdateExpression":
-      return isOutside(node.argument as Node, scope);
+      return writesOutside(node.argument as Node, scope);
     case "UnaryExpression":
-      return node.operator === "delete" && isOutside(node.argument as Node, scope);
+      return node.operator === "delete" && writesOutside(node.argument as Node, scope);
     case "ForOfStatement":
     case "ForInStatement":
       return (
         node.left.type !== "VariableDeclaration" &&
-        targetsOf(node.left as Node).some((one) => isOutside(one, scope))
+        targetsOf(node.left as Node).some((one) => writesOutside(one, scope))
       );
     // Code outside that catches an error can tell by it which call threw.
     case "ThrowStatement":
@@ -102,7 +102,8 @@ function isChangingCall(node: NodeOf<"CallExpression">, scope: Scope, parent: No
     isMadeInPlace(object, scope) ||
     // push() of an array returns a number, which has no members to read.
     (CHANGES_ITEMS.has(name) && parent?.type !== "MemberExpression");
-  return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isOutside(object, scope);
+  const isShared = parent?.type === "ExpressionStatement" ? mayBeOutside : isOutside;
+  return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isShared(object, scope);
 }
 
 function isMadeInPlace(object: Node, scope: Scope): boolean {
@@ -111,6 +112,15 @@ function isMadeInPlace(object: Node, scope: Scope): boolean {
   let at: Scope | null = scope;
   while (at !== null && !at.names.has(root.name)) at = at.outer;
   return at?.names.get(root.name) === true;
+}
+
+function writesOutside(target: Node, scope: Scope): boolean {
+  return target.type === "Identifier" ? isOutside(target, scope) : mayBeOutside(target, scope);
+}
+
+/** Whether an object may be from outside of the innermost function, as one is that a parameter names. */
+function mayBeOutside(object: Node, scope: Scope): boolean {
+  return isOutside(object, scope) || (rootOf(object).type === "Identifier" && !isMadeInPlace(object, scope));
 }
 
 /** Whether a value was made outside of the innermost function. */

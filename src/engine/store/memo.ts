@@ -127,7 +127,10 @@ export class Memo {
     for (let at = 0; at < old; at++) {
       const base = at * stride;
       if (kept[base]! <= 0) continue;
-      this.put(kept[base]! - 1, ~kept[base + 1]!, kept.subarray(base + 2, base + stride));
+      let to = hashKeys(kept[base]! - 1, ~kept[base + 1]!) & this.mask;
+      while (words[to * stride] !== 0) to = (to + 1) & this.mask;
+      for (let n = 0; n < stride; n++) words[to * stride + n] = kept[base + n]!;
+      header[HEADER.entries]!++;
     }
   }
 }

@@ -18,6 +18,7 @@ import type { BrokenRules } from "../../engine/broken-rules.ts";
 import { type CheckRun, Checks } from "../../engine/checks.ts";
 import type { Asked } from "../../engine/ignored.ts";
 import type { Instance } from "../../engine/instances.ts";
+import { remembersCalls } from "../../engine/module-text.ts";
 import { type Read, Recorder } from "../../engine/observe.ts";
 import { avalanche } from "../../engine/part-store.ts";
 import type { NameTable } from "../../engine/permutation.ts";
@@ -275,7 +276,7 @@ export class Audit {
       return unread.length > 0;
     };
     // A loop over a split Map may end before it has read what it would meet first in the opposite order.
-    if (readsOrder && this.#context.transitions.values.isSplit)
+    if (this.#context.transitions.values.isSplit && (readsOrder || remembersCalls(this.#context.model)))
       noteUnread(run.reversedReads?.() ?? [], renamings[0]!);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
