@@ -31,6 +31,7 @@ Next
   npx dscheck ci                     all checks of dscheck.config.ts
 
 Commit package-lock.json with the rest: CI installs what it names.
+For specs in TLA+ see node_modules/dscheck/docs/TLA.md.
 `);
   expect(WRITTEN.filter((path) => !existsSync(at("new project", path)))).toEqual([]);
   expect(JSON.parse(readFileSync(at("new project", "package.json"), "utf8"))).toMatchObject({

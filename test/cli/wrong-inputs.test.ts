@@ -269,7 +269,7 @@ describe("spec files", () => {
     fails(
       ["package.json"],
       150,
-      "package.json: a spec is a TypeScript or JavaScript file (.ts, .mts, .js, .mjs)",
+      "package.json: a spec is a TypeScript, JavaScript or TLA+ file (.ts, .mts, .js, .mjs, .tla)",
     ));
 
   test("a URL that is no file", () =>
