@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Runs TLC and dscheck in turns on the same TLA+ models, with one worker each, and prints the processor seconds of the whole
- * processes. It fails if a count differs. TLA2TOOLS is the class path of TLC, with the community modules.
+ * processes. It fails if a count differs. TLA2TOOLS is the class path of TLC, with the community modules and TLAPS.tla.
  *
  *   node bench/tla.js [--examples CHECKOUT] [--only PATTERN] [Spec.tla[,Other.cfg] ...]
  *

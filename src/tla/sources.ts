@@ -30,7 +30,7 @@ export function collectModules(root: SourceText, read: (module: string) => Sourc
     asked.add(module.name);
     for (const { name } of imports) {
       const found =
-        asked.has(name) || OF_NUMBERS.includes(name) ? null : (appended(root, name) ?? read(name));
+        asked.has(name) || OF_NUMBERS.includes(name) ? null : (read(name) ?? appended(root, name));
       if (found !== null) visit(found, name);
     }
   };
@@ -57,24 +57,19 @@ export function* textsInOrder(
     ...BUILT_IN,
     ...files.map((file) => [file.module.name, readingOf(file)] as const),
   ]);
-  const parsed = new Set<string>();
-  const parse = (name: string): void => {
-    if (parsed.has(name) || !readings.has(name)) return;
-    parsed.add(name);
-    readings.get(name)!.extended.forEach(parse);
-  };
-  // SANY parses all that the root extends first. Then it follows the first INSTANCE that it finds, again and again.
-  const followed = new Set<string>();
-  const follow = (name: string): void => {
-    if (followed.has(name) || !readings.has(name)) return;
-    followed.add(name);
-    const { imports } = readings.get(name)!;
-    imports.forEach(parse);
-    imports.forEach(follow);
-  };
   const root = files[0]!.module.name;
-  parse(root);
-  follow(root);
+  const parsed = new Set([root]);
+  /** SANY parses next the first module that it misses: among those that a module names, and then within each of them. */
+  const missed = (name: string, among: "extended" | "imports", seen = new Set<string>()): string | undefined => {
+    if (seen.has(name)) return undefined;
+    seen.add(name);
+    const reading = readings.get(name)!;
+    let found = reading[among].find((other) => readings.has(other) && !parsed.has(other));
+    for (const other of reading.imports) if (parsed.has(other)) found ??= missed(other, among, seen);
+    return found;
+  };
+  for (const _ of parsed) parsed.add(missed(root, "extended") ?? missed(root, "imports") ?? root);
+  yield* OPERATORS;
   for (const name of parsed) yield* readings.get(name)!.words;
   function* strings(name: string): Generator<string> {
     if (!parsed.delete(name)) return;
@@ -83,6 +78,8 @@ export function* textsInOrder(
   }
   yield* strings(root);
 }
+
+const OPERATORS = "STRING FALSE TRUE BOOLEAN = . SUBSET UNION DOMAIN ENABLED UNCHANGED [ / * - + < >".split(" ");
 
 type Reading = Readonly<Record<"extended" | "imports" | "words" | "strings", readonly string[]>>;
 
@@ -95,9 +92,17 @@ function readingOf({ module, imports, tokens }: ParsedFile): Reading {
   return {
     extended: module.extended.map(({ name }) => name),
     imports: imports.map(({ name }) => name),
-    words: tokens.filter(({ kind }) => kind !== "string").map(({ text }) => text),
-    strings: tokens.filter(({ kind }) => kind === "string").map(({ text }) => text),
+    words: tokens.filter(({ kind }) => kind !== "string" && kind !== "end").map(({ text }) => text),
+    strings: stringsIn(module.units, []),
   };
+}
+
+/** Adds the strings of any part of a syntax tree. Bounds stand before their body there, also in `{e : x \in S}`. */
+function stringsIn(node: unknown, found: string[]): string[] {
+  if (typeof node !== "object" || node === null) return found;
+  if ("text" in node) found.push(String(node.text));
+  else if (!("file" in node)) for (const child of Object.values(node)) stringsIn(child, found);
+  return found;
 }
 
 function textsIn(value: ConfigValue): string[] {

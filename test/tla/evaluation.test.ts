@@ -38,7 +38,7 @@ describe("an error names the innermost expression", () => {
     ["1 + [a |-> 1].b", '1:5 "b" is not in the domain of [a |-> 1]'],
     ['~(1 = "a")', '1:3 cannot compare 1 with "a"'],
     ["IF 1 THEN 2 ELSE 3", "1:4 expected TRUE or FALSE, found 1"],
-    [raw`\E n \in Nat : n = 1`, "1:10 cannot list the members of Nat"],
+    [raw`\E n \in Nat : n = 1`, "1:10 going through Nat is not supported; use a finite set here"],
     [raw`{CHOOSE n \in 1..2 : n > 2}`, "1:2 CHOOSE finds no member of {1, 2} that satisfies its condition"],
     ["2 ^ 31", "1:1 2147483648 does not fit an integer of 32 bits"],
     ["CASE FALSE -> 1", "1:1 no condition of the CASE is true"],

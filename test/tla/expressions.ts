@@ -31,6 +31,10 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<CASE 1 = 2 -> 1 [] 1 = 1 -> 2 [] 2 = 2 -> 3, CASE FALSE -> 1 [] OTHER -> 4>>
     LET g[i \in 0..2] == [j \in 0..i |-> IF j = 0 THEN i ELSE g[i][j - 1] + g[i - 1][j - 1]] IN g[2][2]
     <<[next |-> [i \in Int |-> i + 1]].next[4], SUBSET (1..23) \subseteq SUBSET (1..42)>>
+    LET g[i \in 0..2] == IF i = 0 THEN <<1, 1>> ELSE [j \in 1..2 |-> IF j = 1 THEN i ELSE g[i][1] + g[i - 1][2]] IN g[2][2]
+    3 \in [outer |-> [inner |-> Nat]].outer.inner
+    CHOOSE w \in UNION {{"in body", k} : k \in {"in bound"}} : TRUE
+    <<CHOOSE w \in {"some", ""} : TRUE, CHOOSE w \in {"+", "*", "Zed"} : TRUE>>
     CHOOSE p \in Procs : TRUE
     CHOOSE p \in Procs \cup {Zed, 1} : TRUE
     CHOOSE w \in {"pear", "apple", "quince"} : TRUE

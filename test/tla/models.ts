@@ -214,6 +214,17 @@ Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", 
     raw`CONSTANT W Next == Up /\ y' = [(1 :> x) EXCEPT ![W] = 7][1]`,
     "CONSTANT W = W",
   ),
+  "\\lor is no bullet": counters(
+    "Next == Up /\\ y' = y\nInv == \\/ x < 3\n       \\lor y = 1 => x < 2",
+    "INVARIANT Inv",
+  ),
+  "an operator in a guard counts its disjuncts": counters(
+    raw`Low(v) == v < 2 \/ v < 3 Both(v) == Low(v) /\ Low(v - 1) Next == Both(x) /\ Up /\ y' = y`,
+  ),
+  "a violation before the sets get large": counters(
+    raw`Next == (x' = x + 1 /\ y' = y /\ \A S \in SUBSET (1..x) : 0 \notin S) \/ (x = 0 /\ x' = x /\ y' = 1) Inv == y = 0`,
+    "INVARIANT Inv",
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

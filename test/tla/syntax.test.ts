@@ -28,11 +28,13 @@ test("CRLF, a byte order mark and text after the module change nothing", () => {
   }
 });
 
-test("a module may stand below the root in its file", () => {
+test("a module may stand below the root, unless it has a file", () => {
   const text = "---- MODULE M ----\nEXTENDS N\n====\n---- MODULE N ----\n====";
   expect(
     collectModules({ file: "M", text }, () => null).map((one) => parseModule(one).module.place.line),
   ).toEqual([1, 4]);
+  const beside = { file: "N", text: "---- MODULE N ----\n====" };
+  expect(collectModules({ file: "M", text }, () => beside)[1]).toBe(beside);
 });
 
 test("a file decides before a community module of its name, and two modules may declare one variable", () => {

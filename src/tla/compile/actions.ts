@@ -8,7 +8,7 @@
  */
 
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
-import { factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
+import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
 import { expand, unfold } from "../terms/substitute.ts";
 import {
   isOperation,
@@ -54,7 +54,7 @@ export class ActionWriter {
   }
 
   write(term: Term, then: string): string {
-    const mayAssign = factsOf(term).level >= (this.#mode.kind === "initial" ? LEVEL.state : LEVEL.action);
+    const mayAssign = factsOf(term).level >= this.#assigningLevel;
     return (mayAssign || this.#branches(term) ? this.#solve(term, then) : null) ?? this.#test(term, then);
   }
 
@@ -69,13 +69,29 @@ export class ActionWriter {
     return this.#branching.get(term)!;
   }
 
+  /** Whether a call assigns nothing, and its arguments are only values. It then needs no copy of the body. */
+  #isPlainGuard(call: TermOf<"call">): boolean {
+    const { level, hasEnabled } = factsOf(call);
+    if (level >= this.#assigningLevel || hasEnabled || capturedBy(call.definition).length > 0) return false;
+    return !call.args.some(
+      (arg) => arg.kind === "lambda" || isFunctionTerm(meant(arg)) || this.#branches(arg),
+    );
+  }
+
+  get #assigningLevel(): number {
+    return this.#mode.kind === "initial" ? LEVEL.state : LEVEL.action;
+  }
+
   #findBranch(term: Term): boolean {
     const any = (terms: readonly Term[]): boolean => terms.some((one) => this.#branches(one));
     switch (term.kind) {
       case "call":
         // TLC has computed the definitions of constants before.
         if (term.definition.body.kind === "native" || (term.args.length === 0 && isFixed(term))) return false;
-        return isRecursive(term.definition) || any([expand(term)]);
+        return (
+          isRecursive(term.definition) ||
+          any([this.#isPlainGuard(term) ? term.definition.body : expand(term)])
+        );
       case "local":
         return term.local.meaning !== null && any([term.local.meaning]);
       case "let":
@@ -104,10 +120,11 @@ export class ActionWriter {
     switch (term.kind) {
       case "call": {
         if (term.definition.body.kind === "native") return null;
-        if (!isRecursive(term.definition)) return this.write(expand(term), then);
+        if (!isRecursive(term.definition) && !this.#isPlainGuard(term)) return this.write(expand(term), then);
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
         const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;
-        const mayAssign = term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
+        const mayAssign =
+          isRecursive(term.definition) && term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
         return `if(${mayAssign ? this.#of.traced(term, `assigning(${this.#unit.refer(BY_ARGUMENT)},()=>${run})`) : run})return true;`;
       }
       case "local": {
@@ -148,6 +165,18 @@ export class ActionWriter {
     );
   }
 
+  /** The functions for later conjuncts stand side by side: V8 takes quadratic time to parse nested ones. */
+  #conjunction(conjuncts: readonly Term[], then: string): string {
+    let functions = "";
+    const first = conjuncts.reduceRight((rest, conjunct, at) => {
+      if (at === 0 || !this.#branches(conjunct)) return this.write(conjunct, rest);
+      const name = this.#unit.fresh();
+      functions += `const ${name}=()=>{${rest}};`;
+      return this.#unless("n.missing===0", conjunct, `if(${name}())return true;`);
+    }, then);
+    return `{${functions}${first}}`;
+  }
+
   #forAll(term: TermOf<"binder">, then: string): string {
     const names = this.#unit.names(localsOf(term));
     const [rows, row, go] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
@@ -161,10 +190,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const [a, b] = args as [Term, Term];
     switch (operator) {
       case "and":
-        return args.reduceRight(
-          (rest, arg, at) => (at === 0 ? this.write(arg, rest) : this.#unless("n.missing===0", arg, rest)),
-          then,
-        );
+        return this.#conjunction(args, then);
       case "or":
         return this.#hoisting(then, (go) => args.map((arg) => this.write(arg, go)).join(""));
       case "=>":

@@ -6,7 +6,7 @@ import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
-import { capturedBy, factsOf } from "../terms/level.ts";
+import { capturedBy, factsOf, isRecursive } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { DefinedFunction } from "../values/functions.ts";
@@ -33,6 +33,8 @@ type Code = { run: (...args: unknown[]) => unknown };
 
 /** A constant function with up to so many keys is written out. */
 const TABULATED_MAX = 4096;
+
+const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
 
 export const NO_STATE = new Frame(() => fail("a variable stands where a constant is expected"));
 
@@ -70,7 +72,7 @@ export class Compiler implements Linker {
     const count = this.variables.length;
     return this.#placing(term, [kind, ...free], (compiler): Solver => {
       const unit = new Unit(compiler);
-      const body = new ActionWriter(unit, { kind, own: [] }).write(term, "if(then())return true;");
+      const body = new ActionWriter(unit, MODES[kind]).write(term, "if(then())return true;");
       const run = unit.finish<(s: Frame, n: Frame, values: readonly Value[], then: Continuation) => void>(
         "s,n,values,then",
         `${prologue(unit, term, free)}{${body}}`,
@@ -138,7 +140,12 @@ export class Compiler implements Linker {
   operator(definition: Definition): Code {
     const code =
       this.#operators.get(definition) ??
-      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit).defined(definition.body)}`);
+      this.#lazily(
+        definition,
+        "s",
+        (unit) =>
+          `return ${expressionWriter(unit)[isRecursive(definition) && !isFunctionTerm(definition.body) ? "result" : "defined"](definition.body)}`,
+      );
     this.#operators.set(definition, code);
     return code;
   }

@@ -3,7 +3,15 @@
  * Thunk, and a parameter either; an operator is a function that takes the state first.
  */
 import { unsupported } from "../errors.ts";
-import { appliesItself, armsOf, fieldsOf, isFunctionTerm, meant, removalIn } from "../terms/forms.ts";
+import {
+  appliesItself,
+  armsOf,
+  fieldsOf,
+  functionsGivenBy,
+  isFunctionTerm,
+  meant,
+  removalIn,
+} from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Operator, type Term, type TermOf } from "../terms/term.ts";
@@ -36,6 +44,8 @@ function formOf(term: Term): string {
 
 export class ExpressionWriter {
   readonly #unit: Unit;
+  /** The functions that are not to be written out. */
+  readonly #lazy = new Set<Term>();
   /** Writes ENABLED and `\cdot`, which run actions. */
   readonly #solved: (term: TermOf<"operator">) => string;
 
@@ -64,7 +74,8 @@ export class ExpressionWriter {
 
   /** As `result`, for the body of a definition: of a function only the values that are used are computed. */
   defined(term: Term): string {
-    return isFunctionTerm(term) && !isFixed(term) ? this.function(term, true) : this.result(term);
+    for (const one of functionsGivenBy(term)) this.#lazy.add(one);
+    return this.result(term);
   }
 
   /** As `result`, without the cache of constants for the term itself. */
@@ -119,13 +130,14 @@ export class ExpressionWriter {
       .join("");
   }
 
-  function(term: TermOf<"binder">, isLazy: boolean, isRow = false): string {
+  function(term: TermOf<"binder">, isLazy: boolean): string {
     // A row of a recursive table may use its own earlier entries.
-    const { body } = term;
-    const rule =
-      (isRow || appliesItself(term)) && isFunctionTerm(body)
-        ? this.function(body, true, true)
-        : this.result(body);
+    const rows = appliesItself(term) ? functionsGivenBy(term.body) : [];
+    for (const row of rows) {
+      this.#lazy.add(row);
+      rows.push(...functionsGivenBy(row.body));
+    }
+    const rule = this.result(term.body);
     const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${rule}}`;
     const plain = `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
     const removal = removalIn(term);
@@ -255,7 +267,7 @@ export class ExpressionWriter {
       case "map":
         return `setOf(${this.#collected(term, this.#member(body))})`;
       case "function":
-        return this.function(term, false);
+        return this.function(term, this.#lazy.has(term));
       case "filter":
       case "CHOOSE": {
         const { isSymmetric, host } = this.#unit.linker;
@@ -326,7 +338,7 @@ export class ExpressionWriter {
           : `new Product(${keys},[${results(terms)}])`;
       }
       case "apply":
-        return `apply(${isFunctionTerm(a) ? this.function(a, true) : this.result(a)},${this.value(b)})`;
+        return `apply(${this.defined(a)},${this.value(b)})`;
       case "UNION": {
         // The sets stay lazy: they may be infinite.
         const sets = isFixed(a) ? meant(a) : a;

@@ -72,7 +72,8 @@ function compound(keys: readonly Value[] | null, items: Result[]): Result {
     const item = items[at]!;
     if (!(item instanceof Lazy)) continue;
     const isLarge =
-      !isListable(item instanceof DefinedFunction ? item.domain() : item) ||
+      !isListable(item) ||
+      (item instanceof DefinedFunction && writtenIfPossible(item) === item) ||
       ((item instanceof Product || item instanceof PowerSet) && item.size > HELD_MAX);
     if (isLarge) return lazyCompound(keys, items);
     items[at] = item.force();

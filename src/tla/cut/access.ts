@@ -120,21 +120,25 @@ export class Access implements Parts {
   }
 }
 
+/** The assignments of a State, from the last one back. */
+export type Made = NonNullable<ConstructorParameters<typeof State>[1]> | null;
+
+export function assigned({ parts, store }: Layout, before: Made, writes: readonly (readonly [number, Value | null])[]): Made {
+  let last = before;
+  for (const write of writes) {
+    const { location, kind } = parts[write[0]]!;
+    const operand = write[1] === null ? null : store.encode(write[1]);
+    last = { operation: { location, kind, code: "assign", operand }, before: last };
+  }
+  return last;
+}
+
 /** Returns the state after a step from one in which nothing was assigned. */
-export function taken(
-  { parts, store, misfits: cell }: Layout,
-  from: State,
-  { writes, misfits }: Step,
-): State {
-  let last: ConstructorParameters<typeof State>[1] = null;
-  const assign = ({ location, kind }: Part, operand: unknown): void => {
-    last = { operation: { location, kind, code: "assign", operand }, before: last ?? null };
-  };
-  for (const write of writes) assign(parts[write[0]]!, store.encode(write[1]));
-  if (misfits !== null)
-    for (const part of parts) if (misfits[part.variable.index] !== null) assign(part, null);
-  const state = new State(State.sourceOfReturned(from), last);
-  return misfits === null ? state : state.set(cell!, misfitsOf(misfits));
+export function taken(layout: Layout, from: State, { writes, misfits }: Step): State {
+  const source = State.sourceOfReturned(from);
+  if (misfits === null) return new State(source, assigned(layout, null, writes));
+  const emptied = layout.parts.flatMap(({ variable }, part) => (misfits[variable.index] === null ? [] : [[part, null] as const]));
+  return new State(source, assigned(layout, null, [...writes, ...emptied])).set(layout.misfits!, misfitsOf(misfits));
 }
 
 /** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */

@@ -82,6 +82,7 @@ export const Folds: LibraryModule = {
 };
 
 export const FiniteSetsExt: LibraryModule = {
+  hastened: "kSubset",
   extended: ["Integers", "FiniteSets", "Functions"],
   overridden: "FoldSet",
   operators: {

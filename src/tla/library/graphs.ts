@@ -133,6 +133,7 @@ const isOrder = (r: Links): boolean => isAntisymmetric(r) && isTransitive(r);
 const isTotal = (r: Links): boolean => r.everyPair((a, b) => a === b || r.has(a, b) || r.has(b, a));
 
 export const Graphs: LibraryModule = {
+  hastened: "SimplePath AreConnectedIn IsStronglyConnected",
   extended: ["SequencesExt", "Relation"],
   operators: {
     ...graphOperators(tupleOf, {
@@ -188,6 +189,7 @@ export const Graphs: LibraryModule = {
 };
 
 export const UndirectedGraphs: LibraryModule = {
+  hastened: "SimplePath AreConnectedIn ConnectedComponents",
   operators: {
     ...graphOperators(setOf, {
       IsUndirectedGraph: (g) => g.isWellFormed,

@@ -1,5 +1,7 @@
 /** The modules that need no file: the standard ones, the community modules, and those of the proof system. */
+
 import type { Place } from "../errors.ts";
+import type { ModuleSyntax } from "../syntax/tree.ts";
 import { type Definition, type Local, newLocal, type Term, use } from "../terms/term.ts";
 import { Bags, BagsExt } from "./bags.ts";
 import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
@@ -103,15 +105,25 @@ export function definitionsOf(module: string, place: Place): Definition[] {
 
 /** Returns what stands in place of a definition in a copy of a module, where TLC does not go by its text; else null. */
 export function overrideOf(
-  module: string,
+  module: ModuleSyntax,
   name: string,
   parameters: readonly Local[],
   place: Place,
 ): Term | null {
-  const operator = operatorsOf(module).find((one) => one.name === name);
+  const all = operatorsOf(module.name);
+  const operator = all.find((one) => one.name === name);
   if (operator?.arities.join() !== parameters.map(({ arity }) => arity).join()) return null;
-  const { overridden = "", isStandard } = LIBRARY.get(module)!;
-  const isOverridden = isStandard || overridden === "*" || overridden.split(" ").includes(name);
+  const { overridden = "", hastened = "", isStandard } = LIBRARY.get(module.name)!;
+  const shared = all.filter((one) =>
+    module.units.some((unit) => unit.kind === "definition" && unit.name === one.name),
+  );
+  const isInJava =
+    hastened.split(" ").includes(name) || ("remedy" in operator && operator.remedy === EXTERNAL);
+  const isOverridden =
+    isStandard ||
+    overridden === "*" ||
+    overridden.split(" ").includes(name) ||
+    (isInJava && 2 * shared.length > all.length);
   return isOverridden ? bodyOf(operator, parameters, place) : null;
 }
 

@@ -34,6 +34,8 @@ export interface LibraryModule {
    * all. A file with the name of a community module may be the user's own, so this lists no more than it must.
    */
   readonly overridden?: string;
+  /** Further operators that TLC computes in Java. They replace the text only in a file that has most names of the module. */
+  readonly hastened?: string;
   /** By the reason: operators that are refused where they are used, each with the arities of its parameters, `Op/020`. */
   readonly refused?: Readonly<Record<string, string>>;
 }

@@ -51,6 +51,7 @@ export const Reals: LibraryModule = {
 };
 
 export const Bitwise: LibraryModule = {
+  hastened: "& | ^^ Not shiftR",
   operators: {
     "&": (a, b) => integer(a) & integer(b),
     "|": (a, b) => integer(a) | integer(b),

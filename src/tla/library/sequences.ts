@@ -114,6 +114,7 @@ function fromRight(op: Callback, base: Result, items: readonly Value[]): Result 
 }
 
 export const SequencesExt: LibraryModule = {
+  hastened: "SetToSeqs FoldLeft FoldRight LongestCommonPrefix AllSubSeqs",
   extended: ["Sequences", "FiniteSetsExt", "Bags"],
   overridden: "SetToSeq FoldSeq SelectInSubSeq SelectLastInSubSeq",
   refused: { "put SequencesExt.tla beside the specification": "ReplaceAllSubSeqs/000 Interleave/00" },

@@ -1,5 +1,6 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
+import { initialStates } from "../cut/initial.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
@@ -8,7 +9,7 @@ import type { PartKind } from "../../spec/part-kind.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
-import { Access, accessing, joined, readerOf, type Step, taken } from "../cut/access.ts";
+import { type Access, accessing, joined, type Step, taken } from "../cut/access.ts";
 import { Layout, type Part } from "../cut/layout.ts";
 import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";
@@ -135,11 +136,7 @@ class Declaration implements TlaModel {
   }
 
   #initial(survey: Survey): void {
-    const layout = this.#layout;
-    this.model.initial(function* (blank) {
-      const access = new Access(layout, readerOf(layout, blank), false);
-      for (const values of asserting(survey.initialStates)) yield taken(layout, blank, access.stepTo(values));
-    });
+    this.model.initial((blank) => initialStates(this.#layout, blank, asserting(survey.initialStates)));
   }
 
   #action(action: TlaAction): void {

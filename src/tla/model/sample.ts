@@ -2,11 +2,13 @@
  * Takes a few walks through a specification, to see what its values look like. Every thread must get the same states, so
  * nothing here depends on time or chance. A walk prefers the actions that were taken least, which leads it deep into a protocol.
  */
+
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import type { Program } from "../program.ts";
 import { codeOf } from "../values/code.ts";
 import { force } from "../values/lazy.ts";
+import { listingAtMost } from "../values/sets.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import type { TlaAction } from "./tla-model.ts";
 
@@ -18,6 +20,8 @@ const RUNS_MAX = 40_000;
 const DEPTH_MAX = 80;
 /** The sample ends after so many walks in a row that found no new state. */
 const FUTILE_MAX = 3;
+/** The sample ends where it would list a larger set, or meets an error or a violation: the search may end long before that depth. */
+const LISTED_MAX = 2 ** 14;
 const CHOICES_MAX = 64;
 /** A walk ends at a state with a longer text: values may grow fast, and without end. */
 const TEXT_LENGTH_MAX = 5000;
@@ -34,7 +38,7 @@ export function sampleOf(
   const walker = new Walker(program, actions);
   for (let futile = 0; starts.length > 0 && futile < FUTILE_MAX && !walker.isTired; ) {
     const before = walker.seen.size;
-    attempt(() => walker.walk(starts), undefined);
+    if (attempt<unknown>(() => listingAtMost(LISTED_MAX, () => walker.walk(starts)), null) === null) break;
     futile = walker.seen.size === before ? futile + 1 : 0;
   }
   return [...walker.seen.values()];
@@ -44,6 +48,7 @@ class Walker {
   readonly seen = new Map<string, Values>();
   readonly #moves: { taken: number; readonly from: (state: Values) => Values[] }[];
   readonly #isAllowed: (from: Values, to: Values) => boolean;
+  readonly #violates: (state: Values) => boolean;
   #steps = 0;
   #runs = 0;
   #seed = 1;
@@ -64,10 +69,9 @@ class Walker {
         },
       }));
     });
-    // The search does not go on from a state that violates an invariant either.
-    const ofStates = [...program.constraints, ...program.invariants].map(({ term }) =>
-      program.evaluator(term),
-    );
+    const ofStates = program.constraints.map(({ term }) => program.evaluator(term));
+    const invariants = program.invariants.map(({ term }) => program.evaluator(term));
+    this.#violates = (state) => !invariants.every((holds) => holds(state, null));
     const ofSteps = program.actionConstraints.map(({ term }) => program.evaluator(term));
     this.#isAllowed = (from, to) =>
       ofSteps.every((test) => test(from, to)) && ofStates.every((test) => test(to, null));
@@ -83,7 +87,7 @@ class Walker {
       const text = codeOf(tupleOf(state));
       this.seen.set(text, state);
       passed.add(text);
-      this.#steps++;
+      this.#steps = this.#violates(state) ? STEPS_MAX : this.#steps + 1;
       if (this.isTired || passed.size === DEPTH_MAX || text.length > TEXT_LENGTH_MAX) return;
     }
   }

@@ -55,7 +55,7 @@ export class Expressions {
   argument(): Expression {
     const symbol = this.#in.symbol();
     const isAlone = [",", ")"].includes(this.#in.symbol(1));
-    const beginsExpression = PREFIX.has(symbol) || symbol === "/\\" || symbol === "\\/";
+    const beginsExpression = PREFIX.has(symbol) || this.#in.peek().isBullet;
     if (isOperator(symbol) && (isAlone || !beginsExpression))
       return named({ ...this.#in.nextAsName(), args: [] });
     return this.expression();
@@ -92,7 +92,7 @@ export class Expressions {
 
   #operand(): Expression {
     const symbol = this.#in.symbol();
-    if (symbol === "/\\" || symbol === "\\/") return this.#bullets();
+    if (this.#in.peek().isBullet) return this.#bullets();
     const precedence = PREFIX.get(symbol);
     if (precedence === undefined) return this.#suffixes(this.#primary());
     const { place } = this.#in.next();
@@ -105,7 +105,7 @@ export class Expressions {
     const outer = this.#margin;
     this.#margin = indent;
     const items: Expression[] = [];
-    while (this.#in.peek().indent === indent && this.#in.take(text)) {
+    while (this.#in.peek().indent === indent && this.#in.peek().isBullet && this.#in.take(text)) {
       if (this.#in.peek().indent <= indent)
         throw this.#in.unexpected(`an expression to the right of ${text}`);
       items.push(this.expression());

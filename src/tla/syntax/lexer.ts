@@ -15,6 +15,8 @@ export interface Token {
   readonly place: Place;
   /** The column by which lists of `/\` and `\/` are aligned: a tab leads to the next multiple of eight. */
   readonly indent: number;
+  /** Whether it may begin an item of such a list, which `\land` and `\lor` may not. */
+  readonly isBullet: boolean;
 }
 
 const TAB_WIDTH = 8;
@@ -67,7 +69,7 @@ class Lexer {
   }
 
   end(): Token {
-    return { kind: "end", text: "", place: this.#place(), indent: -1 };
+    return { kind: "end", text: "", place: this.#place(), indent: -1, isBullet: false };
   }
 
   next(): Token {
@@ -75,8 +77,10 @@ class Lexer {
     if (this.#at >= this.#text.length) return this.end();
     const place = this.#place();
     const indent = this.#indent;
+    const start = this.#at;
     const [kind, text] = this.#word() ?? this.#symbol();
-    return { kind, text, place, indent };
+    const isBullet = kind === "symbol" && (text === "/\\" || text === "\\/") && this.#at - start <= 2;
+    return { kind, text, place, indent, isBullet };
   }
 
   #word(): [Token["kind"], string] | null {

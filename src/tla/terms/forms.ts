@@ -9,6 +9,13 @@ export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonl
   return term.kind === "binder" && term.binder === "function";
 }
 
+/** Returns the terms `[x \in S |-> e]` that may be the value of a term, through IF, CASE and LET. */
+export function functionsGivenBy(term: Term): TermOf<"binder">[] {
+  if (term.kind === "let") return functionsGivenBy(term.body);
+  if (isOperation(term, "if") || isOperation(term, "case")) return term.args.flatMap(functionsGivenBy);
+  return isFunctionTerm(term) ? [term] : [];
+}
+
 export function appliesItself({ self, body }: TermOf<"binder">): boolean {
   return self !== null && factsOf(body).free.has(self);
 }

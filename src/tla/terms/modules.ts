@@ -125,7 +125,7 @@ class Instance implements Surroundings {
       for (const [name, inner] of modules) scope.modules.set(name, inner);
     }
     const inherited = new Set(scope.exported.values());
-    this.defineAll(module.units, scope, module.name);
+    this.defineAll(module.units, scope, module);
     this.#all.open.pop();
     const meanings = [...scope.exported.values()];
     if (meanings.some(isDeclared))
@@ -143,8 +143,8 @@ class Instance implements Surroundings {
     return this.#scopes.get(module) ?? this.read(module, inner?.scope ?? null);
   }
 
-  /** `module`: its name; null in a LET. */
-  defineAll(units: readonly Unit[], scope: Scope, module: string | null = null): Local[] {
+  /** `module` is null in a LET. */
+  defineAll(units: readonly Unit[], scope: Scope, module: ModuleSyntax | null = null): Local[] {
     const locals: Local[] = [];
     const announced = new Map<string, Definition>();
     for (const unit of units)
@@ -237,7 +237,7 @@ class Instance implements Surroundings {
     unit: DefinitionSyntax,
     scope: Scope,
     announced: Map<string, Definition>,
-    module: string | null,
+    module: ModuleSyntax | null,
   ): Local[] {
     const { name, place } = unit;
     if (isBuiltInName(name)) throw wrong(place, `${name} is part of TLA+; choose another name`);

@@ -1,6 +1,6 @@
 /** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
 import { capturedBy, factsOf, isFixed, isRecursive } from "./level.ts";
-import { type Definition, isOperation, type Local, type Term, type TermOf, use } from "./term.ts";
+import { type Definition, type Local, type Term, type TermOf, use } from "./term.ts";
 
 /** Replaces free locals. The replacement of an operator is a lambda. */
 export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): Term {
@@ -26,12 +26,6 @@ export function unfold(term: Term): Term | null {
 export function unfolded(term: Term): Term {
   const next = unfold(term);
   return next === null ? term : unfolded(next);
-}
-
-/** Returns the conjuncts of a formula, through definitions. Each is as it was written. */
-export function conjunctsOf(term: Term): Term[] {
-  const plain = unfolded(term);
-  return isOperation(plain, "and") ? plain.args.flatMap(conjunctsOf) : [term];
 }
 
 const expansions = new WeakMap<Term, Term>();

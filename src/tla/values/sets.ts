@@ -1,6 +1,6 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
 import { noteOrderRead } from "../../spec/order-reads.ts";
-import { BeyondLimits, fail } from "../errors.ts";
+import { BeyondLimits } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
@@ -8,8 +8,20 @@ import { Atom, FiniteSet, type Value } from "./value.ts";
 /** A larger set would fill the memory of a thread. */
 const LISTED_MAX = 10_000_000;
 
+let listedMax = LISTED_MAX;
+
+/** Runs something that is given up rather than list a larger set. */
+export function listingAtMost<T>(count: number, run: () => T): T {
+  listedMax = count;
+  try {
+    return run();
+  } finally {
+    listedMax = LISTED_MAX;
+  }
+}
+
 export function expectListable(count: number): void {
-  if (count > LISTED_MAX)
+  if (count > listedMax)
     throw new BeyondLimits(
       `going through a set of ${count} members is not supported; the most is ${LISTED_MAX}`,
     );
@@ -36,9 +48,8 @@ export class DescribedSet extends LazySet {
   }
 
   protected list(): FiniteSet {
-    return typeof this.listing === "string"
-      ? fail(`cannot list the members of ${this.listing}`)
-      : this.listing();
+    if (typeof this.listing !== "string") return this.listing();
+    throw new BeyondLimits(`going through ${this.listing} is not supported; use a finite set here`);
   }
 }
 
