@@ -74,5 +74,6 @@ export const SLOW_FILES: readonly string[] = [
   "test/walk/graph.test.ts",
   "test/walk/inclusion.test.ts",
   "test/walk/scenario-random.test.ts",
+  "test/tla/cutting.test.ts",
   "test/tla/product/commands.test.ts",
 ];

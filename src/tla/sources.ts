@@ -60,7 +60,11 @@ export function* textsInOrder(
   const root = files[0]!.module.name;
   const parsed = new Set([root]);
   /** SANY parses next the first module that it misses: among those that a module names, and then within each of them. */
-  const missed = (name: string, among: "extended" | "imports", seen = new Set<string>()): string | undefined => {
+  const missed = (
+    name: string,
+    among: "extended" | "imports",
+    seen = new Set<string>(),
+  ): string | undefined => {
     if (seen.has(name)) return undefined;
     seen.add(name);
     const reading = readings.get(name)!;
@@ -79,7 +83,9 @@ export function* textsInOrder(
   yield* strings(root);
 }
 
-const OPERATORS = "STRING FALSE TRUE BOOLEAN = . SUBSET UNION DOMAIN ENABLED UNCHANGED [ / * - + < >".split(" ");
+const OPERATORS = "STRING FALSE TRUE BOOLEAN = . SUBSET UNION DOMAIN ENABLED UNCHANGED [ / * - + < >".split(
+  " ",
+);
 
 type Reading = Readonly<Record<"extended" | "imports" | "words" | "strings", readonly string[]>>;
 

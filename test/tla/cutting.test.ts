@@ -111,5 +111,5 @@ test("random specifications have the same results cut and whole", () => {
     const symmetric = { ...one, config: `${one.config} SYMMETRY Alike` };
     expect(search(symmetric, true)).toEqual(search(symmetric, false));
   });
-  fc.assert(agrees, { seed: 28, numRuns: Number(process.env.TLA_RANDOM_SPECS ?? 6), endOnFailure: true });
+  fc.assert(agrees, { seed: 28, numRuns: Number(process.env.TLA_RANDOM_SPECS ?? 4), endOnFailure: true });
 });

@@ -123,7 +123,11 @@ export class Access implements Parts {
 /** The assignments of a State, from the last one back. */
 export type Made = NonNullable<ConstructorParameters<typeof State>[1]> | null;
 
-export function assigned({ parts, store }: Layout, before: Made, writes: readonly (readonly [number, Value | null])[]): Made {
+export function assigned(
+  { parts, store }: Layout,
+  before: Made,
+  writes: readonly (readonly [number, Value | null])[],
+): Made {
   let last = before;
   for (const write of writes) {
     const { location, kind } = parts[write[0]]!;
@@ -137,8 +141,13 @@ export function assigned({ parts, store }: Layout, before: Made, writes: readonl
 export function taken(layout: Layout, from: State, { writes, misfits }: Step): State {
   const source = State.sourceOfReturned(from);
   if (misfits === null) return new State(source, assigned(layout, null, writes));
-  const emptied = layout.parts.flatMap(({ variable }, part) => (misfits[variable.index] === null ? [] : [[part, null] as const]));
-  return new State(source, assigned(layout, null, [...writes, ...emptied])).set(layout.misfits!, misfitsOf(misfits));
+  const emptied = layout.parts.flatMap(({ variable }, part) =>
+    misfits[variable.index] === null ? [] : [[part, null] as const],
+  );
+  return new State(source, assigned(layout, null, [...writes, ...emptied])).set(
+    layout.misfits!,
+    misfitsOf(misfits),
+  );
 }
 
 /** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */

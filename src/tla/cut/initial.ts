@@ -6,7 +6,11 @@ import type { Layout } from "./layout.ts";
 import { addWrites, type Write } from "./views.ts";
 
 /** Most states differ from the one before in their last variables alone, and share the assignments of the others with it. */
-export function* initialStates(layout: Layout, blank: State, all: readonly (readonly Value[])[]): Generator<State> {
+export function* initialStates(
+  layout: Layout,
+  blank: State,
+  all: readonly (readonly Value[])[],
+): Generator<State> {
   const access = new Access(layout, readerOf(layout, blank), false);
   const source = State.sourceOfReturned(blank);
   /** By variable: the assignments of those before it. */

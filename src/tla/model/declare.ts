@@ -1,6 +1,5 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
-import { initialStates } from "../cut/initial.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
@@ -10,6 +9,7 @@ import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
 import { type Access, accessing, joined, type Step, taken } from "../cut/access.ts";
+import { initialStates } from "../cut/initial.ts";
 import { Layout, type Part } from "../cut/layout.ts";
 import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";

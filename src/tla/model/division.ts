@@ -15,8 +15,7 @@ const divisions = new WeakMap<Program, Map<string, Division>>();
 
 export class Division {
   readonly #program: Program;
-  readonly #ofActions: Divider;
-  readonly #ofPredicates: Divider;
+  readonly #divider: (kind: "action" | "predicate") => Divider;
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
@@ -32,15 +31,14 @@ export class Division {
   constructor(program: Program, cuts: readonly Cut[], divides: boolean) {
     const estimates = divides ? new Estimates(program, cuts, surveyOf(program).sample) : null;
     this.#program = program;
-    this.#ofActions = new Divider(program, cuts, estimates?.judge("action") ?? (() => false));
-    this.#ofPredicates = new Divider(program, cuts, estimates?.judge("predicate") ?? (() => false));
+    this.#divider = (kind) => new Divider(program, cuts, estimates?.judge(kind) ?? (() => false));
   }
 
   action(action: TlaAction): Pieces<Solver> {
     const { term, parameters, rows } = action;
     const pieces =
       this.#actions.get(action) ??
-      this.#ofActions
+      this.#divider("action")
         .action(term, { locals: parameters.map(({ local }) => local), rows })
         .map((piece) => ({ ...piece, run: this.#program.compiler.solver(piece.term, piece.locals, "next") }));
     this.#actions.set(action, pieces);
@@ -50,7 +48,7 @@ export class Division {
   predicate(term: Term): Pieces<Compiled<boolean>> {
     const pieces =
       this.#predicates.get(term) ??
-      this.#ofPredicates
+      this.#divider("predicate")
         .predicate(term, ONE_ROW)
         .map((piece) => ({ ...piece, run: this.#program.compiler.predicate(piece.term, piece.locals) }));
     this.#predicates.set(term, pieces);

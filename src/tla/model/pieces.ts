@@ -28,10 +28,15 @@ type Context = (inner: Term) => Term;
 
 const ROWS_MAX = 512;
 
+/** So many subterms of one formula are looked at. Expanded, its definitions may have exponentially many. */
+const VISITS_MAX = 1000;
+
+/** Divides one formula. */
 export class Divider {
   readonly #program: Program;
   readonly #cuts: readonly Cut[];
   readonly #isWorth: Judge;
+  #visits = 0;
 
   constructor(program: Program, cuts: readonly Cut[], isWorth: Judge) {
     this.#program = program;
@@ -41,6 +46,7 @@ export class Divider {
 
   /** `kept`: at most so many variables are assigned before the term. */
   action(term: Term, table: Table, around: Context = (inner) => inner, kept = 0): Piece[] {
+    if (++this.#visits > VISITS_MAX) return [{ ...table, term: around(term) }];
     const inner = opened(term);
     if (inner !== null) return this.action(inner, table, around, kept);
     const whole = { ...table, term: around(term) };
@@ -83,7 +89,7 @@ export class Divider {
 
   predicate(written: Term, table: Table, around: Context = (inner) => inner): Piece[] {
     const whole = { ...table, term: around(written) };
-    if (levelOf(written) === LEVEL.constant) return [whole];
+    if (++this.#visits > VISITS_MAX || levelOf(written) === LEVEL.constant) return [whole];
     const inner = opened(written) ?? this.#rewritten(written);
     if (inner !== null) {
       const pieces = this.predicate(inner, table, around);

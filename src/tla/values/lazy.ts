@@ -6,7 +6,7 @@ import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
 import { fail } from "../errors.ts";
 import { compare, isUntyped } from "./order.ts";
 import { brief } from "./text.ts";
-import { FiniteSet, Mapping, type Value } from "./value.ts";
+import { Atom, FiniteSet, Mapping, type Value } from "./value.ts";
 
 export type Result = Value | LazySet | LazyFunction;
 
@@ -118,7 +118,7 @@ export function force(result: Result): Value {
 
 export function equals(a: Result, b: Result): boolean {
   if (a === b) return true;
-  if (typeof a === "number" && typeof b === "number") return false;
+  if (typeof a === "number" ? typeof b === "number" : a instanceof Atom && a.isLike(b)) return false;
   if (!(a instanceof Lazy))
     return b instanceof Lazy ? !isUntyped(a) && compare(a, b.force()) === 0 : compare(a, b) === 0;
   if (!(b instanceof Lazy)) return !isUntyped(b) && compare(a.force(), b) === 0;

@@ -12,8 +12,7 @@ export function compare(a: Value, b: Value): number {
   if (typeof a === "number") {
     if (typeof b === "number") return a - b;
   } else if (a instanceof Atom) {
-    if (b instanceof Atom && a.isModelValue === b.isModelValue && a.type === b.type)
-      return compareAtoms(a, b);
+    if (b instanceof Atom && a.isLike(b)) return compareAtoms(a, b);
   } else if (a instanceof Mapping) {
     if (b instanceof Mapping)
       return (

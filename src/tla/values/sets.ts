@@ -99,11 +99,20 @@ export function members(set: Result): readonly Value[] {
 }
 
 export function isIn(member: Result, set: Result): boolean {
-  if (set instanceof FiniteSet)
-    return (
-      (member instanceof Atom && set.members.includes(member)) || search(set.members, force(member)) >= 0
-    );
+  if (set instanceof FiniteSet) return isAmong(member, set.members);
   return set instanceof LazySet ? set.has(member) : expected("a set", set);
+}
+
+/** Up to this length a list of strings or model values is gone through by identity. */
+const SCANNED_MAX = 16;
+
+function isAmong(member: Result, sorted: readonly Value[]): boolean {
+  const { length } = sorted;
+  if (!(member instanceof Atom) || length === 0 || length > SCANNED_MAX)
+    return search(sorted, force(member)) >= 0;
+  for (let at = 0; at < length; at++) if (sorted[at] === member) return true;
+  // The search finds nothing either, but fails if the member cannot be compared with the others.
+  return !member.isLike(sorted[length - 1]) && search(sorted, member) >= 0;
 }
 
 export function sizeOf(set: Result): number {

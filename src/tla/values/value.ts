@@ -23,6 +23,11 @@ export class Atom {
     this.rank = rank;
     this.type = isModelValue && text.length > 2 && text[1] === "_" ? text.charCodeAt(0) : 0;
   }
+
+  /** Whether both are strings, or model values of one type. */
+  isLike(other: unknown): boolean {
+    return other instanceof Atom && this.isModelValue === other.isModelValue && this.type === other.type;
+  }
 }
 
 export class FiniteSet {
