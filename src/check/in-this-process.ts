@@ -16,6 +16,7 @@ import type {
   UnloadedSpec,
 } from "../search/result.ts";
 import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
+import { stoppedInTla } from "../search/tla-advice.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
@@ -24,7 +25,6 @@ import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
-import { withTlaAdvice } from "./load/tla-advice.ts";
 import { isTla } from "./load/tla-files.ts";
 import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -166,8 +166,10 @@ function refusal(file: string, error: unknown): unknown {
 /** Returns what is known of a run that ended before its spec was loaded. */
 function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunInfo {
   const { statesMax, depthMax, secondsMax, memoryBytesMax } = search;
+  const unknown = unknownRun(packageVersion(), file, "");
   return {
-    ...unknownRun(packageVersion(), file, ""),
+    ...unknown,
+    ...(isTla(file) ? { declared: { ...unknown.declared, notation: { modelValues: [] } } } : {}),
     parameters: Object.fromEntries(parameters.map(({ name, value }) => [name, value])),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     deadlockChecked: search.deadlock,
@@ -207,12 +209,10 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const advised = <T extends { readonly message: string }>(told: T | null): T | null =>
-    told === null || !isTla(run.file) ? told : { ...told, message: withTlaAdvice(told.message) };
-  const failure = advised(result.failure);
+  const { failure, stopped } = result;
   return {
     ...result,
-    stopped: advised(result.stopped),
+    stopped: stopped === null || !isTla(run.file) ? stopped : stoppedInTla(stopped),
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
     specWarnings: result.specWarnings.map((warning) => ({

@@ -6,9 +6,15 @@ import { CheckpointError } from "./checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
 import type { SearchFailure } from "./result.ts";
+import { withTlaAdvice } from "./tla-advice.ts";
 
 /** `model`: null before it is declared. */
 export function failureOf(error: unknown, model: Model | null): SearchFailure {
+  const failure = asThrown(error, model);
+  return model?.dialect == null ? failure : { ...failure, message: withTlaAdvice(failure.message) };
+}
+
+function asThrown(error: unknown, model: Model | null): SearchFailure {
   const nowhere = { action: null, location: null };
   if (error instanceof EvaluationError) {
     const location = error.thrown === null ? null : callSite(error.thrown);

@@ -1,9 +1,9 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 import { Spec } from "../spec/define-spec.ts";
-import { AssumptionError, ParameterError } from "../spec/errors.ts";
+import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { TlaError } from "./errors.ts";
+import { BeyondLimits, TlaError } from "./errors.ts";
 import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
@@ -37,6 +37,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     try {
       declare(declared, programOf(sources, constants), sources.config, options);
     } catch (error) {
+      if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
       if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
       throw Object.assign(new AssumptionError(error.message), { at: error.at });
     }

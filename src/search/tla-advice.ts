@@ -1,4 +1,5 @@
 /** The engine's messages advise the author of a TypeScript spec. This file has the same advice for TLA+. */
+import type { SearchResult } from "./result.ts";
 
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [
@@ -13,8 +14,18 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/the scalarsets /, "the symmetry sets "],
   [/what m\.initial\(\) is given must return at least one/, "no state satisfies the initial predicate"],
   [/\bm\.initial\b/, "the initial predicate"],
+  [/\bmodel\(\)/, "the evaluation of constants, assumptions or first states"],
 ];
 
 export function withTlaAdvice(message: string): string {
   return ADVICE.reduce((text, [pattern, advice]) => text.replace(pattern, advice), message);
+}
+
+export function stoppedInTla(stopped: NonNullable<SearchResult["stopped"]>): SearchResult["stopped"] {
+  const { message, unended } = stopped;
+  return {
+    ...stopped,
+    message: withTlaAdvice(message),
+    ...(unended === undefined ? {} : { unended: withTlaAdvice(unended) }),
+  };
 }
