@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model.ts";
+import type { State } from "../../src/spec/state.ts";
 import { value } from "../../src/spec/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { exploreSplit, found, randomCollections } from "../support/split.ts";
@@ -35,6 +36,36 @@ describe("a search with split variables", () => {
     const options = { audit: false, secondOpinion: false, deadlock: false };
     expect(explore(splitModel(model, BY_MEMBER), options).distinct).toBe(2 ** 8);
     expect(runs).toBe(8);
+  });
+
+  test("runs a range by member only if its filters can keep nothing from one member for the next", () => {
+    const model = modelOf((m) => {
+      m.scalarset("nodes", 2);
+      const all = m.cell("all", Set<number>());
+      const isOdd = (x: number) => x % 2 === 1;
+      const counting = (seen: number[]) => (x: number) => seen.push(x) > 1;
+      const later = (set: Set<number>) => set.filter(counting([]));
+      const ranges: ((s: State) => Iterable<number>)[] = [
+        (s) =>
+          s
+            .get(all)
+            .filter(isOdd)
+            .filterNot((x) => x > 3),
+        (s) => s.get(all).filter(counting([])),
+        (s) => later(s.get(all)).filter(isOdd),
+        (s) => {
+          const seen: number[] = [];
+          return s.get(all).filter((x) => counting(seen)(x));
+        },
+      ];
+      for (const [at, x] of ranges.entries()) m.action(`A${at}`, {}, { x }, (s) => s);
+    });
+    expect(splitModel(model, BY_MEMBER).actions.map(({ members }) => members !== undefined)).toEqual([
+      true,
+      false,
+      false,
+      false,
+    ]);
   });
 
   test("lets a cell as a range stand for the keys of its Map", () => {

@@ -102,7 +102,9 @@ function isChangingCall(node: NodeOf<"CallExpression">, scope: Scope, parent: No
     isMadeInPlace(object, scope) ||
     // push() of an array returns a number, which has no members to read.
     (CHANGES_ITEMS.has(name) && parent?.type !== "MemberExpression");
-  const isShared = parent?.type === "ExpressionStatement" ? mayBeOutside : isOutside;
+  // The function of withMutations() sets and deletes members of its parameter.
+  const isShared =
+    parent?.type === "ExpressionStatement" && CHANGES_ITEMS.has(name) ? mayBeOutside : isOutside;
   return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isShared(object, scope);
 }
 

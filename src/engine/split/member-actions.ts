@@ -27,7 +27,8 @@ export function forEachMember(
   const { values } = action.computed[0]!;
   const [of, ...others] = productOf(action.bindings).map((bound) => {
     const selected = selectionOf(action.name, (state) => values(state, bound), splits);
-    return remembersCalls && selected?.isFiltered ? null : selected?.of;
+    if (selected === null || selected.tests.length === 0) return selected?.of;
+    return !remembersCalls && isBareChain(values, selected.tests) ? selected.of : null;
   });
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
   return {
@@ -49,12 +50,26 @@ export function forEachMember(
   };
 }
 
+/** `(s, { i }) => s.get(world).messages.filter(f).keySeq()`, without blanks. */
+const BARE_CHAIN =
+  /^(?:[\w$]+|\([\w$,:{}]*\))=>[\w$.]+\([\w$.,"]*\)(?:\.[\w$]+)*(?:\.filter(?:Not)?\([\w$]+\)|\.keySeq\(\))+$/;
+
+/**
+ * Whether a range is a chain of filters and nothing else. It then has no variable of its own in which a filter could keep
+ * something from one member for the next.
+ */
+function isBareChain(range: unknown, tests: readonly unknown[]): boolean {
+  const arrows = tests.map(String).filter((test) => !test.startsWith("function"));
+  const text = arrows.reduce((left, test) => left.replace(test, "f"), String(range)).replaceAll(/\s/g, "");
+  return BARE_CHAIN.test(text) && text.match(/\.filter(?:Not)?\(/g)?.length === tests.length;
+}
+
 /** Returns the selection that a range has returned, if going through it gives keys; else null. */
 function keysIn(range: unknown, entry: Entry | null): Selection | null {
   const selected = selectionIn(range);
   if (selected !== undefined) return selected.isKeys || !selected.of.isMap ? selected : null;
   const of = unchanged(range);
-  return of === null || of.isMap ? null : { of, entry, isKeys: false };
+  return of === null || of.isMap ? null : { of, entry, isKeys: false, tests: [] };
 }
 
 /** Returns what a range selects before it has read anything, and so in every state; or null. */

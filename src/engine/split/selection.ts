@@ -20,8 +20,8 @@ export interface Selection {
   readonly entry: Entry | null;
   /** Whether it is a sequence of the keys, and no Set or Map. */
   readonly isKeys: boolean;
-  /** Set if a function of the spec selects the members. */
-  readonly isFiltered?: true;
+  /** The functions that have filtered it while it had no member, in order. */
+  readonly tests: readonly unknown[];
 }
 
 /** Set while a range runs, but not while a function runs that it gave to `filter`. */
@@ -52,7 +52,9 @@ export function selectionIn(value: unknown): Selection | undefined {
 export function selection(of: Selectable, method: string, given: readonly unknown[]): object | undefined {
   if (current === null) return undefined;
   current.of ??= of;
-  return current.of === of ? select({ of, entry: current.entry, isKeys: false }, method, given) : undefined;
+  return current.of === of
+    ? select({ of, entry: current.entry, isKeys: false, tests: [] }, method, given)
+    : undefined;
 }
 
 function select(from: Selection, method: string, [test, context]: readonly unknown[]): object {
@@ -60,7 +62,7 @@ function select(from: Selection, method: string, [test, context]: readonly unkno
   if (from.isKeys && (!method.startsWith("filter") || seesPositions(test))) refuse();
   if (!method.startsWith("filter")) return proxyOf({ ...from, isKeys: true });
   const { of, entry } = from;
-  if (entry === null) return proxyOf({ ...from, isFiltered: true });
+  if (entry === null) return proxyOf({ ...from, tests: [...from.tests, test] });
   const given = from.isKeys ? [entry.key] : [of.isMap ? entry.value : entry.key, entry.key, proxyOf(from)];
   const answer = during(null, () => Reflect.apply(test as () => unknown, context, given));
   return proxyOf(Boolean(answer) === (method === "filter") ? from : { ...from, entry: null });
