@@ -52,6 +52,7 @@ describe("a search with split variables", () => {
             .filter(isOdd)
             .filterNot((x) => x > 3),
         (s) => s.get(all).filter(counting([])),
+        (s) => later(s.get(all)) && s.get(all),
         (s) => later(s.get(all)).filter(isOdd),
         (s) => {
           const seen: number[] = [];
@@ -62,6 +63,7 @@ describe("a search with split variables", () => {
     });
     expect(splitModel(model, BY_MEMBER).actions.map(({ members }) => members !== undefined)).toEqual([
       true,
+      false,
       false,
       false,
       false,

@@ -26,9 +26,14 @@ export function forEachMember(
   if (action.computed.length !== 1) return action;
   const { values } = action.computed[0]!;
   const [of, ...others] = productOf(action.bindings).map((bound) => {
-    const selected = selectionOf(action.name, (state) => values(state, bound), splits);
-    if (selected === null || selected.tests.length === 0) return selected?.of;
-    return !remembersCalls && isBareChain(values, selected.tests) ? selected.of : null;
+    const tests: unknown[] = [];
+    const selected = selectionOf(
+      action.name,
+      (state) => selecting(null, null, () => values(state, bound), tests),
+      splits,
+    );
+    if (selected === null || tests.length === 0) return selected?.of;
+    return !remembersCalls && isBareChain(values, tests) ? selected.of : null;
   });
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
   return {
@@ -69,7 +74,7 @@ function keysIn(range: unknown, entry: Entry | null): Selection | null {
   const selected = selectionIn(range);
   if (selected !== undefined) return selected.isKeys || !selected.of.isMap ? selected : null;
   const of = unchanged(range);
-  return of === null || of.isMap ? null : { of, entry, isKeys: false, tests: [] };
+  return of === null || of.isMap ? null : { of, entry, isKeys: false };
 }
 
 /** Returns what a range selects before it has read anything, and so in every state; or null. */
@@ -90,10 +95,5 @@ function selectionOf(
     assertOpen: refuse,
   };
   const partAt = (at: number): unknown => splits.get(at)?.view(reader) ?? refuse();
-  return supposedRange(action, partAt, (state) =>
-    keysIn(
-      selecting(null, null, () => range(state)),
-      null,
-    ),
-  );
+  return supposedRange(action, partAt, (state) => keysIn(range(state), null));
 }

@@ -20,12 +20,10 @@ export interface Selection {
   readonly entry: Entry | null;
   /** Whether it is a sequence of the keys, and no Set or Map. */
   readonly isKeys: boolean;
-  /** The functions that have filtered it while it had no member, in order. */
-  readonly tests: readonly unknown[];
 }
 
 /** Set while a range runs, but not while a function runs that it gave to `filter`. */
-let current: { of: Selectable | null; readonly entry: Entry | null } | null = null;
+let current: { of: Selectable | null; readonly entry: Entry | null; readonly tests: unknown[] } | null = null;
 
 const selections = new WeakMap<object, Selection>();
 
@@ -39,9 +37,17 @@ function during<T>(now: typeof current, run: () => T): T {
   }
 }
 
-/** Runs a range for a member of a collection. If these are null, it is for no member of the first that it selects from. */
-export function selecting<T>(of: Selectable | null, entry: Entry | null, range: () => T): T {
-  return during({ of, entry }, range);
+/**
+ * Runs a range for a member of a collection. If these are null, it is for no member of the first that it selects from.
+ * Adds to `tests` each function that the range filters with.
+ */
+export function selecting<T>(
+  of: Selectable | null,
+  entry: Entry | null,
+  range: () => T,
+  tests: unknown[] = [],
+): T {
+  return during({ of, entry, tests }, range);
 }
 
 export function selectionIn(value: unknown): Selection | undefined {
@@ -52,9 +58,7 @@ export function selectionIn(value: unknown): Selection | undefined {
 export function selection(of: Selectable, method: string, given: readonly unknown[]): object | undefined {
   if (current === null) return undefined;
   current.of ??= of;
-  return current.of === of
-    ? select({ of, entry: current.entry, isKeys: false, tests: [] }, method, given)
-    : undefined;
+  return current.of === of ? select({ of, entry: current.entry, isKeys: false }, method, given) : undefined;
 }
 
 function select(from: Selection, method: string, [test, context]: readonly unknown[]): object {
@@ -62,7 +66,8 @@ function select(from: Selection, method: string, [test, context]: readonly unkno
   if (from.isKeys && (!method.startsWith("filter") || seesPositions(test))) refuse();
   if (!method.startsWith("filter")) return proxyOf({ ...from, isKeys: true });
   const { of, entry } = from;
-  if (entry === null) return proxyOf({ ...from, tests: [...from.tests, test] });
+  current!.tests.push(test);
+  if (entry === null) return proxyOf(from);
   const given = from.isKeys ? [entry.key] : [of.isMap ? entry.value : entry.key, entry.key, proxyOf(from)];
   const answer = during(null, () => Reflect.apply(test as () => unknown, context, given));
   return proxyOf(Boolean(answer) === (method === "filter") ? from : { ...from, entry: null });
