@@ -31,6 +31,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\bSent<M>\[\]/g, "(M | Unordered<M>)[]"],
   [/\bMessageOf<M, Type>/g, "M"],
   [/\bImmutable(Map|Set)\b/g, "$1"],
+  [/\branges: R(.*)bound: OneOfEachCell<R>/g, "ranges: { ..., x: Cell }$1{ ..., x }"],
   [/\branges: R\b/g, "ranges: { i: Range, ... }"],
   [/\bcomputed: C\b/g, "computed: { j: (s: State, { i, ... }) => Range, ... }"],
   [/\bbound: OneOfEach<R> & OneOfEachComputed<C>/g, "{ i, j, ... }"],

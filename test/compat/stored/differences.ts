@@ -24,6 +24,8 @@ export const DIFFERENCES: readonly Difference[] = [
     now: "the search begins anew",
     reason: "the same",
   },
+  { releases: ["format-2"], stored: "kept", now: "the search begins anew", reason: "its engine chose other representatives" },
+  { releases: ["format-2"], stored: "disk", now: "the search begins anew", reason: "the same" },
   {
     releases: ["8f02618", "990d50c", "1ed564e"],
     stored: "cache",

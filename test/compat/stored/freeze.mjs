@@ -34,7 +34,7 @@ const STORED = ["scenario.yaml", "trace.itf.json", "violated.json", "holds.json"
 
 const DISK = `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(root, "dist/check/")).href)}));
 const { checkOptions } = await at("options");
-const { checkHere } = await at("check-here");
+const { checkHere } = await at("in-this-process").catch(() => at("check-here"));
 const options = checkOptions({ disk: "disk", maxStates: 1000, workers: 1 }, "program");
 options.search.checkpoint.statesInMemory = 150;
 await checkHere(${JSON.stringify(join(scratch, "votes.ts"))}, options, {});`;

@@ -14,8 +14,8 @@ import { DIFFERENCES } from "./differences.ts";
 const HERE = fileURLToPath(new URL(".", import.meta.url));
 const RELEASES = ["8f02618", "990d50c", "1ed564e"];
 /** Made between two releases, by the first build that had the format. */
-const PRESENT = "format-2";
-const VERSIONS = [...RELEASES, PRESENT];
+const PRESENT = "engine-4";
+const VERSIONS = [...RELEASES, "format-2", PRESENT];
 const KEPT = /^dscheck: [\d,]+ states? (is|are) kept; go on with: npx dscheck resume (kept|disk)\n$/;
 const ANEW =
   /^dscheck: the checkpoint in (kept|disk) is of dscheck [\d.]+, and corrections since then may change which states are stored; the search begins anew with the same options\n/;
@@ -45,7 +45,7 @@ function open(version: string, stored: string, as = stored): void {
     const text = readFileSync(file, "utf8");
     // Format 1 has the absolute path of the spec.
     const here = text.replace('"/spec/', `"${directory}/`);
-    writeFileSync(file, version === PRESENT ? ofOtherBuild(text, { engine: ENGINE }) : here);
+    writeFileSync(file, RELEASES.includes(version) ? here : ofOtherBuild(text, version === PRESENT ? { engine: ENGINE } : {}));
   }
 }
 
