@@ -26,8 +26,14 @@ export function forEachMember(
   if (action.computed.length !== 1) return action;
   const { values } = action.computed[0]!;
   const [of, ...others] = productOf(action.bindings).map((bound) => {
-    const selected = selectionOf(action.name, (state) => values(state, bound), splits);
-    return remembersCalls && selected?.isFiltered ? null : selected?.of;
+    const tests: unknown[] = [];
+    const selected = selectionOf(
+      action.name,
+      (state) => selecting(null, null, () => values(state, bound), tests),
+      splits,
+    );
+    if (selected === null || tests.length === 0) return selected?.of;
+    return !remembersCalls && isBareChain(values, tests) ? selected.of : null;
   });
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
   return {
@@ -47,6 +53,20 @@ export function forEachMember(
       },
     },
   };
+}
+
+/** `(s, { i }) => s.get(world).messages.filter(f).keySeq()`, without blanks. */
+const BARE_CHAIN =
+  /^(?:[\w$]+|\([\w$,:{}]*\))=>[\w$.]+\([\w$.,"]*\)(?:\.[\w$]+)*(?:\.filter(?:Not)?\([\w$]+\)|\.keySeq\(\))+$/;
+
+/**
+ * Whether a range is a chain of filters and nothing else. It then has no variable of its own in which a filter could keep
+ * something from one member for the next.
+ */
+function isBareChain(range: unknown, tests: readonly unknown[]): boolean {
+  const arrows = tests.map(String).filter((test) => !test.startsWith("function"));
+  const text = arrows.reduce((left, test) => left.replace(test, "f"), String(range)).replaceAll(/\s/g, "");
+  return BARE_CHAIN.test(text) && text.match(/\.filter(?:Not)?\(/g)?.length === tests.length;
 }
 
 /** Returns the selection that a range has returned, if going through it gives keys; else null. */
@@ -75,10 +95,5 @@ function selectionOf(
     assertOpen: refuse,
   };
   const partAt = (at: number): unknown => splits.get(at)?.view(reader) ?? refuse();
-  return supposedRange(action, partAt, (state) =>
-    keysIn(
-      selecting(null, null, () => range(state)),
-      null,
-    ),
-  );
+  return supposedRange(action, partAt, (state) => keysIn(range(state), null));
 }
