@@ -5,20 +5,17 @@
  * A symmetric model value is an id. A set with such values is a Set, and a function with them in its keys is a Map. Any other
  * function with them is a List: its code with holes for those values, then the values.
  */
-
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/ids.ts";
 import { codeOf, HOLE, valueOfCode } from "../values/code.ts";
 import { entriesOf, fromEntries } from "../values/functions.ts";
-import { hashOf } from "../values/hash.ts";
 import type { Names } from "../values/names.ts";
-import { same, setOf } from "../values/order.ts";
+import { setOf } from "../values/order.ts";
 import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 
 /** The texts whose values are remembered have at most so many characters, in each of two generations. */
-const REMEMBERED_MAX = 2 ** 24;
+const REMEMBERED_MAX = 2 ** 23;
 const ENTRY_SIZE = 32;
-const RECENT_SLOTS = 2 ** 17;
 
 export class Store {
   /** The id set of each symmetry set. */
@@ -27,10 +24,7 @@ export class Store {
   readonly #ids = new Map<Atom, Id>();
   readonly #orbits = new Map<string, readonly Atom[]>();
   readonly #ofObjects = new WeakMap<object, Value>();
-  /** Values that were encoded, by their hash. */
-  readonly #recent = new Array<{ readonly value: FiniteSet | Mapping; readonly stored: unknown } | undefined>(
-    RECENT_SLOTS,
-  );
+  readonly #asObjects = new WeakMap<object, object>();
   #young = new Map<string, Value>();
   #old = new Map<string, Value>();
   #size = 0;
@@ -51,16 +45,14 @@ export class Store {
   encode(value: Value): unknown {
     if (typeof value !== "object") return value;
     if (value instanceof Atom) return value.orbit < 0 ? codeOf(value) : this.idOf(value);
-    // Most values that an action makes were made before. To find that one is faster than to encode, for the engine too.
-    const slot = hashOf(value) & (RECENT_SLOTS - 1);
-    const recent = this.#recent[slot];
-    if (recent !== undefined && recent.value.hash === value.hash && same(recent.value, value))
-      return recent.stored;
-    const stored = this.sets.length > 0 && hasSymmetric(value) ? this.#structure(value) : codeOf(value);
-    if (typeof stored === "string" && !this.#young.has(stored)) this.#remember(stored, value);
-    else this.#count(ENTRY_SIZE * (value instanceof FiniteSet ? value.members : value.values).length);
-    this.#recent[slot] = { value, stored };
-    return stored;
+    if (this.sets.length > 0 && hasSymmetric(value)) {
+      const stored = this.#asObjects.get(value) ?? this.#structure(value);
+      this.#asObjects.set(value, stored);
+      return stored;
+    }
+    const text = codeOf(value);
+    if (!this.#young.has(text)) this.#remember(text, value);
+    return text;
   }
 
   decode(stored: unknown): Value {
@@ -75,6 +67,7 @@ export class Store {
     if (value === undefined) {
       value = this.#rebuilt(stored!);
       this.#ofObjects.set(stored!, value);
+      this.#asObjects.set(value, stored!);
     }
     return value;
   }
@@ -112,15 +105,9 @@ export class Store {
     return fromEntries(entries);
   }
 
-  #count(size: number): void {
-    this.#size += size;
-    if (this.#size <= REMEMBERED_MAX) return;
-    [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
-    this.#recent.fill(undefined);
-  }
-
   #remember(text: string, value: Value): Value {
-    this.#count(text.length + ENTRY_SIZE);
+    this.#size += text.length + ENTRY_SIZE;
+    if (this.#size > REMEMBERED_MAX) [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
     this.#young.set(text, value);
     return value;
   }

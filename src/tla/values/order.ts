@@ -79,8 +79,7 @@ export function same(a: Value, b: Value): boolean {
 export function areSame(some: readonly Value[] | null, others: readonly Value[] | null): boolean {
   if (some === others) return true;
   if (some === null || others === null || some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++)
-    if (some[at] !== others[at] && !same(some[at]!, others[at]!)) return false;
+  for (let at = 0; at < some.length; at++) if (!same(some[at]!, others[at]!)) return false;
   return true;
 }
 

@@ -35,15 +35,12 @@ export class FiniteSet {
   declare readonly members: readonly Value[];
   /** A cache of code.ts. */
   declare code: string | undefined;
-  /** A cache of hash.ts; 0 while it is not known. */
-  declare hash: number;
   /** A cache of `isSubset`: a set that has this value. */
   declare within: object | null;
 
   constructor(members: readonly Value[]) {
     this.members = members;
     this.code = undefined;
-    this.hash = 0;
     this.within = null;
   }
 }
@@ -55,8 +52,6 @@ export class Mapping {
   declare readonly values: readonly Value[];
   /** A cache of code.ts. */
   declare code: string | undefined;
-  /** A cache of hash.ts; 0 while it is not known. */
-  declare hash: number;
   /** A cache of `isSubset`: a set that has this value. */
   declare within: object | null;
 
@@ -64,7 +59,6 @@ export class Mapping {
     this.keys = keys;
     this.values = values;
     this.code = undefined;
-    this.hash = 0;
     this.within = null;
   }
 }
