@@ -78,6 +78,7 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<IsPrefix(<<1>>, <<1, 2>>), IsPrefix("ab", "ac"), IsStrictPrefix(<<1>>, <<1>>), IsSuffix(<<2>>, <<1, 2>>), IsStrictSuffix(<<1>>, <<1, 2>>)>>
     <<Prefixes(<<1, 2>>), Suffixes(<<1, 2>>), CommonPrefixes({<<1, 2>>, <<1, 3>>}), LongestCommonPrefix({<<1, 2>>, <<1, 3>>})>>
     <<SubSeqs(<<1, 2, 3>>), AllSubSeqs(<<1, 2, 3>>), FlattenSeq(<<<<1>>, <<2>>>>), IndexFirstSubSeq(<<2>>, <<1, 2>>), ReplaceFirstSubSeq(<<0>>, <<2>>, <<1, 2, 2>>)>>
+    <<choose(5, 2), choose(0, 1)>>
     <<12 & 10, 12 | 10, 12 ^^ 10, Not(10), Not(0), shiftR(12, 2)>>
     <<IsDirectedGraph(Chain), IsUndirectedGraph(Chain), Transpose(Chain), HasCycle(Ring), IsDag(Chain), GraphUnion(Chain, Ring), EmptyGraph>>
     <<Successors(Chain, 1), Predecessors(Chain, 3), Ancestors(Chain, 3), Descendants(Ring, 1), Roots(Chain), Leaves(Chain), InDegree(Chain, 3)>>

@@ -15,7 +15,7 @@ import {
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Operator, type Term, type TermOf } from "../terms/term.ts";
-import { hasSymmetric } from "../values/value.ts";
+import { hasSymmetric, isString } from "../values/value.ts";
 import { sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
 
@@ -44,6 +44,8 @@ function formOf(term: Term): string {
 
 export class ExpressionWriter {
   readonly #unit: Unit;
+  /** The names that stand for a member of a set, which is written out. */
+  readonly #members = new Set<Local>();
   /** The functions that are not to be written out. */
   readonly #lazy = new Set<Term>();
   /** Writes ENABLED and `\cdot`, which run actions. */
@@ -64,7 +66,12 @@ export class ExpressionWriter {
 
   /** The code gives a Value. */
   value(term: Term): string {
-    if (term.kind === "value" || WRITTEN_OUT.has(formOf(term))) return this.result(term);
+    if (
+      term.kind === "value" ||
+      (term.kind === "local" && this.#members.has(term.local)) ||
+      WRITTEN_OUT.has(formOf(term))
+    )
+      return this.result(term);
     return this.traced(term, `force(${this.result(term)})`);
   }
 
@@ -259,6 +266,7 @@ export class ExpressionWriter {
 
   #binder(term: TermOf<"binder">): string {
     const { binder, bounds, body } = term;
+    for (const { locals } of bounds) for (const local of locals) this.#members.add(local);
     switch (binder) {
       case "\\A":
         return block(`${this.loops(term, `if(!${this.truth(body)})return false`)}return true`);
@@ -338,7 +346,7 @@ export class ExpressionWriter {
           : `new Product(${keys},[${results(terms)}])`;
       }
       case "apply":
-        return `apply(${this.defined(a)},${this.value(b)})`;
+        return `${b.kind === "value" && isString(b.value) ? "field" : "apply"}(${this.defined(a)},${this.value(b)})`;
       case "UNION": {
         // The sets stay lazy: they may be infinite.
         const sets = isFixed(a) ? meant(a) : a;

@@ -135,6 +135,15 @@ function removed(f: Result, keys: Result): Result | null {
   return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
 }
 
+/** As `apply`, for `r.a`. */
+function field(record: Result, key: Value): Result {
+  if (record instanceof Mapping && record.keys !== null) {
+    const { keys } = record;
+    for (let at = 0; at < keys.length; at++) if (keys[at] === key) return record.values[at]!;
+  }
+  return apply(record, key);
+}
+
 function isKey(key: Result, f: Result): boolean {
   return f instanceof Mapping && f.keys !== null ? search(f.keys, force(key)) >= 0 : isIn(key, domain(f));
 }
@@ -174,6 +183,7 @@ export const RUNTIME = {
     sift,
     select,
     isKey,
+    field,
     removed,
     inDomain,
     forAll,

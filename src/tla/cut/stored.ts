@@ -51,8 +51,9 @@ export class Store {
       return stored;
     }
     const text = codeOf(value);
-    if (!this.#young.has(text)) this.#remember(text, value);
-    return text;
+    // The text of the first equal value is the one that the engine knows, and finds without comparing characters.
+    value.code = codeOf(this.#young.get(text) ?? this.#remember(text, value));
+    return value.code;
   }
 
   decode(stored: unknown): Value {

@@ -73,7 +73,8 @@ export const Combinatorics: LibraryModule = {
     factorial: () => new DefinedFunction(NAT, (n) => factorial(integer(n))),
     choose(all, some) {
       const [n, k] = [integer(all), integer(some)];
-      if (k < 0 || k > n) fail(`choose(${n}, ${k}) has no value`);
+      if (k < 0 || n < 0) fail(`choose(${n}, ${k}) has no value`);
+      if (k > n) return 0;
       let count = 1;
       for (let at = 0; at < Math.min(k, n - k); at++) count = fitting((count * (n - at)) / (at + 1));
       return count;

@@ -118,10 +118,11 @@ export function force(result: Result): Value {
 
 export function equals(a: Result, b: Result): boolean {
   if (a === b) return true;
-  if (typeof a === "number" ? typeof b === "number" : a instanceof Atom && a.isLike(b)) return false;
+  if (typeof b === "number" ? typeof a === "number" : b instanceof Atom && (b.isLike(a) || isUntyped(b)))
+    return false;
   if (!(a instanceof Lazy))
     return b instanceof Lazy ? !isUntyped(a) && compare(a, b.force()) === 0 : compare(a, b) === 0;
-  if (!(b instanceof Lazy)) return !isUntyped(b) && compare(a.force(), b) === 0;
+  if (!(b instanceof Lazy)) return compare(a.force(), b) === 0;
   return a.equals(b) ?? compare(a.force(), b.force()) === 0;
 }
 
