@@ -27,7 +27,9 @@ export function linesOf(file: string): readonly string[] | null {
 export const REMEMBERS_CALLS = "Functions of this module may remember in which order they were called.";
 
 /** Whether functions of a spec may know in which order they were called, though nothing that they read shows it. */
-export function remembersCalls({ actions, kinds }: Model): boolean {
+export function remembersCalls({ actions, kinds, dialect }: Model): boolean {
+  // The places of a spec in TLA+ are in its source files, which may be gone by now.
+  if (dialect !== null) return false;
   const inModule = actions.find(({ location }) => location !== null)?.location ?? kinds[0]?.place ?? null;
   const lines = inModule === null ? null : linesOf(inModule.file);
   return lines?.at(-1) === `// ${REMEMBERS_CALLS}`;

@@ -1,6 +1,6 @@
 /**
  * How steps are printed: as the call of the operator that names the action, `Send(n1, 7)`. Names that `\E` binds within that
- * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is `_`.
+ * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is `_`, and the names bound outside follow, too.
  */
 import type { ActionDefinition } from "../spec/definitions.ts";
 import type { Shown } from "../spec/dialect.ts";
@@ -60,8 +60,11 @@ function callOf(
       compiled[n] ??= tla.program.compiler.value(term, locals);
       return { name, value: attempt(() => compiled[n]!(NO_STATE, row), null) };
     });
+    const isOpen = given.some(({ value }) => value === null);
     const chosen = locals.flatMap((local, n) =>
-      inner.includes(local) ? [{ name: local.name, value: row[n]! }] : [],
+      inner.includes(local) || (isOpen && !given.some(({ name }) => name === local.name))
+        ? [{ name: local.name, value: row[n]! }]
+        : [],
     );
     const texts = [
       ...given.map(({ value }) => (value === null ? "_" : textOf(value))),
