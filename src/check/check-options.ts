@@ -6,7 +6,7 @@ export interface CheckOptions {
   readonly config?: string;
   /** For a spec in TLA+: directories with the modules that are not beside it. */
   readonly library?: readonly string[];
-  /** For a spec in TLA+: apply its VIEW as TLC does, even if that may hide a violation. */
+  /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
   readonly trustView?: boolean;
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;

@@ -121,7 +121,7 @@ export const OPTION_TABLE = {
     on: {
       name: "trust-view",
       of: ["check"],
-      help: "TLA+: apply the VIEW as TLC does, even if it may hide a violation",
+      help: "TLA+: apply the VIEW even if it may hide a violation",
     },
     decides: "search",
     inConfig: true,

@@ -21,7 +21,7 @@ export interface CheckConfig {
   readonly config?: string;
   /** For a spec in TLA+: directories with the modules that are not beside it. */
   readonly library?: readonly string[];
-  /** For a spec in TLA+: apply its VIEW as TLC does, even if that may hide a violation. */
+  /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
   readonly trustView?: boolean;
   /** Parameter values by name; the others have their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
