@@ -120,34 +120,33 @@ export class Access implements Parts {
   }
 }
 
-/** The assignments of a State, from the last one back. */
-export type Made = NonNullable<ConstructorParameters<typeof State>[1]> | null;
-
 export function assigned(
   { parts, store }: Layout,
-  before: Made,
+  before: State,
   writes: readonly (readonly [number, Value | null])[],
-): Made {
-  let last = before;
+): State {
+  let state = before;
   for (const write of writes) {
-    const { location, kind } = parts[write[0]]!;
-    const operand = write[1] === null ? null : store.encode(write[1]);
-    last = { operation: { location, kind, code: "assign", operand }, before: last };
+    const part = parts[write[0]]!;
+    const untyped = state as { set(part: Pick<Part, "kind">, ...ownersAndValue: readonly unknown[]): State };
+    // A kind with fewer owners does not look at the others.
+    state = untyped.set(
+      part,
+      part.owners[0],
+      part.owners[1],
+      write[1] === null ? null : store.encode(write[1]),
+    );
   }
-  return last;
+  return state;
 }
 
-/** Returns the state after a step from one in which nothing was assigned. */
+/** Returns the state after a step. */
 export function taken(layout: Layout, from: State, { writes, misfits }: Step): State {
-  const source = State.sourceOfReturned(from);
-  if (misfits === null) return new State(source, assigned(layout, null, writes));
+  if (misfits === null) return assigned(layout, from, writes);
   const emptied = layout.parts.flatMap(({ variable }, part) =>
     misfits[variable.index] === null ? [] : [[part, null] as const],
   );
-  return new State(source, assigned(layout, null, [...writes, ...emptied])).set(
-    layout.misfits!,
-    misfitsOf(misfits),
-  );
+  return assigned(layout, from, [...writes, ...emptied]).set(layout.misfits!, misfitsOf(misfits));
 }
 
 /** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */

@@ -1,7 +1,7 @@
 /** Turns the values of initial states into states of the engine, one at a time. */
-import { State } from "../../spec/state.ts";
+import type { State } from "../../spec/state.ts";
 import type { Value } from "../values/value.ts";
-import { Access, assigned, type Made, readerOf, taken } from "./access.ts";
+import { Access, assigned, readerOf, taken } from "./access.ts";
 import type { Layout } from "./layout.ts";
 import { addWrites, type Write } from "./views.ts";
 
@@ -12,20 +12,18 @@ export function* initialStates(
   all: readonly (readonly Value[])[],
 ): Generator<State> {
   const access = new Access(layout, readerOf(layout, blank), false);
-  const source = State.sourceOfReturned(blank);
-  /** By variable: the assignments of those before it. */
-  const made: Made[] = [null];
+  /** By variable: the state in which those before it are assigned. */
+  const made = [blank];
   let before: readonly Value[] = [];
   for (const values of all) {
     let index = 0;
     while (index < values.length && values[index] === before[index]) index++;
-    for (; index < values.length; index++) {
-      const writes: Write[] = [];
-      if (!addWrites(layout.cuts[index]!, values[index]!, null, writes)) break;
-      made[index + 1] = assigned(layout, made[index]!, writes);
-    }
-    const fits = index === values.length;
+    const writes = values.slice(index).map((): Write[] => []);
+    const fits = writes.every((some, at) =>
+      addWrites(layout.cuts[index + at]!, values[index + at]!, null, some),
+    );
+    if (fits) for (const some of writes) made[index + 1] = assigned(layout, made[index++]!, some);
     before = fits ? values : [];
-    yield fits ? new State(source, made[index]) : taken(layout, blank, access.stepTo(values));
+    yield fits ? made[index]! : taken(layout, blank, access.stepTo(values));
   }
 }
