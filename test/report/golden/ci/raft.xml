@@ -104,7 +104,7 @@ Bounds    elections=2 (budget), requests=2 (budget), restart=1 (faults) cut some
 Coverage  every action was enabled in some state
           only 1 of 47 properties checked (--property)
           symmetry and purity: checked for 82 of 82 remembered runs of actions
-          second opinion: 17 of 872 states agree (safety only)
+          second opinion: 19 of 872 states agree (safety only)
 States    1,864 generated, 872 distinct, 488 queued; stored exactly, not as hashes
 Depth     7 steps (TLC counts states: 8)
 Time      (of this run)
