@@ -235,7 +235,10 @@ export class ActionGroups {
       const kind = this.#model.kinds[this.#parts.kindAt[location]!]!;
       const owners = kind.ownersAt(location);
       const last = owners.length - 1;
-      if (last >= 0) nodes.add(`${kind.owners[last]!.ordinal}:${owners[last]}`);
+      // All instances for one bucket stay together, whichever other buckets they ask.
+      if (kind.isBucket && last > 0)
+        nodes.add(`link ${instance.location < 0 ? `read ${location}` : instance.location}`);
+      else if (last >= 0) nodes.add(`${kind.owners[last]!.ordinal}:${owners[last]}`);
     }
     return [...nodes].sort().join(" ");
   }
