@@ -15,15 +15,17 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "../search/result.ts";
-import { NeverLoaded, RefusedSpec } from "../search/search.ts";
+import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
+import { stoppedInTla } from "../search/tla-advice.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { type Bundle, bundle, displayPath, sourcePlace } from "./load/bundle.ts";
+import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
+import { isTla } from "./load/tla-files.ts";
 import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
 import type { CheckAsk } from "./prepare.ts";
@@ -57,11 +59,11 @@ export async function checkHere(
   path: string,
   options: CheckedOptions,
   hooks: SearchHooks,
-  searchWith: SearchWith = splitSearch,
+  searchWith: SearchWith = isTla(path) ? search : splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const { checkpoint } = options.search;
-  const bundling = bundle(path);
+  const bundling = bundleSpec(path, options.files);
   try {
     const kept = checkpoint === undefined ? null : await keeping(path, bundling, options, checkpoint);
     const search = (given: CheckedOptions, told: SearchHooks) =>
@@ -164,8 +166,10 @@ function refusal(file: string, error: unknown): unknown {
 /** Returns what is known of a run that ended before its spec was loaded. */
 function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunInfo {
   const { statesMax, depthMax, secondsMax, memoryBytesMax } = search;
+  const unknown = unknownRun(packageVersion(), file, "");
   return {
-    ...unknownRun(packageVersion(), file, ""),
+    ...unknown,
+    ...(isTla(file) ? { declared: { ...unknown.declared, notation: { modelValues: [] } } } : {}),
     parameters: Object.fromEntries(parameters.map(({ name, value }) => [name, value])),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     deadlockChecked: search.deadlock,
@@ -205,9 +209,10 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const { failure } = result;
+  const { failure, stopped } = result;
   return {
     ...result,
+    stopped: stopped === null || !isTla(run.file) ? stopped : stoppedInTla(stopped),
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
     specWarnings: result.specWarnings.map((warning) => ({

@@ -7,6 +7,7 @@ import { changesOf, isSetChange } from "./changes.ts";
 import { undone } from "./endless.ts";
 import { format, formatMessage } from "./itf.ts";
 import { listed, plural } from "./layout.ts";
+import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 
 /** Values that are told, and characters of one. */
@@ -30,9 +31,10 @@ export function storyOf(
   const causes = violation.causes ?? [];
   const meanings = new Map(run.declared?.actions.map(({ name, meaning }) => [name, meaning ?? ""]));
   const faultAt = (step: number): string => faultText(violation, step, run.budgets);
-  return [decidingValues(causes, faultAt), ...faults(violation, causes, faultAt, meanings)].filter(
-    (text) => text !== "",
-  );
+  return inNotation(run, () => [
+    decidingValues(causes, faultAt),
+    ...faults(violation, causes, faultAt, meanings),
+  ]).filter((text) => text !== "");
 }
 
 /** `, a fault (restart)`: by the budget that it is of. */

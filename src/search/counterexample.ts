@@ -217,7 +217,11 @@ function argumentBytes(
 }
 
 /** Orders states by the encodings of their parts. */
-function compareByContent({ transitions: { values } }: TraceContext, a: Int32Array, b: Int32Array): number {
+export function compareByContent(
+  { transitions: { values } }: Pick<TraceContext, "transitions">,
+  a: Int32Array,
+  b: Int32Array,
+): number {
   for (let at = 0; at < values.declared.locationCount; at++) {
     if (a[at] === b[at] && !values.isSplitAt(at)) continue;
     const order = compareBytes(values.bytesAt(a, at), values.bytesAt(b, at));
@@ -300,6 +304,7 @@ function describe(
   const violation: Violation = {
     kind: error instanceof AssertionFailure && finding.kind === "action-error" ? "assertion" : finding.kind,
     property: finding.name,
+    ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
     ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
     instance,
     message: error?.message ?? "",
@@ -428,7 +433,7 @@ function why(
     return {
       read: values.isSplit ? wholeReads(check, bound, values.whole(before), values.whole(after)) : reads,
       by: stepped ? "step" : "state",
-      instance: boundText(bound),
+      instance: boundText(bound, check.property),
       error: answer instanceof Error ? answer : null,
       failure: { question: check.question, bound },
     };

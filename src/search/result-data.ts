@@ -5,6 +5,7 @@ import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/spec-war
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
 import { isTemporal } from "../spec/definitions.ts";
+import { appliedView } from "../spec/dialect.ts";
 import type { AuditedShare } from "./audit/audit-plan.ts";
 import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
@@ -57,6 +58,25 @@ export interface Outcomes {
   readonly unshown: readonly string[];
 }
 
+/** The verdicts that a part of a formula passes on to the whole, the strongest first. */
+const PASSED_ON: readonly PropertyResult["verdict"][] = ["violated", "undecided", "vacuous"];
+
+/** Returns one result for the parts of a formula of TLA+, which have its name. It has the kind of the last part. */
+function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
+  const joined = new Map<string, PropertyResult>();
+  for (const result of results) {
+    const both = [result, joined.get(result.name) ?? result];
+    const [worst = result] = PASSED_ON.flatMap((verdict) => both.filter((one) => one.verdict === verdict));
+    joined.set(result.name, { ...worst, kind: result.kind });
+  }
+  return [...joined.values()];
+}
+
+/** The same for the parts of a constraint. */
+function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
+  return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
+}
+
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
@@ -91,27 +111,33 @@ export class ResultData {
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
       faultTerminal: this.total(STATS.faultTerminal),
-      idle: memory.control[CONTROL.returnedSame] === 0 ? 0 : this.total(STATS.idle),
+      // In TLA+ a step that changes nothing is the usual way to say that an end is meant.
+      idle: memory.control[CONTROL.returnedSame] === 0 || model.dialect !== null ? 0 : this.total(STATS.idle),
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]!),
-      properties: this.#properties(),
-      bounds: this.#bounds(),
+      properties: joinedByName(this.#properties()),
+      bounds: model.dialect === null ? this.#bounds() : joinedBounds(this.#bounds()),
       undecided: this.#undecided(),
       reached: checks.all
         .filter((check) => check.kind === "reachable" && check.property!.expected)
         .map((check) => ({ property: check.name, steps: findings.seenAt(check) })),
       actions: this.#coverage(),
       symmetry: parts.names.sets.map((set) => set.name),
-      specWarnings: specWarningsIn(
-        values.declared,
-        (kind) => (values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX)),
-        (kind) => transitions.groups.isRead(kind),
-        (action) => transitions.refused.everMissedMessage(action),
-      ),
-      whyNever: this.#whyNever(),
+      specWarnings:
+        model.dialect !== null
+          ? []
+          : specWarningsIn(
+              values.declared,
+              (kind) =>
+                values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX),
+              (kind) => transitions.groups.isRead(kind),
+              (action) => transitions.refused.everMissedMessage(action),
+            ),
+      whyNever: model.dialect === null ? this.#whyNever() : {},
       slowVariables: model.kinds
         .filter(
           ({ owners, ordinal }) =>
+            model.dialect === null &&
             owners.length === 0 &&
             parts.countOf(ordinal) >= Math.max(SLOW_VALUES_MIN, distinct / STATES_PER_SLOW_VALUE),
         )
@@ -205,6 +231,8 @@ export class ResultData {
 
   /** Returns why a property could not be false, whatever its function says; null if it could. */
   #neverAsked(check: Check): string | null {
+    if (check.kind === "temporal")
+      return "no run that the search allows satisfies the fairness of the specification";
     const empty = check.property!.bindings.find(({ values }) => values.length === 0);
     if (empty !== undefined) return `its range ${empty.name} has no members`;
     if (check.kind !== "step") return null;
@@ -221,7 +249,12 @@ export class ResultData {
   #bounds(): BoundResult[] {
     const hit = this.#engine.memory.control[CONTROL.boundsHit]!;
     const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
+    const view = appliedView(this.#engine.model.dialect, this.#options.trustsView);
     return [
+      // A view that is applied on trust may leave out states that matter.
+      ...(view?.doubt == null
+        ? []
+        : [{ name: `VIEW ${view.name}`, kind: "constraint" as const, limit: null, hit: true }]),
       ...this.#engine.model.bounds.map(({ name, limit }) => ({
         name,
         kind: "bound" as const,

@@ -27,6 +27,7 @@ import { CONTROL, headerOf, type MemoryNeeds, type SharedMemory, STATS } from ".
 import { PairTable } from "../engine/store/pair-table.ts";
 import { Savepoint } from "../engine/store/savepoint.ts";
 import type { Transitions } from "../engine/transitions.ts";
+import { appliedView } from "../spec/dialect.ts";
 import { RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { runningCopy } from "../spec/record-types.ts";
@@ -64,9 +65,11 @@ import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 import { expectSameAsWhole, finerPlans, STORED_MAX } from "./slow-collections.ts";
 import { mute } from "./spec-console.ts";
+import { FormulaSearch } from "./temporal/formula-search.ts";
 import { Nodes } from "./temporal/nodes.ts";
 import { TemporalSearch } from "./temporal/temporal-search.ts";
 import { growing } from "./unbounded.ts";
+import { ViewFilter } from "./view-filter.ts";
 
 export type { Outcomes };
 
@@ -179,7 +182,9 @@ export class WorkerProgram {
   readonly #table: StateTable;
   readonly #breadthFirst: BreadthFirst;
   readonly #marking: Marking;
-  readonly #temporal: TemporalSearch;
+  readonly #temporal: TemporalSearch | FormulaSearch;
+  /** Null unless the VIEW of a spec in TLA+ applies. */
+  readonly #viewFilter: ViewFilter | null;
   readonly #barrier: Barrier;
   readonly #brokenRules: BrokenRules;
   /** Null where no checkpoint is written. */
@@ -223,7 +228,12 @@ export class WorkerProgram {
     this.#space = engine.space;
     this.#table = engine.space.table;
     this.#resultData = new ResultData(engine, options);
-    this.#temporal = new TemporalSearch(model, memory, this.#space, engine);
+    const view = appliedView(model.dialect, options.trustsView);
+    this.#viewFilter = view && new ViewFilter(engine, view);
+    this.#temporal =
+      model.dialect === null
+        ? new TemporalSearch(model, memory, this.#space, engine)
+        : new FormulaSearch(engine, view);
     this.#marking = new Marking(this.#space, memory, this.#transitions, this.#checks, this.#findings);
     const together = options.others === "together" ? options.workers : 1;
     this.#barrier = new Barrier(memory.control, together, worker);
@@ -253,6 +263,8 @@ export class WorkerProgram {
     this.#savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
     engine.noteBrokenRules(this.#brokenRules);
     if (options.audit === false) return;
+    for (const { plain } of [this.#transitions, this.#checks])
+      if (plain !== null) plain.isOn = options.audit !== "full";
     const renamings = auditRenamings(model, this.#parts.names);
     const plan = new AuditPlan({ tree: this.#tree, root: engine.spareRoot }, memory, engine.spareTables, {
       functionCount: Audit.functionCount(model),
@@ -307,14 +319,23 @@ export class WorkerProgram {
     if (phase === PHASE.explore) return this.#space.run(this.#breadthFirst);
     if (phase === PHASE.mark) return this.#space.run(this.#marking);
     if (ON_DISK.has(phase)) return this.#workOnDisk(phase);
+    const { rank } = this.#barrier;
+    if (phase === PHASE.view)
+      return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]!) : undefined;
     const target = this.#target;
+    if (this.#temporal instanceof FormulaSearch)
+      return this.#show(this.#temporal.work(phase, rank, target, () => this.#traceContext()));
     const pass = this.#temporal.passOf(phase, target);
     if (pass !== null) return this.#space.run(pass);
-    const { rank } = this.#barrier;
     if (phase === PHASE.judge) this.#temporal.judge(rank);
     else if (phase === PHASE.aim) this.#temporal.aim(rank, target!);
     else if (phase === PHASE.begin) this.#temporal.begin(rank, target!);
-    else this.#show(rank, target!);
+    else this.#show(this.#temporal.show(rank, target!, this.#traceContext()));
+  }
+
+  /** `first`: the first state of the level that is complete now. */
+  #applyView(first: number): void {
+    this.#stats(this.#worker)[STATS.distinct]! -= this.#viewFilter?.thin(first) ?? 0;
   }
 
   #workOnDisk(phase: number): void {
@@ -332,8 +353,7 @@ export class WorkerProgram {
     return this.#findings.violations()[this.#memory.control[CONTROL.targetIndex]!] ?? null;
   }
 
-  #show(rank: number, target: Finding): void {
-    const violation = this.#temporal.show(rank, target, this.#traceContext());
+  #show(violation: Violation | null): void {
     if (violation !== null) this.#tell.violation(this.#memory.control[CONTROL.targetIndex]!, violation);
   }
 
@@ -347,6 +367,7 @@ export class WorkerProgram {
 
   /** It needs all states of a level in memory. */
   get #hasSecondOpinion(): boolean {
+    if (this.#viewFilter !== null) return false;
     return this.#options.secondOpinion !== false && !this.#isOnDisk && !this.#resultData.isSampled;
   }
 
@@ -424,7 +445,11 @@ export class WorkerProgram {
     this.#refresh();
     const stats = this.#stats(this.#worker);
     const states = initialStates(this.#engine);
-    if (this.#audit !== null && sortedText(states) !== sortedText(initialStates(this.#engine, true)))
+    if (
+      this.#audit !== null &&
+      this.#transitions.plain?.isOn !== true &&
+      sortedText(states) !== sortedText(initialStates(this.#engine, true))
+    )
       this.#brokenRules.note(
         -1,
         new RuleError(
@@ -438,7 +463,11 @@ export class WorkerProgram {
     let insideCount = 0;
     for (const ids of states) {
       stats[STATS.generated]!++;
-      for (const [location, part] of ids.entries()) this.#ignoredAudit?.note(location, part, part, ids, null);
+      if (this.#ignoredAudit !== null)
+        for (const [location, part] of ids.entries())
+          this.#ignoredAudit.note(location, part, part, ids, null);
+      // A spec in TLA+ may have initial states by the 100,000.
+      if (this.#model.dialect !== null) this.#tree.makeRoom();
       if (!this.#findings.checkInitial(ids)) continue;
       insideCount++;
       this.#insert(this.#space.canonicalizer.representative(ids, this.#memory.arena));
@@ -446,6 +475,7 @@ export class WorkerProgram {
     }
     refuseAllOutside(this.#engine, insideCount);
     this.#space.release();
+    this.#applyView(0);
     control[CONTROL.depth] = 0;
     this.#beginLevel(0, 0);
     if (this.#brokenRules.any) control[CONTROL.phase] = PHASE.end;
@@ -572,7 +602,11 @@ export class WorkerProgram {
         control[CONTROL.phase] = PHASE.end;
       else if (this.#mustWrite(levelDone)) control[CONTROL.phase] = PHASE.write;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
+      else if (levelDone && this.#viewFilter !== null) control[CONTROL.phase] = PHASE.view;
       else if (levelDone) this.#nextLevel();
+    } else if (phase === PHASE.view) {
+      control[CONTROL.phase] = PHASE.explore;
+      this.#nextLevel();
     } else if (control[CONTROL.explored] === 0) {
       if (this.#brokenRules.any && levelDone) control[CONTROL.phase] = PHASE.end;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
@@ -654,6 +688,8 @@ export class WorkerProgram {
   #saveWithin(): void {
     const { control } = this.#memory;
     const reason = control[CONTROL.interrupt]!;
+    // A view removes states when their level is complete, and a checkpoint is only ever added to.
+    if (this.#viewFilter !== null) return;
     // With states on disk there is one whenever all of them are there.
     if (this.#isOnDisk || control[CONTROL.isTorn] === 1) return;
     if (reason === STOP.none && control[CONTROL.savepointWanted] === 0) return;
@@ -968,6 +1004,7 @@ export class WorkerProgram {
     const { control, levels } = this.#memory;
     const depth = control[CONTROL.levelCount]! - 1;
     const disk = this.#isOnDisk ? this.#disk!.search : null;
+    const { dialect } = this.#model;
     return growing(
       {
         kinds: this.#model.kinds,
@@ -977,6 +1014,7 @@ export class WorkerProgram {
         value: (kind, part) => this.#parts.value(kind, part),
       },
       isExact,
+      dialect && { hasIdleView: dialect.view !== null && this.#viewFilter === null },
     );
   }
 

@@ -5,6 +5,7 @@
 import type { CheckReport, ReportedChange, ReportedStep, ReportedViolation } from "../report/formats/json.ts";
 import { format, listItems, mapEntries, ownerText, recordFields, setMembers } from "../report/itf.ts";
 import { grouped, plural } from "../report/layout.ts";
+import { inNotation } from "../report/notation.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
 
@@ -22,7 +23,7 @@ export function snapshotOfReport(text: string): Snapshot {
   const namesOf = (...roles: readonly string[]): string[] =>
     model.variables.filter(({ role }) => roles.includes(role)).map(({ name }) => name);
   const { states, violations } = report;
-  const traces = violations.map((violation) => traceOf(violation));
+  const traces = inNotation(null, () => violations.map((violation) => traceOf(violation)));
   return {
     subject: {
       version: report.dscheck,

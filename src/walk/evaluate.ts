@@ -6,6 +6,7 @@ import { compareBytes } from "../engine/codec.ts";
 import { messagesFor, productOf } from "../engine/instances.ts";
 import { toItf } from "../engine/itf.ts";
 import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/observe.ts";
+import { wholeReads } from "../engine/plain-runs.ts";
 import { ask, type Question, runAction } from "../engine/run-spec.ts";
 import { callSite } from "../spec/call-site.ts";
 import type { SourceLocation } from "../spec/definitions.ts";
@@ -46,6 +47,7 @@ function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const moved = before !== undefined && stepper.keyOf(before) !== stepper.keyOf(after);
   const asked = model.properties.flatMap((of): Question[] => {
     const { kind, expected, except, premise } = of;
+    if (of.isInitial === true && before !== undefined) return [];
     const isAsked =
       kind === "step"
         ? moved && last !== undefined && !except.includes(last)
@@ -78,7 +80,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         kind: kind === "other" || answer instanceof Error ? "property-error" : kind,
         name,
         ...(question.kind === "constraint" || question.kind === "premise" ? { question: question.kind } : {}),
-        instance: boundText(bound),
+        instance: boundText(bound, question.of),
         message: answer instanceof Error ? answer.message : "",
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),
         location: (answer instanceof Error ? callSite(answer) : null) ?? location,
@@ -157,22 +159,46 @@ export function readValues(
   by: ReadBy,
 ): ReadValue[] {
   const last = states.length - 1;
-  return reads
+  const { dialect } = stepper.model;
+  const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
+  const values = (dialect === null ? reads : wholeReads(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
-    .map(({ side, location, field }) => {
+    .map(({ side, location, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
       const value = valueAt(states[at]!, location, field);
       let writtenAt = at;
       while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1]!, location, field), value))
         writtenAt--;
+      const shown = shownAt(stepper, states[at]!, location, field);
       return {
-        what: stepper.kindAt(location).describe(location) + (field === null ? "" : `.${field}`),
+        what: shown.what,
         side: isBeforeStep || by === "action" ? "before" : "after",
-        value: toItf(value),
+        value: shown.value,
         writtenAt,
       };
     });
+  if (dialect === null) return values;
+  // Several parts may hold one value, which the last writer of any of them has written.
+  const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
+  const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
+  return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
+}
+
+/** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */
+export function shownAt(
+  stepper: Stepper,
+  parts: Parts,
+  location: number,
+  field: string | null,
+): Pick<ReadValue, "what" | "value"> {
+  const { dialect } = stepper.model;
+  return (
+    dialect?.partOf(at(parts), location) ?? {
+      what: stepper.kindAt(location).describe(location) + (field === null ? "" : `.${field}`),
+      value: toItf(valueAt(parts, location, field)),
+    }
+  );
 }
 
 /** What is at a location, or a field of it. */

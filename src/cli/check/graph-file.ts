@@ -4,8 +4,10 @@ import { dirname, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import { declaredBy } from "../../check/model-info.ts";
 import { checkAgainstModel, checkOptions, givenParameters } from "../../check/options.ts";
 import { packageVersion } from "../../check/version.ts";
+import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
@@ -21,11 +23,12 @@ const GRAPH_STATES_MAX = 2000;
 export async function writeGraph(given: Arguments, file: string): Promise<void> {
   checkPlace(file, given.spec!);
   const options = checkOptions(rawOptions(given), "command");
-  const loaded = await loadSpec(given.spec!);
+  const loaded = await loadSpec(given.spec!, options.files);
   try {
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
+    useNotation(declaredBy(model).notation);
     const { depthMax, properties, deadlock } = options.search;
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)

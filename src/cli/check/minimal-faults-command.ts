@@ -4,6 +4,7 @@ import { commandFor } from "../../check/check-words.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, type RawOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -40,6 +41,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const tell = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
+  refuseTla(given.spec!, "--minimal-faults", "its faults are actions, so vary their bounds with --set");
   const path = specPath(given.spec!);
   const { secondsMax } = checkOptions(raw, "command").search;
   const started = performance.now();

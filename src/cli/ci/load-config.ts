@@ -5,6 +5,7 @@ import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle, displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionWords } from "../../check/option-table.ts";
 import { checkOptions } from "../../check/options.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -151,7 +152,16 @@ class Reader {
     const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
       readonly expect: string;
     };
-    return { ...valid, index, path, name: nameOf(valid), place: this.#shown(spec), at: this.#place(spec) };
+    const files = mapFiles(foundFiles(path, valid, dirname(this.#file)), displayPath);
+    return {
+      ...valid,
+      ...(Object.keys(files).length === 0 ? {} : { files }),
+      index,
+      path,
+      name: nameOf(valid),
+      place: this.#shown(spec),
+      at: this.#place(spec),
+    };
   }
 
   #object(given: unknown, what: string, fields: readonly string[]): Readonly<Record<string, unknown>> {
@@ -194,6 +204,7 @@ function nameOf(check: CheckConfig & { readonly expect: string }): string {
       const [flag, ...values] = optionWords({ [name]: value });
       if (flag === undefined) return [];
       if (name === "properties" && values.length > 0) return [(value as readonly string[]).join(",")];
+      if (name === "library") return [`library=${(value as readonly string[]).join(",")}`];
       return [[flag.slice(2), ...values].join("=")];
     }),
     ...(expect === "holds" ? [] : [`(${expect})`]),

@@ -6,6 +6,7 @@ import { interruptible } from "../../check/interrupt.ts";
 import { type BundleFile, bundle, displayPath, specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, wrongOption } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import { logLine } from "../../report/printable.ts";
@@ -103,6 +104,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
     "a number from 0, in the unit of the map's time",
   );
   if (skew !== null && !isMerged) throw wrongOption("--skew has no effect without --merge");
+  refuseTla(given.specs.at(-1)!, "conform", "a map needs the variables of a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
   const specBundle = await bundle(specFile);
   const dataOf = ({ file, inputs, readers, links }: BundleFile): BundleFile => ({

@@ -2,6 +2,7 @@
 
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { byName, declaredBy } from "../../check/model-info.ts";
 import { checkOptions, givenParameters, type RawOptions } from "../../check/options.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { Binding, SourceLocation } from "../../spec/definitions.ts";
@@ -85,13 +86,39 @@ export interface Description {
 
 export async function describe(spec: string, raw: RawOptions): Promise<Description> {
   const options = checkOptions(raw, "command");
-  const loaded = await loadSpec(spec);
+  const loaded = await loadSpec(spec, options.files);
   try {
     const values = loaded.resolve(givenParameters(loaded.spec, options));
-    return description(loaded, values, loaded.instantiate(values));
+    const model = loaded.instantiate(values);
+    const described = description(loaded, values, model);
+    return model.dialect === null ? described : inOwnTerms(described, model);
   } finally {
     loaded.dispose();
   }
+}
+
+/** Describes a spec in TLA+ by its own variables and arguments, not by the parts into which they are cut. */
+function inOwnTerms(described: Description, model: Model): Description {
+  const { idSets, variables } = declaredBy(model);
+  return {
+    ...described,
+    parameters: described.parameters.filter(({ name, value }) => name !== value),
+    ids: idSets.map(({ name, members, ordered }) => ({ name, members, interchangeable: !ordered })),
+    variables: variables.map((one) => ({ ...one, network: null, persistent: [], feature: null })),
+    bounds: [...new Map(described.bounds.map((one) => [one.name, one])).values()],
+    actions: model.actions.map(({ bindings, call }, at) => {
+      const first = Object.fromEntries(bindings.map(({ name, values }) => [name, values[0]]));
+      return {
+        ...described.actions[at]!,
+        parameters: Object.keys(call!(first).arguments).map((name) => ({ name, values: null })),
+      };
+    }),
+    properties: byName(model.properties).map(({ ordinal, refusal }) => ({
+      ...described.properties[ordinal]!,
+      parameters: [],
+      ...(refusal && { meaning: `cannot be decided: ${refusal.message}` }),
+    })),
+  };
 }
 
 function description(

@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options.ts";
 import { temporaryDirectory } from "../../check/temporary-directory.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
@@ -77,6 +78,7 @@ function versionSources(
 }
 
 function fileSource(side: "old" | "new", given: string): VersionSource {
+  refuseTla(given, "diff", "to compare behaviours, check one spec as a PROPERTY of the other");
   const path = specPath(given);
   return { side, path, name: displayPath(path), root: null };
 }

@@ -4,13 +4,14 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import { sourcePlace } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { placed, runInfo } from "../../check/model-info.ts";
-import { parameterWords } from "../../check/option-table.ts";
+import { optionWords, parameterWords } from "../../check/option-table.ts";
 import { type CheckedOptions, givenParameters, wrongOption } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import { type Link, type Path, parseLink } from "../../explore/api.ts";
 import { BackgroundSearch } from "../../explore/background-search.ts";
 import type { LiveModel } from "../../explore/server.ts";
 import { Session } from "../../explore/session.ts";
+import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model.ts";
@@ -34,7 +35,7 @@ export async function loadLiveModel(
   command: "explore" | "repl",
   check: (spec: Spec) => void = () => {},
 ): Promise<LoadedModel> {
-  const loaded = await loadSpec(file);
+  const loaded = await loadSpec(file, options.files);
   try {
     const sources = new SpecSources(loaded.bundle.inputs);
     check(loaded.spec);
@@ -46,6 +47,7 @@ export async function loadLiveModel(
     });
     const info = runInfo(loaded, model, parameters, options);
     const declared = placed(info.declared, loaded.bundle);
+    useNotation(declared.notation);
     const run = { ...info, declared, command: commandFor(command, loaded, options) };
     return {
       spec: loaded.spec,
@@ -85,8 +87,8 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
 }
 
 /** Returns the command that explores the same model. */
-function commandFor(command: string, { file }: LoadedFile, { parameters }: CheckedOptions): string {
-  return shellCommand([command, file, ...parameterWords(parameters)]);
+function commandFor(command: string, { file }: LoadedFile, { parameters, files }: CheckedOptions): string {
+  return shellCommand([command, file, ...parameterWords(parameters), ...optionWords(files)]);
 }
 
 /**

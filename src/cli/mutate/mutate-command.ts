@@ -4,6 +4,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { processorCount } from "../../check/processors.ts";
@@ -19,6 +20,7 @@ import { readMutants } from "./read-mutants.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");
+  refuseTla(given.spec!, "mutate", "it changes the text of TypeScript");
   const path = specPath(given.spec!);
   interruptible();
   const started = performance.now();

@@ -5,6 +5,7 @@ import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
+import { refuseTla } from "../../check/load/tla-files.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
@@ -32,6 +33,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
+  refuseTla(given.spec!, "spark", "check it on one machine, with --disk if memory is short");
   const path = specPath(given.spec!);
   const progress = progressLine(quiet ? null : process.stderr, { estimate: false });
   interruptible();

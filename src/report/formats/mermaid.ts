@@ -140,7 +140,7 @@ class Diagram {
         ],
       );
     const { message, ending } = this.#violation;
-    const reads = toldReads(this.#violation).map(
+    const reads = toldReads(this.#violation, this.#run).map(
       ({ what, value, writtenAt }) =>
         `${what}: ${value} (${writtenAt === 0 ? "initial value" : `step ${writtenAt}`})`,
     );
@@ -151,7 +151,7 @@ class Diagram {
   /** What failed; how it goes on for ever has a line of its own, as a line may be cut. */
   #titles(): string[] {
     const { ending, ...violation } = this.#violation;
-    const title = shortTitle(violation);
+    const title = shortTitle(violation, this.#run);
     return ending === undefined ? [title] : [title, goesOn(ending, violation.trace.length - 1)];
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
+import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
@@ -16,7 +17,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
   const { kind, property, instance, location, trace, ending } = violation;
   const claim = claimOf(kind, property);
   const initial = trace[0]?.choice?.place ?? null;
-  const title = headline({ ...violation, location: null });
+  const title = inNotation(run, () => headline({ ...violation, location: null }));
   const failing =
     kind === "scenario" || ending !== undefined
       ? []
@@ -40,6 +41,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     "",
     `test(${text(`${run.spec}: ${title}`)}, async () => {`,
     `  const run = await replay(new URL(${text(relativeUrl(specPath))}, ${OWN_URL}), {`,
+    ...Object.entries(run.files ?? {}).map(([name, paths]) => `    ${name}: ${literal(paths)},`),
     ...Object.entries(run.parameters).map(([name, value], at, all) =>
       [
         at === 0 ? "    set: {\n" : "",
@@ -53,7 +55,12 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
       : ["    steps: [", ...trace.slice(1).map((step) => `      ${stepLiteral(step)},`), "    ],"]),
     ...(claim === null ? [] : [`    expect: ${text(claim)},`]),
     "  });",
-    ...trace.slice(1).flatMap((step, at) => stepLines(step, toldLines(step, trace[at]!, run.networks))),
+    ...trace.slice(1).flatMap((step, at) =>
+      stepLines(
+        step,
+        inNotation(run, () => toldLines(step, trace[at]!, run.networks)),
+      ),
+    ),
     ...failing,
     ...(claim === null
       ? []

@@ -187,7 +187,9 @@ function lastLines(
 /** Why a search stops whose model has more states than there is room or time for. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
 
-function smallerModel({ networks }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
+function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
+  if (declared.notation !== undefined)
+    return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
   const ignore = "Drop messages that can do nothing any more, with m.ignore, and see";
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
 }
@@ -206,6 +208,8 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
   }
   if (violations.length > 0) return violationsInWords(violations, result.properties);
+  if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
+    return "HOLDS: every assumption is true; the module has no variables.";
   if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
     return "COUNTED, nothing else: no property was checked, and deadlocks were not looked for.";
   switch (result.verdict) {
@@ -266,7 +270,7 @@ function isError({ kind }: Violation): boolean {
 }
 
 const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) => string>> = {
-  invariant: ({ property }) => `invariant ${property}`,
+  invariant: ({ property, isInitial }) => `${isInitial === true ? "property" : "invariant"} ${property}`,
   step: ({ property }) => `step property ${property}`,
   temporal: ({ property }) => `temporal property ${property}`,
   deadlock: () => "no action is enabled",
@@ -367,15 +371,22 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   for (const { property, reductions } of run.selected?.added ?? [])
     texts.push(`${property} among them, which was not selected: ${onIt(reductions)}`);
-  if (!run.deadlockChecked) texts.push("deadlocks were not looked for (--no-deadlock)");
-  if (result.audit !== undefined) {
+  if (!run.deadlockChecked)
+    texts.push(
+      `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
+    );
+  // Of a spec in TLA+ only those runs are audited that may treat model values differently.
+  if (result.audit !== undefined && (result.audit.runs > 0 || run.declared.notation === undefined)) {
     const { audited, runs } = result.audit;
     texts.push(
       `symmetry and purity: checked for ${grouped(audited)} of ${grouped(runs)} remembered runs of actions`,
     );
   }
   if (!run.audited) texts.push("purity and symmetry were not audited (--no-audit)");
-  const opinion = secondOpinion(result);
+  const opinion =
+    run.view === undefined
+      ? secondOpinion(result)
+      : `states with the same VIEW ${run.view} count as one; no second opinion`;
   if (opinion !== null) texts.push(opinion);
   return texts;
 }

@@ -20,9 +20,11 @@ import {
   setMembers,
 } from "../itf.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
+import { inNotation, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import type { Paint } from "./style.ts";
+import { conjunctRows, narrowRow } from "./tla-rows.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -49,7 +51,7 @@ const VALUE_MAX = 10_000;
 /** Names and their values. Of what is endless, the beginning. */
 function valueRows(rows: readonly (readonly string[])[], indent: string, width: number): string[] {
   const lines = columns(
-    rows.slice(0, ROWS_MAX).map((row) => row.map(cutShort)),
+    rows.slice(0, ROWS_MAX).map((row) => (notation() === undefined ? row : narrowRow(row)).map(cutShort)),
     indent,
     width,
   );
@@ -71,6 +73,10 @@ export function violationLines(
   options: TextOptions,
   origin: Origin = "search",
 ): string[] {
+  return inNotation(run, () => linesOf(violation, run, options, origin));
+}
+
+function linesOf(violation: Violation, run: TracedModel, options: TextOptions, origin: Origin): string[] {
   const { paint, width } = options;
   const meaning = run.meanings[violation.property];
   const lines = hang("", headline(violation), width).map(
@@ -113,20 +119,25 @@ function besidesSteps(text: string, { paint, width }: TextOptions): string[] {
 /** What failed, in words, with its place: `invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
 export function headline(violation: Violation): string {
   const { kind, property, instance, location, trace, ending } = violation;
-  const place = location === null ? "" : ` (${location.file}:${location.line})`;
+  // An error in TLA+ is that of one expression.
+  const isOfExpression = notation() !== undefined && kind !== "temporal" && violation.message !== "";
+  const place =
+    location === null
+      ? ""
+      : ` (${location.file}:${location.line}${isOfExpression ? `:${location.column}` : ""})`;
   const steps = trace.length - 1;
   const when =
     trace.length === 0 ? "" : steps === 0 ? " in an initial state" : ` after ${plural(steps, "step")}`;
   const which = instance === "" ? property : `${property}${instance}`;
   switch (kind) {
     case "invariant":
-      return `Invariant ${which} is violated${when}${place}`;
+      return `${violation.isInitial === true ? "Property" : "Invariant"} ${which} is violated${when}${place}`;
     case "step":
       return `Step property ${which} is violated${steps > 0 ? ` by step ${steps}` : ""}${place}`;
     case "temporal":
       return `Temporal property ${which} is violated${ending === undefined ? "" : `: ${goesOn(ending, steps)}`}${place}`;
     case "deadlock":
-      return `Deadlock${when}: no action is enabled, and the state is not declared final`;
+      return `Deadlock${when}: no action is enabled${notation() === undefined ? ", and the state is not declared final" : ""}`;
     case "assertion":
       return `An assertion in action ${which} failed${when}${place}`;
     case "action-error":
@@ -166,7 +177,9 @@ function legend({ trace, property, causes, ending }: Violation, origin: Origin):
   const faults = trace.filter((step) => step.fault).length;
   const marked = trace.some((step) => step.relevant && step.step > 0);
   return [
-    `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
+    notation() !== undefined
+      ? `${what}; only what changed is shown.`
+      : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
     ...(marked
       ? [
           causes === undefined
@@ -187,7 +200,9 @@ export function stepLines(
   const { paint, width } = options;
   const mark = `${step.relevant && before !== null ? "*" : " "}${step.fault ? "!" : " "}`;
   const start = `${mark} ${String(step.step).padStart(4)}  `;
-  const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state"), width);
+  const at = notation() === undefined ? null : step.location;
+  const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
+  const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state") + place, width);
   const lines = [paint.strong(head), ...more.map(paint.strong)];
   if (before === null) return [...lines, ...stateLines(step.state, run, width)];
   const { messages, changes } = toldBy(step, before, run.networks);
@@ -237,6 +252,7 @@ function optional(value: Itf | undefined): string {
  * mailboxes and channels that hold something; what is left of all budgets in one line.
  */
 export function stateLines(state: ItfState, run: TracedModel, width: number, indent = INDENT): string[] {
+  if (notation() !== undefined) return valueRows(conjunctRows(state, width - indent.length), indent, width);
   const rows: string[][] = [];
   const budgets: string[] = [];
   for (const [name, value] of Object.entries(state)) {

@@ -1,0 +1,205 @@
+/** All that generated code may call, by the names that it uses. */
+import { BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
+import type { Host } from "../library/native.ts";
+import type { Variable } from "../terms/term.ts";
+import {
+  apply,
+  DefinedFunction,
+  domain,
+  except,
+  functionOn,
+  itemsOf,
+  outside,
+  positionOf,
+  put,
+} from "../values/functions.ts";
+import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
+import { search, setOf } from "../values/order.ts";
+import {
+  difference,
+  filter,
+  intersection,
+  isIn,
+  isListable,
+  isSubset,
+  members,
+  union,
+  unionOf,
+} from "../values/sets.ts";
+import { functionsFrom, PowerSet, Product, STRINGS } from "../values/spaces.ts";
+import { brief } from "../values/text.ts";
+import { FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
+import { type Frame, Thunk, Unassigned } from "./frame.ts";
+
+/** Goes on with a state that is being built. Returns true to end the search for further states. */
+export type Continuation = () => boolean | undefined;
+
+/** Returns what `run` does, or `otherwise` if an expression has no value. */
+export function attempt<T>(run: () => T, otherwise: T): T {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof NoValue) return otherwise;
+    throw error;
+  }
+}
+
+function at(place: Place, run: () => Result): Result {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof NoValue) error.at ??= place;
+    throw error;
+  }
+}
+
+/** `host` is null without symmetry. */
+function choose(set: Result, test: (member: Value) => boolean, host: Host | null): Value {
+  const all = members(set);
+  const first = all.findIndex(test);
+  if (first < 0) fail(`CHOOSE finds no member of ${brief(force(set))} that satisfies its condition`);
+  if (host !== null && all.some(hasSymmetric))
+    host.readsOrder(all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true))));
+  return all[first]!;
+}
+
+/** A set of functions or subsets with more members is not listed just because it stands in a record or tuple. */
+const HELD_MAX = 10_000;
+
+/** Returns a record or tuple. It stays lazy if it holds a large set, as a record of types does. */
+function compound(keys: readonly Value[] | null, items: Result[]): Result {
+  for (let at = 0; at < items.length; at++) {
+    const item = items[at]!;
+    if (!(item instanceof Lazy)) continue;
+    const isLarge =
+      !isListable(item) ||
+      (item instanceof DefinedFunction && writtenIfPossible(item) === item) ||
+      ((item instanceof Product || item instanceof PowerSet) && item.size > HELD_MAX);
+    if (isLarge) return lazyCompound(keys, items);
+    items[at] = item.force();
+  }
+  return new Mapping(keys, items as Value[]);
+}
+
+function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): Result {
+  const positions = new Mapping(keys, [...items.keys()]);
+  return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]!);
+}
+
+function asMember(item: Result): Value {
+  if (isListable(item)) return force(item);
+  throw new BeyondLimits(
+    "an infinite set as a member of a set is not supported; put it into a tuple or a record",
+  );
+}
+
+function writtenIfPossible(f: Result): Result {
+  return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
+}
+
+/** Runs an action in which a variable without a value is a limit of ours, which `construct` names. */
+function assigning(construct: string, run: Continuation): boolean | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof Unassigned)) throw error;
+    throw new BeyondLimits(`${error.message}: ${construct} is not supported`);
+  }
+}
+
+function unpack(tuple: Value, length: number): readonly Value[] {
+  return itemsOf(tuple).length === length ? itemsOf(tuple) : expected(`a tuple of length ${length}`, tuple);
+}
+
+type Decide = (known: Mapping) => boolean | null;
+
+function sift(set: Result, decide: Decide): Result {
+  return set instanceof LazySet ? set.sifted((known) => attempt(() => decide(known), null) !== false) : set;
+}
+
+function select(set: Result, decide: Decide, test: (member: Value) => boolean): Result {
+  const lazy =
+    set instanceof LazySet ? set.selected((known) => attempt(() => decide(known), null), test) : null;
+  return lazy ?? filter(set, test);
+}
+
+function includes(some: Result, all: Result): boolean {
+  return some instanceof PowerSet && all instanceof PowerSet
+    ? includes(some.base, all.base)
+    : isSubset(some, all);
+}
+
+/** Takes keys out of a variable without reading the others. Returns null for any other function. */
+function removed(f: Result, keys: Result): Result | null {
+  if (!(f instanceof Lazy && f.isView && keys instanceof FiniteSet)) return null;
+  return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
+}
+
+/** As `apply`, for `r.a`. */
+function field(record: Result, key: Value): Result {
+  if (record instanceof Mapping && record.keys !== null) {
+    const { keys } = record;
+    for (let at = 0; at < keys.length; at++) if (keys[at] === key) return record.values[at]!;
+  }
+  return apply(record, key);
+}
+
+function isKey(key: Result, f: Result): boolean {
+  return f instanceof Mapping && f.keys !== null ? search(f.keys, force(key)) >= 0 : isIn(key, domain(f));
+}
+
+function inDomain(key: Value, set: Result): Value {
+  return isIn(key, set) ? key : outside(key, null);
+}
+
+/** Takes a `\A` in an action as a conjunction, in TLC's order: the first row, then the others from the last one on. */
+function forAll(
+  rows: readonly Value[][],
+  body: (row: Value[], then: Continuation) => boolean | undefined,
+  then: Continuation,
+): boolean | undefined {
+  const from = (n: number): boolean | undefined =>
+    n === rows.length ? then() : body(rows.at(-n)!, () => from(n + 1));
+  return from(0);
+}
+
+/** Returns a copy of a state whose next one is for ENABLED to assign. */
+function trial(state: Frame, variables: readonly Variable[], own: readonly Variable[]): Frame {
+  const copy = state.copy(variables);
+  copy.open(-1).own = own;
+  return copy;
+}
+
+export const RUNTIME = {
+  ...{ Thunk, PowerSet, Product, DefinedFunction, STRINGS },
+  ...{
+    fail,
+    at,
+    force,
+    truth,
+    equals,
+    choose,
+    unpack,
+    sift,
+    select,
+    isKey,
+    field,
+    removed,
+    inDomain,
+    forAll,
+    trial,
+  },
+  ...{
+    members,
+    setOf,
+    isIn,
+    isSubset: includes,
+    union,
+    unionOf,
+    intersection,
+    difference,
+    filter,
+    functionsFrom,
+  },
+  ...{ apply, domain, except, functionOn, positionOf, compound, asMember, writtenIfPossible, assigning },
+};

@@ -1,0 +1,70 @@
+/**
+ * Finds the first conditions of a quantifier that ask for nothing but fields of its bound name, as `m.type = "1b"` does.
+ * Members that fail them do not matter, so parts of a variable that hold only such members need not be read. Conditions
+ * behind one of another kind are not used: to try them first could hide an error.
+ */
+import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import {
+  type Bound,
+  childrenOf,
+  isOperation,
+  type Local,
+  localsOf,
+  operation,
+  type Term,
+  type TermOf,
+} from "../terms/term.ts";
+import type { Value } from "../values/value.ts";
+
+export interface Condition {
+  readonly term: Term;
+  readonly fields: readonly Value[];
+}
+
+export interface Sieve {
+  readonly conditions: readonly Condition[];
+  /** Whether these are all conditions. */
+  readonly isComplete: boolean;
+}
+
+export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound): Sieve {
+  const guard = isTuple ? null : guardOf(quantifier);
+  const others = localsOf(quantifier).filter((local) => local !== locals[0]);
+  const all: Condition[] = [];
+  const add = (written: Term): boolean => {
+    const term = unfolded(written);
+    if (isOperation(term, "and")) return term.args.every(add);
+    const fields: Value[] = [];
+    const { level, free } = factsOf(term);
+    const isUsable =
+      level <= LEVEL.state && !others.some((one) => free.has(one)) && addFields(term, locals[0]!, fields);
+    if (isUsable) all.push({ term, fields });
+    return isUsable;
+  };
+  const isComplete = guard !== null && add(guard);
+  const conditions = all.slice(0, all.findLastIndex(({ fields }) => fields.length > 0) + 1);
+  return { conditions, isComplete: isComplete && conditions.length === all.length };
+}
+
+/** Returns the formula that is false for the members which do not matter. */
+function guardOf({ binder, body }: TermOf<"binder">): Term | null {
+  if (binder !== "\\A") return binder === "map" || binder === "function" ? null : body;
+  const claim = unfolded(body);
+  return isOperation(claim, "=>") || isOperation(claim, "~")
+    ? claim.args[0]!
+    : operation("~", [claim], claim.place);
+}
+
+/** Collects the fields of `member` that a term uses. Returns false if it may use it in another way. */
+function addFields(term: Term, member: Local, fields: Value[]): boolean {
+  if (!factsOf(term).free.has(member)) return true;
+  if (term.kind === "local") return false;
+  if (term.kind === "call" && capturedBy(term.definition).includes(member)) return false;
+  if (isOperation(term, "apply")) {
+    const [base, key] = term.args as [Term, Term];
+    if (base.kind === "local" && base.local === member && key.kind === "value")
+      return fields.push(key.value) > 0;
+  }
+  return childrenOf(term).every((child) => addFields(child, member, fields));
+}

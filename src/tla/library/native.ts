@@ -1,0 +1,52 @@
+/** Operators of standard and community modules that are computed in TypeScript. */
+import type { Result } from "../values/lazy.ts";
+import type { Names } from "../values/names.ts";
+import type { Value } from "../values/value.ts";
+
+/** An operator that is given to a native as an argument. */
+export type Callback = (...args: Result[]) => Result;
+
+/** The services of the running specification that a native may use, as its `this`. */
+export interface Host {
+  readonly names: Names;
+  print(value: Value): void;
+  /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
+  readsOrder(values: readonly Value[]): void;
+}
+
+export interface Native {
+  readonly name: string;
+  /** For each parameter 0, or the arity of the operator that it takes. */
+  readonly arities: readonly number[];
+  readonly run: (this: Host, ...args: never[]) => Result;
+}
+
+/** An operator whose parameters are all values is written as a function alone. */
+export type Entry = ((this: Host, ...args: Result[]) => Result) | Omit<Native, "name">;
+
+export interface LibraryModule {
+  /** Whether it comes with TLA+ itself. */
+  readonly isStandard?: boolean;
+  readonly extended?: readonly string[];
+  readonly operators?: Readonly<Record<string, Entry>>;
+  /**
+   * The operators for which TLC does not get the result of their text, so that a file of the module does not decide them; `*` for
+   * all. A file with the name of a community module may be the user's own, so this lists no more than it must.
+   */
+  readonly overridden?: string;
+  /** Further operators that TLC computes in Java. They replace the text only in a file that has most names of the module. */
+  readonly hastened?: string;
+  /** By the reason: operators that are refused where they are used, each with the arities of its parameters, `Op/020`. */
+  readonly refused?: Readonly<Record<string, string>>;
+}
+
+/** Declares an operator that takes operators. */
+export function taking<const Arities extends readonly number[]>(
+  arities: Arities,
+  run: (
+    this: Host,
+    ...args: { -readonly [At in keyof Arities]: Arities[At] extends 0 ? Result : Callback }
+  ) => Result,
+): Entry {
+  return { arities, run: run as unknown as Native["run"] };
+}

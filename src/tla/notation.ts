@@ -1,0 +1,95 @@
+/**
+ * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
+ * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
+ */
+import type { Dialect, Shown } from "../spec/dialect.ts";
+import { surveyOf } from "./model/survey.ts";
+import type { TlaModel } from "./model/tla-model.ts";
+import { declareCalls } from "./notation-calls.ts";
+import type { Program } from "./program.ts";
+import { same } from "./values/order.ts";
+import { textOf } from "./values/text.ts";
+import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
+
+type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
+
+const FIELD = /^\w*[A-Za-z]\w*$/;
+
+/** Returns how states are printed, and has the actions and properties of the model printed in TLA+. */
+export function declareNotation(tla: TlaModel): Printing {
+  const { program } = tla;
+  const modelValues = [...program.modelValues];
+  const shown = (value: Value): Shown => shownValue(value, modelValues);
+  declareCalls(tla, shown);
+  return {
+    modelValues,
+    ...nodesOf(program),
+    stateOf: (partAt) => {
+      const values = tla.join(partAt);
+      return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));
+    },
+    partOf: (partAt, location) => {
+      const path = tla.pathAt(location);
+      if (path === null) return null;
+      let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]!];
+      for (const key of path.keys) {
+        const inner =
+          value instanceof Mapping
+            ? value.values[keysOf(value).findIndex((one) => same(one, key))]
+            : undefined;
+        if (inner === undefined) break;
+        [what, value] = [what + (isField(key) ? `.${key.text}` : `[${textOf(key)}]`), inner];
+      }
+      return { what, value: shown(value) };
+    },
+    expression: (text) => {
+      const valueIn = tla.stateFunction(program.expression({ file: "the expression", text }));
+      return (state) => shown(valueIn(state));
+    },
+  };
+}
+
+/** Diagrams have a lane for each node. The nodes are the set of model values that is the domain of most variables. */
+function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
+  const [state = []] = surveyOf(program).sample;
+  const domains = state.map((value) =>
+    value instanceof Mapping && value.keys?.every(isModelValue) ? value.keys : null,
+  );
+  const names = domains.map((keys) => keys && textOf(new FiniteSet(keys)));
+  const uses = (name: string): number => names.filter((other) => other === name).length;
+  const [nodes] = names.filter((name) => name !== null).sort((a, b) => uses(b) - uses(a));
+  const keys = nodes === undefined ? [] : domains[names.indexOf(nodes)]!;
+  const sets = [...(keys.length === 0 ? [] : [keys]), ...program.orbits].map((members) => {
+    const name = textOf(new FiniteSet(members));
+    return [
+      name,
+      { name, ordered: !program.orbits.includes(members), members: members.map(({ text }) => text) },
+    ] as const;
+  });
+  return {
+    variables: program.variables.map(({ name, index }) => ({
+      name,
+      owners: nodes !== undefined && names[index] === nodes ? [nodes] : [],
+    })),
+    idSets: [...new Map(sets).values()],
+  };
+}
+
+function shownValue(value: Value, modelValues: readonly string[]): Shown {
+  if (typeof value !== "object") return value;
+  if (value instanceof Atom)
+    return value.isModelValue || !modelValues.includes(value.text)
+      ? value.text
+      : { "#unserializable": textOf(value) };
+  const shown = (inner: Value): Shown => shownValue(inner, modelValues);
+  if (value instanceof FiniteSet) return { "#set": value.members.map(shown) };
+  const { keys } = value;
+  const values = value.values.map(shown);
+  if (keys === null) return values;
+  if (keys.every(isField)) return Object.fromEntries(keys.map(({ text }, at) => [text, values[at]!]));
+  return { "#map": keys.map((key, at) => [shown(key), values[at]!]) };
+}
+
+function isField(key: Value): key is Atom {
+  return isString(key) && FIELD.test(key.text);
+}

@@ -1,0 +1,82 @@
+/** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
+import { Spec } from "../spec/define-spec.ts";
+import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
+import type { Model } from "../spec/model.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
+import { BeyondLimits, TlaError } from "./errors.ts";
+import { declareModel } from "./model/declare.ts";
+import { declareNotation } from "./notation.ts";
+import { fileName, parametersOf, valueText } from "./parameters.ts";
+import { loadProgram, type Program } from "./program.ts";
+import type { SourceText } from "./sources.ts";
+import { completeConstraints } from "./temporal/constraints.ts";
+import { declareProperties } from "./temporal/properties.ts";
+import { hiddenVariables, viewOf } from "./temporal/view.ts";
+import { isDeclared, unusedIn } from "./unused.ts";
+
+export interface TlaSources {
+  /** The root module comes first. */
+  readonly modules: readonly SourceText[];
+  readonly config: SourceText;
+}
+
+/** For tests. */
+export interface TlaOptions {
+  /** False: each variable is one part. */
+  readonly cut?: boolean;
+  /** False: PROPERTY is left out. */
+  readonly properties?: boolean;
+}
+
+export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
+  const { file } = sources.modules[0]!;
+  const parameters = parametersOf(sources.modules, sources.config);
+  const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
+    const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
+    const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
+    try {
+      declare(declared, programOf(sources, constants), sources.config, options);
+    } catch (error) {
+      if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+      if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
+      throw Object.assign(new AssumptionError(error.message), { at: error.at });
+    }
+  };
+  return new Spec(
+    { name: fileName(file).replace(/\.tla$/i, ""), parameters, model },
+    { file, line: 1, column: 1 },
+  );
+}
+
+/** A thread declares its model twice, the second time for the second opinion. */
+let last: { readonly key: string; readonly program: Program } | null = null;
+
+function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
+  const key = JSON.stringify([sources, constants]);
+  if (last?.key === key) return last.program;
+  const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
+  const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
+  if (stray !== undefined)
+    throw new ParameterError(`a value for ${stray} has no effect: no module declares that name`);
+  program.checkAssumptions();
+  last = { key, program };
+  return program;
+}
+
+function declare(
+  model: Model,
+  program: Program,
+  config: SourceText,
+  { cut = true, properties = true }: TlaOptions,
+): void {
+  const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
+  if (properties) declareProperties(tla);
+  completeConstraints(tla);
+  if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
+  model.dialect = {
+    ...declareNotation(tla),
+    checksDeadlock: program.checksDeadlock,
+    view: viewOf(tla),
+    unused: unusedIn(program, config),
+  };
+}

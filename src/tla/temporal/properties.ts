@@ -1,0 +1,102 @@
+/**
+ * Declares the formulas under PROPERTY. As in TLC, the conjuncts that speak of initial states, of all states ([]P) and of all
+ * steps ([][A]_v) are checked during the search, without regard to fairness. The others are decided afterwards.
+ */
+import { placing } from "../../spec/call-site.ts";
+import type { PropertyDefinition } from "../../spec/definitions.ts";
+import { UnsupportedError } from "../../spec/errors.ts";
+import { type Place, TlaError, unsupported } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { fileName } from "../parameters.ts";
+import type { Named } from "../program.ts";
+import { type Assumed, decider } from "./decide.ts";
+import type { Fairness, Formula } from "./formula.ts";
+import { FormulaReader } from "./read-formula.ts";
+import { safetyOf, safetyTest, stepTest, stutteringFirst } from "./safety.ts";
+
+/** The name of a property while it is declared: a model refuses a name that it has. */
+const UNNAMED = "#part";
+
+export function declareProperties(tla: TlaModel): void {
+  const { program, model } = tla;
+  const declaring = new Declaring(tla);
+  for (const property of program.properties) {
+    const count = model.properties.length;
+    try {
+      declaring.declare(property);
+    } catch (error) {
+      if (!(error instanceof TlaError) || error.refusal !== "unsupported") throw error;
+      model.properties.length = count;
+      declaring.refuse(property, error);
+    }
+  }
+  for (const one of program.postconditions) declaring.refuse(one, unsupported(one.place, "POSTCONDITION"));
+}
+
+class Declaring {
+  readonly #tla: TlaModel;
+  readonly #reader: FormulaReader;
+  #assumed: Assumed | null = null;
+
+  constructor(tla: TlaModel) {
+    this.#tla = tla;
+    this.#reader = new FormulaReader(tla);
+  }
+
+  declare(property: Named): void {
+    const { place } = property;
+    const tla = this.#tla;
+    const conjuncts = this.#reader.conjunctsOf(property.term);
+    const others = conjuncts.filter(({ term }) => safetyOf(term) === null);
+    const initial = safetyTest(property.term, "initial");
+    if (initial !== null)
+      this.#add(property, { isInitial: true }, () => tla.invariant(UNNAMED, initial, place));
+    const states = safetyTest(property.term, "states");
+    if (states !== null) this.#add(property, {}, () => tla.invariant(UNNAMED, states, place));
+    const steps = safetyTest(property.term, "steps");
+    if (steps !== null) {
+      const test = stepTest(tla, safetyTest(property.term, "steps", stutteringFirst)!, steps);
+      this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, test));
+    }
+    // A formula whose constant condition is false, or whose set is empty, is listed all the same.
+    if (others.length === 0 && (initial ?? states ?? steps) === null) this.#add(property, {});
+    if (others.length === 0) return;
+    const claims = others.map(({ term, given }) => ({
+      formula: this.#reader.formulaOf(term),
+      place: term.place,
+      message: conjuncts.length === 1 ? "" : conjunctText(term.place, given),
+    }));
+    this.#assumed ??= this.#readAssumed();
+    this.#add(property, { kind: "temporal", decide: decider(this.#assumed, claims) });
+  }
+
+  refuse(property: Named, { message, at }: TlaError): void {
+    this.#add(property, { kind: "temporal", refusal: new UnsupportedError(message, at) });
+  }
+
+  #add(
+    { name, place }: Named,
+    fields: Partial<PropertyDefinition>,
+    declare = (): void => this.#tla.model.invariant(UNNAMED, () => true),
+  ): void {
+    const { properties } = this.#tla.model;
+    const count = properties.length;
+    placing(place, declare);
+    for (let at = count; at < properties.length; at++)
+      properties[at] = { ...properties[at]!, name, ...fields };
+  }
+
+  #readAssumed(): Assumed {
+    const [fairness, others]: [Fairness[], Formula[]] = [[], []];
+    for (const conjunct of this.#tla.program.temporal.flatMap((term) => this.#reader.conjunctsOf(term))) {
+      const fair = this.#reader.fairnessOf(conjunct);
+      if (fair === null) others.push(this.#reader.formulaOf(conjunct.term));
+      else fairness.push(fair);
+    }
+    return { fairness, others };
+  }
+}
+
+function conjunctText({ file, line, column }: Place, given: readonly string[]): string {
+  return `The run violates the conjunct at ${fileName(file)}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
+}

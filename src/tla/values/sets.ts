@@ -1,0 +1,206 @@
+/** The operators on sets. A result stays lazy where an operand may be too large to list. */
+import { noteOrderRead } from "../../spec/order-reads.ts";
+import { BeyondLimits } from "../errors.ts";
+import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
+import { compare, isUntyped, search, setOf } from "./order.ts";
+import { Atom, FiniteSet, type Value } from "./value.ts";
+
+/** A larger set would fill the memory of a thread. */
+const LISTED_MAX = 10_000_000;
+
+let listedMax = LISTED_MAX;
+
+/** Runs something that is given up rather than list a larger set. */
+export function listingAtMost<T>(count: number, run: () => T): T {
+  listedMax = count;
+  try {
+    return run();
+  } finally {
+    listedMax = LISTED_MAX;
+  }
+}
+
+export function expectListable(count: number): void {
+  if (count > listedMax)
+    throw new BeyondLimits(
+      `going through a set of ${count} members is not supported; the most is ${LISTED_MAX}`,
+    );
+}
+
+/** A set that is given by a test for membership and, unless it is infinite, by a way to list it. */
+export class DescribedSet extends LazySet {
+  declare readonly test: (member: Result) => boolean;
+  /** The name of the set, if it cannot be listed. */
+  declare readonly listing: (() => FiniteSet) | string;
+
+  constructor(test: (member: Result) => boolean, listing: (() => FiniteSet) | string) {
+    super();
+    this.test = test;
+    this.listing = listing;
+  }
+
+  has(member: Result): boolean {
+    return this.test(member);
+  }
+
+  get isListable(): boolean {
+    return typeof this.listing !== "string";
+  }
+
+  protected list(): FiniteSet {
+    if (typeof this.listing !== "string") return this.listing();
+    throw new BeyondLimits(`going through ${this.listing} is not supported; use a finite set here`);
+  }
+}
+
+export class Interval extends LazySet {
+  declare readonly low: number;
+  declare readonly high: number;
+
+  constructor(low: number, high: number) {
+    super();
+    this.low = low;
+    this.high = high;
+  }
+
+  has(member: Result): boolean {
+    if (typeof member === "number") return this.low <= member && member <= this.high;
+    return this.low <= this.high && noMember("an integer", member);
+  }
+
+  get isListable(): boolean {
+    return true;
+  }
+
+  override get size(): number {
+    return Math.max(0, this.high - this.low + 1);
+  }
+
+  protected list(): FiniteSet {
+    expectListable(this.size);
+    const all: Value[] = [];
+    for (let member = this.low; member <= this.high; member++) all.push(member);
+    return new FiniteSet(all);
+  }
+}
+
+/** Answers for a value of another kind than the members of a set: only a model value is certainly none of them. */
+export function noMember(kind: string, found: Result): false {
+  return isUntyped(found) ? false : expected(kind, found);
+}
+
+export function asSet(set: Result): FiniteSet | LazySet {
+  return isSet(set) ? set : expected("a set", set);
+}
+
+export function members(set: Result): readonly Value[] {
+  if (set instanceof FiniteSet) return set.members;
+  return set instanceof LazySet ? set.force().members : expected("a set", set);
+}
+
+export function isIn(member: Result, set: Result): boolean {
+  if (set instanceof FiniteSet) return isAmong(member, set.members);
+  return set instanceof LazySet ? set.has(member) : expected("a set", set);
+}
+
+/** Up to this length a list of strings or model values is gone through by identity. */
+const SCANNED_MAX = 16;
+
+function isAmong(member: Result, sorted: readonly Value[]): boolean {
+  const { length } = sorted;
+  if (!(member instanceof Atom) || length === 0 || length > SCANNED_MAX)
+    return search(sorted, force(member)) >= 0;
+  for (let at = 0; at < length; at++) if (sorted[at] === member) return true;
+  // The search finds nothing either, but fails if the member cannot be compared with the others.
+  return !member.isLike(sorted[length - 1]) && search(sorted, member) >= 0;
+}
+
+export function sizeOf(set: Result): number {
+  return set instanceof LazySet ? set.size : members(set).length;
+}
+
+export function isListable(set: Result): boolean {
+  return !(set instanceof LazySet) || set.isListable;
+}
+
+/** Intervals up to this size are listed at once. */
+const SMALL = 1024;
+
+function isSmall(set: Result): boolean {
+  return set instanceof FiniteSet || (set instanceof Interval && set.size <= SMALL);
+}
+
+export function isSubset(some: Result, all: Result): boolean {
+  if (some instanceof Interval && all instanceof Interval)
+    return some.size === 0 || (all.has(some.low) && all.has(some.high));
+  if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
+  // An invariant about types asks again and again about the same members, as a set changes by few.
+  if (all.readsOrder) noteOrderRead();
+  for (const member of members(some)) {
+    if (typeof member !== "object" || member instanceof Atom) {
+      if (!all.has(member)) return false;
+    } else if (member.within !== all) {
+      if (!noting(all, () => all.has(member))) return false;
+      if (all.isLasting) member.within = all;
+    }
+  }
+  return true;
+}
+
+export function union(a: Result, b: Result): Result {
+  if (isSmall(a) && isSmall(b)) return merged(members(a), members(b));
+  return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b]);
+}
+
+function changed(set: Result, some: Result, areAdded: boolean): Result | null {
+  return set instanceof LazySet && some instanceof FiniteSet ? set.changed(some, areAdded) : null;
+}
+
+function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
+  if (b.length === 1) {
+    const at = search(a, b[0]!);
+    return new FiniteSet(at >= 0 ? a : a.toSpliced(~at, 0, b[0]!));
+  }
+  const all: Value[] = [];
+  let atA = 0;
+  let atB = 0;
+  while (atA < a.length && atB < b.length) {
+    const order = compare(a[atA]!, b[atB]!);
+    all.push(order <= 0 ? a[atA++]! : b[atB]!);
+    if (order >= 0) atB++;
+  }
+  while (atA < a.length) all.push(a[atA++]!);
+  while (atB < b.length) all.push(b[atB++]!);
+  return new FiniteSet(all);
+}
+
+export function unionOf(sets: readonly Result[]): Result {
+  const list = (): FiniteSet => {
+    const all: Value[] = [];
+    for (const set of sets) for (const member of members(set)) all.push(member);
+    return setOf(all);
+  };
+  if (sets.every(isSmall)) return list();
+  return new DescribedSet(
+    (member) => sets.some((set) => isIn(member, set)),
+    sets.map(asSet).every(isListable) ? list : "a union with an infinite set",
+  );
+}
+
+export function intersection(a: Result, b: Result): Result {
+  const [listed, asked] = isSmall(a) || (!isSmall(b) && isListable(a)) ? [a, asSet(b)] : [b, asSet(a)];
+  return filter(listed, (member) => isIn(member, asked));
+}
+
+export function difference(a: Result, b: Result): Result {
+  const gone = a instanceof LazySet && a.isView && b instanceof LazySet && b.isView ? b.force() : asSet(b);
+  return changed(a, gone, false) ?? filter(a, (member) => !isIn(member, b));
+}
+
+export function filter(set: Result, test: (member: Value) => boolean): Result {
+  if (isSmall(set) || (set instanceof LazySet && set.isView)) return new FiniteSet(members(set).filter(test));
+  return new DescribedSet(
+    (member) => isIn(member, set) && test(force(member)),
+    isListable(asSet(set)) ? () => new FiniteSet(members(set).filter(test)) : "a subset of an infinite set",
+  );
+}
