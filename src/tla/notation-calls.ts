@@ -62,7 +62,8 @@ function callOf(
     });
     const isOpen = given.some(({ value }) => value === null);
     const chosen = locals.flatMap((local, n) =>
-      inner.includes(local) || (isOpen && !given.some(({ name }) => name === local.name))
+      inner.includes(local) ||
+      (isOpen && !given.some(({ name, value }) => value !== null && name === local.name))
         ? [{ name: local.name, value: row[n]! }]
         : [],
     );

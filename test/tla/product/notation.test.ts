@@ -30,6 +30,11 @@ test("a step has the arguments of its operator, and the place of its disjunct", 
   ]);
 });
 
+test("an argument that is not constant does not hide the bound name", () => {
+  const stepper = new Stepper(model("0", "\\E i \\in {2} : Go(i + x, 1)"));
+  expect(stepper.expand(stepper.initialStates()[0]!).successors[0]!.text).toBe("Go(_, 1, i = 2)");
+});
+
 test.each([
   '<<a, "a", "q\\"", -1, TRUE, {}, <<>>>>',
   "[f |-> {<<1>>, <<2>>}]",
