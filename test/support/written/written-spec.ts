@@ -258,7 +258,8 @@ class Writer {
         lines.push(
           `m.fair("${dice.one(["weak", "strong"])}", "${name}", { per: "${dice.one(["instance", "instance", "action"])}" });`,
         );
-    for (const kind of dice.some(TEMPORAL_KINDS)) {
+    // Only specs in TLA+ have formulas of any form.
+    for (const kind of dice.some(TEMPORAL_KINDS.filter((one) => one !== "temporal"))) {
       const { ranges, given, scope } = this.#spoken();
       const said = (): string => `(s, ${given}) => ${this.#tests(scope, 2)}`;
       lines.push(`m.${kind}("${kind}", ${ranges}, ${kind === "leadsTo" ? `${said()}, ` : ""}${said()});`);
