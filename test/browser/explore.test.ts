@@ -14,7 +14,7 @@ const DIE_HARD = "specs/classic/die-hard.ts";
 const scratch = new Scratch();
 let browser: Browser;
 let dieHard: Running;
-let pages: Page[] = [];
+const pages: Page[] = [];
 let said: string[] = [];
 
 beforeAll(async () => {
@@ -22,11 +22,12 @@ beforeAll(async () => {
   dieHard = await explore([DIE_HARD]);
 });
 
+/** An open page keeps asking its server, and complains on the console when the server has ended. */
+const closePages = () => Promise.all(pages.splice(0).map((page) => page.context().close()));
+
 afterEach(async () => {
-  await Promise.all(pages.map((page) => page.context().close()));
-  pages = [];
-  expect(said).toEqual([]);
-  said = [];
+  await closePages();
+  expect(said.splice(0)).toEqual([]);
 });
 
 afterAll(async () => {
@@ -166,6 +167,7 @@ describe("a violation", () => {
     await atStep(page, 2);
     await page.getByText("VotePersistence(n1) is violated here.").waitFor();
     expect(await page.locator(".row.fault").innerText()).toContain("Restart(n1)");
+    await closePages();
     expect(await running.end()).toBe(0);
   });
 });
@@ -183,6 +185,7 @@ describe("a path to give away", () => {
 
     const running = await explore([DIE_HARD, "--at", link.split("#")[1]!]);
     await atStep(await open(running.link), 2);
+    await closePages();
     await running.end();
   });
 
@@ -233,6 +236,7 @@ describe("what happens meanwhile", () => {
     await atStep(page, 2);
     await page.getByText("This is a deadlock.").waitFor();
     expect(await page.getByRole("button", { name: "Load it again" }).count()).toBe(0);
+    await closePages();
     await running.end();
   });
 
@@ -241,6 +245,7 @@ describe("what happens meanwhile", () => {
     const page = await open(running.url);
     await running.end();
     await page.getByText("dscheck explore no longer answers").waitFor();
+    await closePages();
     // The browser itself says which requests failed.
     said = said.filter((text) => !text.includes("ERR_CONNECTION_REFUSED"));
   });
