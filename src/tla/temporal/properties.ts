@@ -12,7 +12,8 @@ import type { Named } from "../program.ts";
 import { type Assumed, decider } from "./decide.ts";
 import type { Fairness, Formula } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
-import { safetyOf, safetyTest, stepTest, stutteringFirst } from "./safety.ts";
+import { safetyOf, safetyTest, stepTest } from "./safety.ts";
+import { unchangedFirst } from "./unchanged-first.ts";
 
 /** The name of a property while it is declared: a model refuses a name that it has. */
 const UNNAMED = "#part";
@@ -55,7 +56,7 @@ class Declaring {
     if (states !== null) this.#add(property, {}, () => tla.invariant(UNNAMED, states, place));
     const steps = safetyTest(property.term, "steps");
     if (steps !== null) {
-      const test = stepTest(tla, safetyTest(property.term, "steps", stutteringFirst)!, steps);
+      const test = stepTest(tla, safetyTest(property.term, "steps", unchangedFirst)!, steps);
       this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, test));
     }
     // A formula whose constant condition is false, or whose set is empty, is listed all the same.

@@ -5,7 +5,7 @@ import { NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { childrenOf, isOperation, literal, operation, type Term } from "../terms/term.ts";
+import { isOperation, literal, type Term } from "../terms/term.ts";
 
 export type SafetyKind = "initial" | "states" | "steps";
 
@@ -39,12 +39,6 @@ export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term)
   const tests = branches.map((one) => safetyTest(one, kind, rewrite));
   if (levelOf(condition!) !== LEVEL.constant || tests.every((test) => test === null)) return null;
   return { ...term, args: [condition!, ...tests.map((test) => test ?? literal(true, term.place))] };
-}
-
-/** Returns [A]_v so that A is evaluated only where v changes: most steps of a refinement leave v as it is. */
-export function stutteringFirst(step: Term): Term {
-  const [action, subscript] = childrenOf(step);
-  return operation("or", [operation("UNCHANGED", [subscript!], step.place), action!], step.place);
 }
 
 /**

@@ -1,0 +1,70 @@
+/**
+ * Rewrites the test of a step so that it reads less. The search knows which variables a step changes, so UNCHANGED of a variable is
+ * the cheapest test there is. Asked first, it rules out most disjuncts of a refined action before their guards read anything.
+ */
+import { opened } from "../model/split.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { childrenOf, isOperation, operation, type Term } from "../terms/term.ts";
+
+/** So many subterms of one formula are rewritten. Expanded, its definitions may have exponentially many. */
+const VISITS_MAX = 1000;
+
+/** Returns a formula that is equivalent to `[A]_v`. One with an Assert stays as it is: TLC reports each that it meets. */
+export function unchangedFirst(step: Term): Term {
+  if (termsIn(step).some((one) => one.kind === "native" && one.native.name === "Assert")) return step;
+  let visits = 0;
+  const rewritten = (term: Term): Term => {
+    if (++visits > VISITS_MAX || levelOf(term) < LEVEL.action) return term;
+    if (term.kind === "let" || (term.kind === "binder" && term.binder === "\\E"))
+      return { ...term, body: rewritten(term.body) };
+    const inner = opened(term);
+    if (inner !== null) return rewritten(inner);
+    if (isOperation(term, "or") || isOperation(term, "if"))
+      return { ...term, args: term.args.map(rewritten) };
+    if (!isOperation(term, "and") && !isOperation(term, "UNCHANGED")) return term;
+    const conjuncts = conjunctsOf(term);
+    const others = conjuncts
+      .filter((one) => !keepsVariable(one))
+      .map((one) => (isOperation(one, "UNCHANGED") ? byVariables(one) : rewritten(one)));
+    return operation("and", [...conjuncts.filter(keepsVariable), ...others], term.place);
+  };
+  const [action, subscript] = childrenOf(step);
+  return rewritten(operation("or", [unchanged(subscript!), action!], step.place));
+}
+
+function unchanged(term: Term): Term {
+  return operation("UNCHANGED", [term], term.place);
+}
+
+/** UNCHANGED of a tuple is a conjunct for each item. */
+function conjunctsOf(term: Term): Term[] {
+  if (isOperation(term, "and")) return term.args.flatMap(conjunctsOf);
+  const kept = isOperation(term, "UNCHANGED") ? unfolded(term.args[0]!) : null;
+  return kept !== null && isOperation(kept, "tuple") && kept.args.length > 0
+    ? kept.args.map(unchanged).flatMap(conjunctsOf)
+    : [term];
+}
+
+function keepsVariable(term: Term): boolean {
+  return isOperation(term, "UNCHANGED") && unfolded(term.args[0]!).kind === "variable";
+}
+
+/** An expression keeps its value if its variables keep theirs. */
+function byVariables(kept: Term): Term {
+  const uses = new Map(
+    termsIn(kept).flatMap((one) => (one.kind === "variable" ? [[one.variable, one]] : [])),
+  );
+  return operation("or", [unchanged(operation("tuple", [...uses.values()], kept.place)), kept], kept.place);
+}
+
+/** Returns a term and all within it, also within the definitions and names that it uses. */
+function termsIn(whole: Term): Term[] {
+  const terms = new Set([whole]);
+  for (const term of terms) {
+    for (const child of childrenOf(term)) terms.add(child);
+    if (term.kind === "call") terms.add(term.definition.body);
+    if (term.kind === "local" && term.local.meaning !== null) terms.add(term.local.meaning);
+  }
+  return [...terms];
+}
