@@ -39,6 +39,8 @@ const PROPERTIES_PER_ASKED = 4;
 const HASHED_WIDTH_MAX = 20_000;
 const LEVELS_PER_HASHED = 6;
 
+const RENAMINGS_COUNTED = 6;
+
 const VALUE_BYTES_MAX = 2 ** 20;
 
 /** Steps that are made from each chosen state. */
@@ -128,7 +130,7 @@ export class SecondOpinion {
     const calls = CALLS + distinct / STATES_PER_CALL;
     const chosenMax = CHOSEN + distinct / STORED_PER_CHOSEN;
     const share = shareOf(widths, Math.min(chosenMax, calls / (STEPS_MAX * this.#callsPerState)));
-    if (this.#isComplete && distinct <= CALLS / this.#callsPerState) {
+    if (this.#isComplete && distinct <= this.#wholeMax && this.#renamedCount() <= this.#wholeMax) {
       const whole = this.#searchWhole(distinct);
       if (whole !== "given up") return whole;
     }
@@ -164,6 +166,26 @@ export class SecondOpinion {
   get #callsPerState(): number {
     const asked = this.#engine.checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
     return this.#stepper.instances.length + asked / PROPERTIES_PER_ASKED;
+  }
+
+  /** Number of states up to which all are searched. */
+  get #wholeMax(): number {
+    return CALLS / this.#callsPerState;
+  }
+
+  /** Returns a lower bound on the number of states under all names, so that a search of too many is not begun. */
+  #renamedCount(): number {
+    const { parts, space, model } = this.#engine;
+    const ids = new Int32Array(model.locationCount);
+    const seen = new Set<string>();
+    const countMax = this.#wholeMax;
+    for (let state = 0; state < space.table.roots.idCount && seen.size <= countMax; state++) {
+      if (!space.table.has(state)) continue;
+      space.table.load(state, ids);
+      for (let rank = 0; rank < Math.min(parts.names.order, RENAMINGS_COUNTED); rank++)
+        seen.add(space.canonicalizer.permute(ids, parts.names.permutationOf(rank)).join());
+    }
+    return seen.size;
   }
 
   readonly #isAsked = ({ name }: PropertyDefinition): boolean =>
@@ -286,7 +308,7 @@ export class SecondOpinion {
     const seen = new Set(left.map((ids) => ids.join()));
     const stored = new Set(left.map((ids) => this.#find(ids)));
     for (const ids of left) {
-      if (seen.size > CALLS / this.#callsPerState) {
+      if (seen.size > this.#wholeMax) {
         this.#asksAll = false;
         return "given up";
       }
