@@ -8,7 +8,7 @@ import { specConsole } from "./spec-console.ts";
 /** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   tellCalls(calls, thread);
-  watchCalls({ begins: (kind, name) => callBegins(inWords(kind, name)), ends: callEnds });
+  watchCalls({ begins: (kind, name) => callBegins(knownWords(kind, name)), ends: callEnds });
   refuseMisuse();
   // What a spec prints must not get between the lines of a report.
   globalThis.console = specConsole();
@@ -21,6 +21,17 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
   process.once("exit", () => {
     process.exit = exit;
   });
+}
+
+const wordsByKind = new Map<FunctionKind, Map<string, string>>();
+
+/** Returns the same string each time, because a new one would be hashed anew for each call. */
+function knownWords(kind: FunctionKind, name: string): string {
+  const known = wordsByKind.get(kind)?.get(name);
+  if (known !== undefined) return known;
+  const words = inWords(kind, name);
+  wordsByKind.set(kind, (wordsByKind.get(kind) ?? new Map<string, string>()).set(name, words));
+  return words;
 }
 
 function inWords(kind: FunctionKind, name: string): string {
