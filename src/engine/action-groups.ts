@@ -117,14 +117,24 @@ export class ActionGroups {
     return [{ name: "action reads", at: this.#readsAt, length }];
   }
 
-  /** Serial: has all workers form groups anew if instances were seen to read more than their groups know; whether they will. */
-  publish(): boolean {
+  /** Serial: has all workers form groups anew, from all that instances were seen to read. */
+  publish(): void {
     const { control, tables } = this.#memory;
-    if (control[CONTROL.groupsGrew] === 0) return false;
     control[CONTROL.groupsGrew] = 0;
     control[CONTROL.groupVersion]!++;
     tables.copyWithin(this.#publishedAt, this.#readsAt, this.#publishedAt);
-    return true;
+  }
+
+  /** Returns for each earlier group the present one with the same instances and the same key, or null. */
+  sameAs(earlier: readonly ActionGroup[]): (ActionGroup | null)[] {
+    const byFirst = new Map(this.all.map((group) => [group.instances[0], group]));
+    return earlier.map(({ instances, key, views }) => {
+      const group = byFirst.get(instances[0]);
+      if (group === undefined) return null;
+      return areSame(group.instances, instances) && areSame(group.key, key) && areSame(group.views, views)
+        ? group
+        : null;
+    });
   }
 
   /** After a barrier, from the notes that were published there. */
@@ -175,10 +185,7 @@ export class ActionGroups {
       });
       const wholeWords = new Set([...missing.keys()].filter((word) => missing.get(word) === 0));
       const before = old[ordinal];
-      const same =
-        before !== undefined &&
-        before.key.length === key.length &&
-        before.key.every((at, n) => at === key[n] && before.views[n] === views[n]);
+      const same = before !== undefined && areSame(before.key, key) && areSame(before.views, views);
       const link = instances[0]!.location;
       return {
         ordinal,
@@ -368,6 +375,11 @@ export class ActionGroups {
     }
     return views;
   }
+}
+
+function areSame<T>(some: ArrayLike<T>, others: ArrayLike<T>): boolean {
+  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
+  return some.length === others.length;
 }
 
 /** See ActionGroups.#noteWords. */

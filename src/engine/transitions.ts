@@ -8,7 +8,7 @@
  *   under the ids of those parts. The search makes one look-up per group and state.
  *
  * Which instances form a group, and what its key holds, is decided in action-groups.ts. When an instance turns out to read
- * more than the key has, groups are formed anew at a barrier and entries are forgotten. An entry made before is still right
+ * more than the key has, groups are formed anew at a barrier, and those that change lose their entries. An entry made before is still right
  * (its runs read no more than its key holds); a run that reads more is used once and not remembered until then.
  *
  * A key of whole parts gives the fastest effects: words to replace. Where it has only the fields that are read, an effect on
@@ -351,25 +351,40 @@ export class Transitions {
       return;
     }
     this.#header[HEADER.isCrowded] = 0;
-    if (this.#header[HEADER.entries]! <= slots * 0.4) return;
-    const kept = effectIndex.slice(0, slots);
-    effectIndex.fill(0, 0, slots * 4);
-    this.#header[HEADER.slots] = slots * 4;
-    const mask = slots * 4 - 1;
-    for (const entry of kept) {
-      if (entry === 0) continue;
-      const group = this.groups.all[effects[entry + ENTRY.group]!]!;
+    if (this.#header[HEADER.entries]! > slots * 0.4) this.#reindex(slots * 4, this.groups.all);
+  }
+
+  /** Serial: forms groups anew if that is due. A group that stays the same keeps its entries. */
+  regroup(): void {
+    if (this.#memory.control[CONTROL.groupsGrew] === 0) return;
+    this.refresh();
+    const before = this.groups.all;
+    this.groups.publish();
+    this.refresh();
+    this.#reindex(this.#header[HEADER.slots]!, this.groups.sameAs(before));
+  }
+
+  /** Makes the index anew. `groups`: by the ordinal that an entry has, its group from now on; null to forget it. */
+  #reindex(slots: number, groups: readonly (ActionGroup | null)[]): void {
+    const { effectIndex, effects } = this.#memory;
+    const kept = effectIndex.slice(0, this.#header[HEADER.slots]!);
+    effectIndex.fill(0, 0, slots);
+    const mask = slots - 1;
+    let count = 0;
+    for (let slot = 0; slot < kept.length; slot++) {
+      const entry = kept[slot]!;
+      const group = entry === 0 ? null : groups[effects[entry + ENTRY.group]!]!;
+      if (group === null) continue;
+      effects[entry + ENTRY.group] = group.ordinal;
       let hash = group.ordinal + 1;
       for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY.key + n]!);
       let at = finish(hash) & mask;
       while (effectIndex[at] !== 0) at = (at + 1) & mask;
       effectIndex[at] = entry;
+      count++;
     }
-  }
-
-  /** Serial: forms groups anew if that is due. Entries are forgotten then. */
-  regroup(): void {
-    if (this.groups.publish()) this.reset(this.#header[HEADER.slots]!);
+    this.#header[HEADER.slots] = slots;
+    this.#header[HEADER.entries] = count;
   }
 
   /** The entry under construction depends on what its key does not hold. That has been noted: keys will, after a barrier. */
