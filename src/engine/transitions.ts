@@ -652,20 +652,29 @@ export class Transitions {
         : isReversed
           ? parts.messageReversed(network, message)
           : parts.message(network, message);
-    const { boundsHit: bounds, ...run } = runAction(
-      instance,
-      received,
-      observed,
-      recorder,
-      (outcome, source) => this.#compile(instance, outcome, source, ids),
+    const run = runAction(instance, received, observed, recorder, (outcome, source) =>
+      this.#compile(instance, outcome, source, ids),
     );
     let boundsHit = 0;
-    for (const bound of bounds) boundsHit |= this.boundBit(bound.name);
+    for (const bound of run.boundsHit) boundsHit |= this.boundBit(bound.name);
     // The result of several events may depend on their order, and on the variable's value before them.
     if (run.readsOrder)
       for (const { steps } of run.outcomes)
         for (const location of this.recordedOften(steps)) recorder.note(0, location, null);
-    return { ...run, boundsHit, reads: recorder.reads };
+    // Spreading `run` would take a tenth of the time of the whole call.
+    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = run;
+    const { reads } = recorder;
+    return {
+      outcomes,
+      boundsHit,
+      bounded,
+      isRangeBounded,
+      error,
+      argument,
+      reads,
+      readsOrder,
+      missesMessage,
+    };
   }
 
   /** Where an outcome records several different events. */

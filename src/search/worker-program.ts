@@ -775,7 +775,7 @@ export class WorkerProgram {
     else {
       control[CONTROL.depth] = depth + 1;
       this.#endIfSlow(depth + 1);
-      this.#tellGrowth();
+      this.#tellGrowth(depth + 1);
     }
   }
 
@@ -790,9 +790,12 @@ export class WorkerProgram {
     if (plans !== null) throw new SplitWanted(plans);
   }
 
-  #tellGrowth(): void {
+  #tellGrowth(depth: number): void {
     const now = performance.now();
     if (now < this.#growthAt) return;
+    const { levels } = this.#memory;
+    // Levels cannot get narrower for ever, so an endless search comes past this.
+    if (levels[2 * depth + 1]! < levels[2 * depth - 1]!) return this.#tell.growing("");
     this.#growthAt = 2 * now;
     this.#tell.growing(this.#growing(false));
   }
