@@ -61,8 +61,8 @@ export default defineSpec({
     m.action("Accept", { b: ballots, q: quorums, v: values }, (s, { b, q, v }) => {
       if (s.get(sentP2a).has(b) || !q.every((a) => s.get(sentP1b, a).has(b))) return;
       const votes = q.map((a) => s.get(sentP1b, a).get(b) ?? null).filter((vote) => vote !== null);
-      const latest = votes.reduce((most, vote) => Math.max(most, vote.ballot), 0);
-      if (!votes.every((vote) => vote.ballot < latest || vote.value === v)) return;
+      const isOlder = (vote: Vote): boolean => votes.some((other) => other.ballot > vote.ballot);
+      if (!votes.every((vote) => vote.value === v || isOlder(vote))) return;
       return s.update(sentP2a, (sent) => sent.set(b, v));
     });
 
