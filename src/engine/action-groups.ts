@@ -7,7 +7,7 @@
  *
  * The key of a group is everything that its instances have ever read. Where parts are so many that they are often new together,
  * though what is read of them is not, it has the fields that are read. Where even those are often new together, each
- * instance is looked up alone.
+ * instance is looked up alone. Where whole parts are read, only those instances then stay together that read the same ones.
  */
 import type { Model } from "../spec/model.ts";
 import type { PartKind } from "../spec/part-kind.ts";
@@ -42,8 +42,11 @@ const WHOLE = 31;
  */
 const PLACES = 4;
 
-/** How finely instances are keyed: with others by whole parts, with others by fields, or each alone by fields. */
-const KEYED = { byParts: 0, byFields: 1, alone: 2 } as const;
+/**
+ * How finely instances are keyed: with others by whole parts, with others by fields, each alone by fields, or with those
+ * that read the same parts.
+ */
+const KEYED = { byParts: 0, byFields: 1, alone: 2, byReads: 3 } as const;
 
 export interface ActionGroup {
   readonly ordinal: number;
@@ -141,12 +144,13 @@ export class ActionGroups {
   form(layout: Layout): void {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
-      const isAlone = this.#keyingOf(instance, this.#publishedAt) === KEYED.alone;
-      const key = !isAlone
-        ? this.#nodesReadBy(instance)
-        : this.#model.dialect === null
+      const keying = this.#keyingOf(instance, this.#publishedAt);
+      const key =
+        keying === KEYED.alone
           ? `alone ${instance.ordinal}`
-          : `reads ${this.#readsOf(instance)}`;
+          : keying === KEYED.byReads
+            ? `reads ${this.#readsOf(instance)}`
+            : this.#nodesReadBy(instance);
       const members = byNodes.get(key);
       if (members === undefined) byNodes.set(key, [instance]);
       else members.push(instance);
@@ -319,18 +323,13 @@ export class ActionGroups {
     const { tables, control } = this.#memory;
     const keying = Math.max(...instances.map((instance) => this.#keyingOf(instance, this.#publishedAt)));
     const isDivisible = link < 0 && instances.length > 1 && missed > MISS_RATE_TOGETHER_MAX;
-    if (keying === KEYED.alone || (keying === KEYED.byFields && !isDivisible)) return false;
-    // A model of TLA+ has no fields. Its instances stay together only if they read the same parts.
-    const isPlain = this.#model.dialect !== null;
-    if (
-      isPlain
-        ? instances.length === 1
-        : key.every((at) => this.#fieldsReadBy(instances, at, this.#readsAt) < 0)
-    )
+    if (keying >= KEYED.alone || (keying === KEYED.byFields && !isDivisible)) return false;
+    const hasFields = key.some((at) => this.#fieldsReadBy(instances, at, this.#readsAt) >= 0);
+    if (!hasFields && (link >= 0 || instances.every((one) => this.#readsOf(one).length >= key.length)))
       return false;
     // Every worker writes the same word here, and reads the copy that is made at the barrier.
     for (const { ordinal } of instances)
-      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = isPlain ? KEYED.alone : keying + 1;
+      tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = hasFields ? keying + 1 : KEYED.byReads;
     control[CONTROL.groupsGrew] = 1;
     return true;
   }
