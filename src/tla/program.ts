@@ -4,7 +4,8 @@ import { Compiler, NO_STATE } from "./compile/compiler.ts";
 import { Frame } from "./compile/frame.ts";
 import { TlaError, unsupported } from "./errors.ts";
 import type { Host } from "./library/native.ts";
-import { type SourceText, textsInOrder } from "./sources.ts";
+import type { SourceText } from "./sources.ts";
+import { textsInOrder } from "./string-order.ts";
 import {
   type Config,
   type ConfigConstant,

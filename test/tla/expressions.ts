@@ -64,7 +64,7 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<FoldSet(++, 0, {1, 2, 3}), FoldSet(Cons, <<>>, {3, 1, 2}), ReduceSet(Cons, 1..3, <<>>), FoldFunction(Cons, <<>>, <<5, 6>>)>>
     <<FoldSeq(Cons, <<>>, <<5, 6>>), FoldFunctionOnSet(Cons, <<>>, <<5, 6, 7>>, {1, 3}), MapThenFoldSet(Cons, <<>>, Odd, Max, 1..2)>>
     <<FoldLeft(++, 0, <<1, 2>>), FoldRight(Cons, <<1, 2>>, <<>>), FoldLeftDomain(++, 0, <<5, 6>>), FoldRightDomain(Cons, <<5, 6>>, <<>>)>>
-    <<FoldBag(++, 0, 5 :> 2 @@ 6 :> 1), SumBag(5 :> 2), ProductBag(5 :> 2), BagAdd(5 :> 1, 5), BagRemove(5 :> 1, 5), BagRemoveAll(<<2, 2>>, 1)>>
+    <<FoldBag(++, 0, 5 :> 2), SumBag(5 :> 2), ProductBag(5 :> 2), BagAdd(5 :> 1, 5), BagRemove(5 :> 1, 5), BagRemoveAll(<<2, 2>>, 1)>>
     <<SumSet(1..3), ProductSet(1..4), MapThenSumSet(Unused, 1..3), FlattenSet({{1}, {2}}), SymDiff(1..2, 2..3), Quantify(1..5, Odd)>>
     <<kSubset(2, 1..3), kSubset(4, 1..3), Max({1, 3}), Min({1, 3}), Choices({{1, 2}, {2}}), ChooseUnique(1..2, Odd)>>
     <<Restrict(<<5, 6>>, {2}), RestrictDomain(<<6, 5>>, Odd), RestrictValues(<<6, 5>>, Odd), IsRestriction(<<5>>, <<5, 6>>), Range(<<5, 5>>)>>

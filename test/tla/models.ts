@@ -199,9 +199,6 @@ Alike == Permutations(Node)`,
   "a record of infinite sets": counters(
     raw`T == [a |-> Nat, b |-> Seq(Nat)] Next == Up /\ y' = y /\ x \in T.a /\ <<x>> \in T.b`,
   ),
-  "computed strings that count up": counters(
-    raw`Next == Up /\ y' \in 1..Len(CHOOSE w \in {"n" \o ToString(k) : k \in 9..10} : TRUE)`,
-  ),
   "names in the standard modules come before strings": counters(
     raw`At(q) == CHOOSE k \in DOMAIN q : q[k] = CHOOSE w \in {q[z] : z \in DOMAIN q} : TRUE
 Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", "d", "out">>)`,

@@ -1,12 +1,13 @@
 /**
  * Where TLA2TOOLS is the path of TLC's jar, the recorded results are compared with TLC's again; `-u` records them anew. The
- * expressions need the community modules too: COMMUNITY_MODULES is their class path. ONLY_NEW=1 skips recorded models.
+ * expressions need the community modules too: COMMUNITY_MODULES is their class path. ONLY_NEW=1 skips recorded models and corners.
  */
 
 import { spawnSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
+import { CORNERS, moduleOfCorner } from "./corners.ts";
 import { CONSTANTS, EXPRESSIONS, moduleOf } from "./expressions.ts";
 import { filesOf, MODELS } from "./models.ts";
 import { recorded } from "./support.ts";
@@ -72,6 +73,18 @@ describe.runIf(TLA2TOOLS !== undefined)(
         return texts.map((text, at) => [text, printed[at]![1]!.replace(/\s+/g, " ")]);
       });
       await expectRecorded("expressions", values);
+    });
+
+    test.runIf(COMMUNITY_MODULES !== undefined)("corners", async () => {
+      const before = process.env.ONLY_NEW === undefined ? {} : recorded("corners");
+      const values = Object.entries(CORNERS).map(([name, one]) => {
+        if (name in before) return [name, before[name]];
+        const { stdout } = java({ "M.tla": moduleOfCorner(one), "M.cfg": one.config ?? "" }, ...TLC);
+        const printed = /^"<"\n(.*?)\n">"$/ms.exec(stdout);
+        expect(printed, stdout).not.toBeNull();
+        return [name, printed![1]!.replace(/\s+/g, " ")];
+      });
+      await expectRecorded("corners", values);
     });
 
     test("texts", async () => {

@@ -2,7 +2,10 @@
  * Writes the JavaScript that computes a term. In it `s` is the state (a Frame). A bound name holds a value, a `let` a
  * Thunk, and a parameter either; an operator is a function that takes the state first.
  */
+
 import { unsupported } from "../errors.ts";
+import { commutes } from "../library/any-order.ts";
+import { asMessage } from "../library/to-string.ts";
 import {
   appliesItself,
   armsOf,
@@ -223,10 +226,8 @@ export class ExpressionWriter {
       }
       case "call":
         return this.#call(term);
-      case "native": {
-        const args = term.args.map((arg) => (arg.kind === "lambda" ? this.#code(arg) : this.result(arg)));
-        return `${unit.refer(term.native.run)}.call(${unit.refer(unit.linker.host)},${args})`;
-      }
+      case "native":
+        return this.#native(term);
       case "lambda":
         return `(${unit.names(term.parameters)})=>${this.result(term.body)}`;
       case "let": {
@@ -247,6 +248,15 @@ export class ExpressionWriter {
       case "unsupported":
         return block(`throw ${unit.refer(unsupported(term.place, term.construct, term.remedy))}`);
     }
+  }
+
+  #native({ native, args }: TermOf<"native">): string {
+    const { run, messageAt, totalAt } = native;
+    const codes = args.map((arg, at) =>
+      arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
+    );
+    if (totalAt !== undefined) codes.push(String(args[0]!.kind === "lambda" && commutes(args[0]!, totalAt)));
+    return `${this.#unit.refer(run)}.call(${this.#unit.refer(this.#unit.linker.host)},${codes})`;
   }
 
   #call(term: TermOf<"call">): string {
@@ -285,7 +295,7 @@ export class ExpressionWriter {
         const given = `${this.#set(term, bounds[0]!)},${test}`;
         return binder === "filter"
           ? `filter(${given})`
-          : `choose(${given},${this.#unit.refer(isSymmetric ? host : null)})`;
+          : `choose(${given},${this.#unit.refer(host)},${isSymmetric})`;
       }
       default:
         return this.failure(term, `${binder} is temporal, and has no value in a state`);

@@ -1,4 +1,5 @@
 /** All that generated code may call, by the names that it uses. */
+
 import { BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
@@ -14,6 +15,7 @@ import {
   put,
 } from "../values/functions.ts";
 import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
+import { expectFirst, mayBeOpen } from "../values/open-order.ts";
 import { search, setOf } from "../values/order.ts";
 import {
   difference,
@@ -53,12 +55,13 @@ function at(place: Place, run: () => Result): Result {
   }
 }
 
-/** `host` is null without symmetry. */
-function choose(set: Result, test: (member: Value) => boolean, host: Host | null): Value {
+function choose(set: Result, test: (member: Value) => boolean, host: Host, isSymmetric: boolean): Value {
   const all = members(set);
   const first = all.findIndex(test);
   if (first < 0) fail(`CHOOSE finds no member of ${brief(force(set))} that satisfies its condition`);
-  if (host !== null && all.some(hasSymmetric))
+  if (mayBeOpen(host.names, set))
+    expectFirst("a CHOOSE", set, first, (one) => attempt(() => test(one), true));
+  if (isSymmetric && all.some(hasSymmetric))
     host.readsOrder(all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true))));
   return all[first]!;
 }

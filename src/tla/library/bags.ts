@@ -1,12 +1,14 @@
 /** The modules Bags and BagsExt. A bag is changed key by key, so that a variable is read only where it changes. */
+import { BeyondLimits } from "../errors.ts";
 import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
-import { force, integer, LazyFunction, type Result } from "../values/lazy.ts";
+import { expected, force, integer, LazyFunction, type Result } from "../values/lazy.ts";
 import { setOf } from "../values/order.ts";
 import { Interval, members } from "../values/sets.ts";
 import { Product } from "../values/spaces.ts";
 import { EMPTY_TUPLE, keysOf, type Value } from "../values/value.ts";
+import { agreesInAnyOrder, TRIED_MAX } from "./any-order.ts";
 import { product, sum } from "./folds.ts";
-import { type LibraryModule, taking } from "./native.ts";
+import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
 import { fitting } from "./numbers.ts";
 
 type Counts = readonly (readonly [Value, number])[];
@@ -69,6 +71,32 @@ export const Bags: LibraryModule = {
   },
 };
 
+/**
+ * TLC gives the operator the result so far first. It takes the members in the order in which the bag was put together, or sorted
+ * if something has sorted that object before, so only a result that is the same in every order is known.
+ */
+function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes: boolean): Result {
+  const bag = asMapping(given);
+  const step = (before: Result, member: Value): Result => {
+    const count = copiesIn(member, bag);
+    if (count <= 0) expected("a bag", bag);
+    let total = before;
+    for (let n = 0; n < count; n++) total = op(total, member);
+    return total;
+  };
+  const all = keysOf(bag);
+  this.readsOrder(all);
+  const result = all.reduce(step, base);
+  if (commutes || agreesInAnyOrder(all, base, step)) return result;
+  const which =
+    all.length > TRIED_MAX
+      ? `over more than ${TRIED_MAX} different members that may depend on their order`
+      : "that depends on the order of the members";
+  throw new BeyondLimits(
+    `a FoldBag ${which} is not supported; in TLC that order depends on how the bag was made: use FoldSet on its DOMAIN`,
+  );
+}
+
 export const BagsExt: LibraryModule = {
   overridden: "FoldBag",
   refused: { "put BagsExt.tla beside the specification": "MapThenFoldBag/20110" },
@@ -77,11 +105,7 @@ export const BagsExt: LibraryModule = {
     BagRemoveAll: (bag, member) => put(bag, force(member), undefined),
     SumBag: (bag) => sum(listed(bag)),
     ProductBag: (bag) => product(listed(bag)),
-    // TLC gives the operator the result so far first, and the member second.
-    FoldBag: taking([2, 0, 0], function (op, base, bag) {
-      this.readsOrder(keysOf(asMapping(bag)));
-      return listed(bag).reduce<Result>((total, member) => op(total, member), base);
-    }),
+    FoldBag: { arities: [2, 0, 0], totalAt: 0, run: foldBag },
     BagRemove(bag, member) {
       const count = lookUp(bag, force(member));
       return count === undefined

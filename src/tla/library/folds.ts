@@ -2,6 +2,7 @@
  * The modules FiniteSets, FiniteSetsExt, Functions and Folds. TLC folds a set or a function from its first member on, which
  * is the other way round than the text of the modules does.
  */
+
 import { BeyondLimits, fail } from "../errors.ts";
 import {
   apply,
@@ -13,6 +14,7 @@ import {
   tabulate,
 } from "../values/functions.ts";
 import { equals, force, integer, type Result, truth } from "../values/lazy.ts";
+import { expectFirst, expectOrder, mayBeOpen } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import {
   asSet,
@@ -23,12 +25,15 @@ import {
   isSubset,
   members,
   sizeOf,
+  UNSORTED,
   union,
   unionOf,
+  unsorted,
 } from "../values/sets.ts";
 import { addSubsets, functionsFrom, Product } from "../values/spaces.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
-import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+import { agreesInAnyOrder } from "./any-order.ts";
+import { type Callback, type Entry, type Host, type LibraryModule, taking } from "./native.ts";
 import { fitting } from "./numbers.ts";
 
 export function sum(numbers: readonly Result[]): number {
@@ -43,14 +48,30 @@ export function rangeOf(f: Result): FiniteSet {
   return setOf(asMapping(f).values.slice());
 }
 
-function fold(host: Host, op: Callback, base: Result, set: Result, f: Result | null): Result {
-  host.readsOrder(members(set));
-  return members(set).reduce<Result>((total, one) => op(f === null ? one : apply(f, one), total), base);
+/** Declares a fold with `count` arguments after its operator. `partsOf` returns its base, its set, and the function on it if any. */
+function folding(
+  count: number,
+  partsOf: (...args: Result[]) => [base: Result, set: Result, f?: Result],
+): Entry {
+  function run(this: Host, op: Callback, ...args: Result[]): Result {
+    const [base, set, f] = partsOf(...args);
+    const all = members(set);
+    this.readsOrder(all);
+    const step = (total: Result, one: Value): Result => op(f === undefined ? one : apply(f, one), total);
+    const result = all.reduce(step, base);
+    const commutes = args[count];
+    if (commutes) return result;
+    const isHarmless = (): boolean => agreesInAnyOrder(all, base, step);
+    expectOrder("a fold", this.names, set, isHarmless);
+    if (UNSORTED.get(asSet(set)) !== "union" || isHarmless()) return result;
+    throw new BeyondLimits(
+      "a fold that may depend on the order of a union of intervals or products, is not supported; TLC does not sort such a set S: write {x : x \\in S}",
+    );
+  }
+  return { arities: [2, ...Array<number>(count).fill(0)], totalAt: 1, run };
 }
 
-export const foldFunction = taking([2, 0, 0], function (op, base, f) {
-  return fold(this, op, base, domain(f), f);
-});
+export const foldFunction = folding(2, (base, f) => [base, domain(f), f]);
 
 export const FiniteSets: LibraryModule = {
   isStandard: true,
@@ -86,19 +107,15 @@ export const FiniteSetsExt: LibraryModule = {
   extended: ["Integers", "FiniteSets", "Functions"],
   overridden: "FoldSet",
   operators: {
-    FoldSet: taking([2, 0, 0], function (op, base, set) {
-      return fold(this, op, base, set, null);
-    }),
-    ReduceSet: taking([2, 0, 0], function (op, set, base) {
-      return fold(this, op, base, set, null);
-    }),
+    FoldSet: folding(2, (base, set) => [base, set]),
+    ReduceSet: folding(2, (set, base) => [base, set]),
     SumSet: (set) => sum(members(set)),
     ProductSet: (set) => product(members(set)),
     MapThenSumSet: taking([1, 0], (f, set) => sum(members(set).map((one) => f(one)))),
     FlattenSet: (sets) => unionOf(members(sets)),
     SymDiff: (a, b) => union(difference(a, b), difference(b, a)),
     Quantify: taking([0, 1], (set, test) => members(set).filter((one) => truth(test(one))).length),
-    kSubset: (size, set) => new FiniteSet(addSubsets(members(set), integer(size), [])),
+    kSubset: (size, set) => unsorted(new FiniteSet(addSubsets(members(set), integer(size), [])), "kSubset"),
     Max: (set) => members(set).map(integer).at(-1) ?? fail("the empty set has no Max"),
     Min: (set) => integer(members(set)[0] ?? fail("the empty set has no Min")),
     Choices: (sets) => setOf(members(new Product(null, members(sets))).map(rangeOf)),
@@ -118,6 +135,8 @@ function inverse(host: Host, f: Result, from: Result, to: Result): Result {
     const isTaken = asMapping(f).values.some((value) => equals(value, wanted));
     const keys = members(from).filter((key) => !isTaken || equals(apply(f, key), wanted));
     host.readsOrder(keys);
+    if (keys.length > 1 && mayBeOpen(host.names, from))
+      expectFirst("an Inverse", from, members(from).indexOf(keys[0]!), (key) => keys.includes(key));
     return keys[0] ?? fail("Inverse finds no key for a value");
   });
 }
@@ -149,9 +168,7 @@ export const Functions: LibraryModule = {
     ExistsSurjection: (from, to) => (sizeOf(to) === 0 ? sizeOf(from) === 0 : sizeOf(from) >= sizeOf(to)),
     ExistsBijection: (from, to) => sizeOf(from) === sizeOf(to),
     FoldFunction: foldFunction,
-    FoldFunctionOnSet: taking([2, 0, 0, 0], function (op, base, f, set) {
-      return fold(this, op, base, set, f);
-    }),
+    FoldFunctionOnSet: folding(3, (base, f, set) => [base, set, f]),
     SumFunction: (f) => sum(asMapping(f).values),
     SumFunctionOnSet: (f, set) => sum(members(set).map((key) => apply(f, key))),
     Inverse(f, from, to) {

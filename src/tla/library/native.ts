@@ -19,6 +19,13 @@ export interface Native {
   /** For each parameter 0, or the arity of the operator that it takes. */
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
+  /** The position of an argument that is only printed. */
+  readonly messageAt?: number;
+  /**
+   * Of a fold: the parameter of its operator that takes the result so far. `run` gets one more argument, which says whether the
+   * form of the operator shows that the order does not matter.
+   */
+  readonly totalAt?: number;
 }
 
 /** An operator whose parameters are all values is written as a function alone. */
@@ -49,4 +56,9 @@ export function taking<const Arities extends readonly number[]>(
   ) => Result,
 ): Entry {
   return { arities, run: run as unknown as Native["run"] };
+}
+
+/** Declares an operator that prints one of its arguments. */
+export function printing(messageAt: number, run: (this: Host, ...args: Result[]) => Result): Entry {
+  return { arities: Array<number>(run.length).fill(0), run, messageAt };
 }

@@ -1,7 +1,9 @@
 /** The modules Sequences and SequencesExt. As in TLC, some of their operators take strings too. */
+
 import { fail } from "../errors.ts";
 import { asMapping, domain, except, itemsOf } from "../values/functions.ts";
 import { equals, force, integer, LazyFunction, type Result, truth } from "../values/lazy.ts";
+import { expectOrder } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import { Interval, members, unionOf } from "../values/sets.ts";
 import { functionsFrom, ordersOf, PowerSet, sequencesOf } from "../values/spaces.ts";
@@ -33,6 +35,12 @@ export function sorted(items: readonly Value[], isBefore: Callback): Value {
   for (const item of items)
     done.splice(done.findLastIndex((other) => !truth(isBefore(item, other))) + 1, 0, item);
   return tupleOf(done);
+}
+
+function hasNoTies(items: readonly Value[], isBefore: Callback): boolean {
+  return items.every((a, at) =>
+    items.slice(at + 1).every((b) => truth(isBefore(a, b)) && !truth(isBefore(b, a))),
+  );
 }
 
 export const Sequences: LibraryModule = {
@@ -168,10 +176,13 @@ export const SequencesExt: LibraryModule = {
     FoldRightDomain: taking([2, 0, 0], (op, s, base) => fromRight(op, base, upTo(lengthOf(s)).slice(1))),
     SetToSortSeq: taking([0, 2], function (set, isBefore) {
       this.readsOrder(members(set));
-      return sorted(members(set), isBefore);
+      const result = sorted(members(set), isBefore);
+      expectOrder("a SetToSortSeq", this.names, set, () => hasNoTies(itemsOf(result), isBefore));
+      return result;
     }),
     SetToSeq(set) {
       this.readsOrder(members(set));
+      expectOrder("a SetToSeq", this.names, set);
       return tupleOf(members(set));
     },
     SeqMod(a, b) {

@@ -1,4 +1,5 @@
 /** The modules that come with TLC. An operator that is no function of its arguments is refused. */
+
 import { FalseAssertion } from "../errors.ts";
 import { itemsOf, merge } from "../values/functions.ts";
 import { equals, expected, force, Lazy, truth } from "../values/lazy.ts";
@@ -6,8 +7,9 @@ import { DescribedSet, isListable, members } from "../values/sets.ts";
 import { ordersOf } from "../values/spaces.ts";
 import { textOf } from "../values/text.ts";
 import { FiniteSet, isString, mappingOf } from "../values/value.ts";
-import { type LibraryModule, taking } from "./native.ts";
+import { type LibraryModule, printing, taking } from "./native.ts";
 import { sorted } from "./sequences.ts";
+import { exactText } from "./to-string.ts";
 
 export const RANDOM = "a search must give the same result each time: choose with \\E";
 export const EXTERNAL = "a specification cannot use files, programs or the environment";
@@ -33,23 +35,19 @@ export const TLC: LibraryModule = {
     Permutations: (set) =>
       new FiniteSet(ordersOf(members(set)).map((order) => mappingOf(members(set), order))),
     SortSeq: taking([0, 2], (s, isBefore) => sorted(itemsOf(s), isBefore)),
-    Assert(condition, message) {
+    Assert: printing(1, (condition, message) => {
       if (truth(condition)) return true;
       throw new FalseAssertion(isString(message) ? message.text : textOf(force(message)));
-    },
-    Print(out, value) {
+    }),
+    Print: printing(0, function (out, value) {
       this.print(force(out));
       return value;
-    },
-    PrintT(out) {
+    }),
+    PrintT: printing(0, function (out) {
       this.print(force(out));
       return true;
-    },
-    ToString(value) {
-      // The text of a symmetric value tells it from the others.
-      this.readsOrder([force(value), force(value)]);
-      return this.names.string(textOf(force(value)));
-    },
+    }),
+    ToString: exactText,
   },
 };
 

@@ -12,6 +12,8 @@ export interface Token {
   readonly kind: "name" | "symbol" | "number" | "decimal" | "string" | "step" | "end";
   /** Of a symbol its usual spelling; of a string its content; of a number its decimal digits. */
   readonly text: string;
+  /** As it stands in the file. */
+  readonly written: string;
   readonly place: Place;
   /** The column by which lists of `/\` and `\/` are aligned: a tab leads to the next multiple of eight. */
   readonly indent: number;
@@ -69,7 +71,7 @@ class Lexer {
   }
 
   end(): Token {
-    return { kind: "end", text: "", place: this.#place(), indent: -1, isBullet: false };
+    return { kind: "end", text: "", written: "", place: this.#place(), indent: -1, isBullet: false };
   }
 
   next(): Token {
@@ -80,7 +82,7 @@ class Lexer {
     const start = this.#at;
     const [kind, text] = this.#word() ?? this.#symbol();
     const isBullet = kind === "symbol" && (text === "/\\" || text === "\\/") && this.#at - start <= 2;
-    return { kind, text, place, indent, isBullet };
+    return { kind, text, written: this.#text.slice(start, this.#at), place, indent, isBullet };
   }
 
   #word(): [Token["kind"], string] | null {

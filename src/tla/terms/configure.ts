@@ -1,6 +1,8 @@
 /** Puts the constants and replacements of a configuration into the definitions of the modules. */
 
 import { type Place, TlaError } from "../errors.ts";
+import { LIBRARY } from "../library/index.ts";
+import { dependsOn } from "../library/uses.ts";
 import type { ConfigConstant, ConfigValue } from "../syntax/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
@@ -30,22 +32,19 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
       value === null
         ? replacing(modules, constant, definition, constants)
         : assigning(modules.names, constant, arity, constants);
-    const withAliases = (one: Definition): Definition[] => [
-      one,
-      ...(modules.aliases.get(one) ?? []).flatMap(withAliases),
-    ];
     const copies = modules.copies.get(origin)!;
     const replaced = name.includes("!")
-      ? withAliases(definition).slice(1)
+      ? withAliases(modules, definition).slice(1)
       : module === null
         ? copies
-        : copies.flatMap(withAliases);
+        : copies.flatMap((one) => withAliases(modules, one));
     for (const one of replaced) {
       one.body = bodyOf(
         one.parameters.slice(one.parameters.length - arity).map((local) => use(local, place)),
       );
       missing.delete(one);
     }
+    if (isOfLibrary(modules, definition, origin)) refuseUsers(modules, definition.name);
   }
   for (const { name, place } of missing)
     throw misconfigured(
@@ -58,6 +57,28 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
         place,
         `the constant ${name} is replaced by a definition that depends on a variable`,
       );
+}
+
+function withAliases(modules: Modules, one: Definition): Definition[] {
+  return [one, ...(modules.aliases.get(one) ?? []).flatMap((alias) => withAliases(modules, alias))];
+}
+
+/** Whether a definition is built in, or stands in a file that takes the place of a built-in module. */
+function isOfLibrary({ builtIn, files }: Modules, definition: Definition, origin: object): boolean {
+  return (
+    builtIn.has(definition) ||
+    [...files].some(([name, { units }]) => LIBRARY.has(name) && units.some((unit) => unit === origin))
+  );
+}
+
+function refuseUsers(modules: Modules, replaced: string): void {
+  for (const [operator, module] of modules.builtIn) {
+    if (!dependsOn(operator.name, replaced)) continue;
+    const construct = `the built-in ${operator.name} with a replacement for ${replaced}, which it uses,`;
+    const remedy = `replace ${operator.name} too${LIBRARY.get(module)!.isStandard ? "" : `, or put ${module}.tla beside the specification`}`;
+    for (const one of withAliases(modules, operator))
+      if (one.body.kind === "native") one.body = { kind: "unsupported", construct, remedy, place: one.place };
+  }
 }
 
 /** Finds `Name` or `M!Name`. */

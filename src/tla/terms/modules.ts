@@ -40,6 +40,8 @@ export class Modules {
   readonly aliases = new Map<Definition, Definition[]>();
   /** The definitions of modules that have constants or variables. */
   readonly dependent = new Set<Meaning>();
+  /** The operators of built-in modules, each with the name of its module. */
+  readonly builtIn = new Map<Definition, string>();
   /** The modules that are being read. */
   readonly open: ModuleSyntax[] = [];
   readonly root: Scope;
@@ -80,8 +82,10 @@ export class Modules {
           module.isStandard || meaning.kind !== "definition" ? meaning : { ...meaning, role: "passed" };
         scope.adopt({ name: one, place }, passed, false);
       }
-    for (const one of definitionsOf(name, place))
+    for (const one of definitionsOf(name, place)) {
       scope.add(one, this.meaningOf(one, one, module.isStandard ? "standard" : "community"));
+      this.builtIn.set(one, name);
+    }
     if (!this.files.has(name)) this.scopes.set(name, scope);
     return scope;
   }

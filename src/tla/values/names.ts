@@ -1,6 +1,6 @@
 /**
  * The strings and model values of one specification. TLC orders them by when it first read their text, and CHOOSE takes the
- * first in that order. Strings that are computed come after all others, by length and text: in TLC their order depends on the run.
+ * first in that order. Strings that are computed come after all others, by length and text; open-order.ts refuses results that depend on that.
  */
 import { textOf } from "./text.ts";
 import { Atom, type Value } from "./value.ts";
@@ -8,7 +8,17 @@ import { Atom, type Value } from "./value.ts";
 /** The rank of all strings that are computed. */
 export const COMPUTED = 2 ** 29;
 
+const OF_SANY =
+  /^(["\\].|\$+\w|N_[A-Z]\w\w|Formal_\d|[-=]{4}|--\w.*--$|\*\*\*I|Token [=\\]|\w+!\S+$|<[\d+*]+>)|^(MODULE|Not a node|null(ODN|OpArg|LabelNode)|[^\w\s]+\.|[¬×÷\u2016-\u22ff□◇◯●\u2a00-\u2aff]\.?)$/;
+
+/** Whether a text looks like one that SANY makes for itself, at a place in the order that we do not follow. */
+export function isUnplaced(text: string): boolean {
+  return OF_SANY.test(text);
+}
+
 export class Names {
+  /** Whether this thread has met a string whose place in TLC's order is open. */
+  hasOpenOrder = false;
   readonly #texts: readonly string[];
   readonly #ranks = new Map<string, number>();
   readonly #strings = new Map<string, Atom>();
@@ -46,7 +56,9 @@ export class Names {
 
   #add(atoms: Map<string, Atom>, text: string, isModelValue: boolean): Atom {
     const atom = new Atom(text, isModelValue, this.#ranks.get(text) ?? COMPUTED);
+    atom.isUnplaced = !isModelValue && isUnplaced(text);
     atoms.set(text, atom);
+    this.hasOpenOrder ||= atom.rank === COMPUTED || atom.isUnplaced;
     return atom;
   }
 }

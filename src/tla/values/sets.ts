@@ -174,17 +174,30 @@ function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
   return new FiniteSet(all);
 }
 
+type Unsorted = "union" | "kSubset";
+
+/** The sets that TLC may go through in another order: a union that it has not written out only in a fold, a kSubset always. */
+export const UNSORTED = new WeakMap<FiniteSet | LazySet, Unsorted>();
+
+export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {
+  if (kind !== undefined) UNSORTED.set(set, kind);
+  return set;
+}
+
 export function unionOf(sets: readonly Result[]): Result {
   const list = (): FiniteSet => {
     const all: Value[] = [];
     for (const set of sets) for (const member of members(set)) all.push(member);
     return setOf(all);
   };
-  if (sets.every(isSmall)) return list();
-  return new DescribedSet(
-    (member) => sets.some((set) => isIn(member, set)),
-    sets.map(asSet).every(isListable) ? list : "a union with an infinite set",
-  );
+  const whole = sets.every(isSmall)
+    ? list()
+    : new DescribedSet(
+        (member) => sets.some((set) => isIn(member, set)),
+        sets.map(asSet).every(isListable) ? list : "a union with an infinite set",
+      );
+  const isLazy = sets.some((set) => (set instanceof LazySet ? !set.isView : UNSORTED.has(asSet(set))));
+  return isLazy ? unsorted(whole, "union") : whole;
 }
 
 export function intersection(a: Result, b: Result): Result {
@@ -198,9 +211,14 @@ export function difference(a: Result, b: Result): Result {
 }
 
 export function filter(set: Result, test: (member: Value) => boolean): Result {
-  if (isSmall(set) || (set instanceof LazySet && set.isView)) return new FiniteSet(members(set).filter(test));
-  return new DescribedSet(
-    (member) => isIn(member, set) && test(force(member)),
-    isListable(asSet(set)) ? () => new FiniteSet(members(set).filter(test)) : "a subset of an infinite set",
-  );
+  const some =
+    isSmall(set) || (set instanceof LazySet && set.isView)
+      ? new FiniteSet(members(set).filter(test))
+      : new DescribedSet(
+          (member) => isIn(member, set) && test(force(member)),
+          isListable(asSet(set))
+            ? () => new FiniteSet(members(set).filter(test))
+            : "a subset of an infinite set",
+        );
+  return unsorted(some, UNSORTED.get(asSet(set)));
 }

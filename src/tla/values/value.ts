@@ -16,6 +16,8 @@ export class Atom {
   readonly type: number;
   /** The number of the symmetry set that has this model value, or -1. */
   orbit = -1;
+  /** See names.ts. */
+  isUnplaced = false;
 
   constructor(text: string, isModelValue: boolean, rank: number) {
     this.text = text;

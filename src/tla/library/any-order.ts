@@ -1,0 +1,53 @@
+/** Decides whether a fold has the same result in every order, for the cases in which TLC's order is not known. */
+import { NoValue } from "../errors.ts";
+import { factsOf } from "../terms/level.ts";
+import { unfolded } from "../terms/substitute.ts";
+import { isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
+import { force, type Result } from "../values/lazy.ts";
+import { same } from "../values/order.ts";
+import type { Value } from "../values/value.ts";
+
+/** To try n members takes n * 2^(n-1) steps. */
+export const TRIED_MAX = 12;
+
+/** Whether each subset of the members has one result, whichever of them comes last. False if they are too many to try. */
+export function agreesInAnyOrder(
+  all: readonly Value[],
+  base: Result,
+  step: (total: Result, member: Value) => Result,
+): boolean {
+  if (all.length < 2) return true;
+  if (all.length > TRIED_MAX) return false;
+  const totals = [base];
+  try {
+    for (let subset = 1; subset < 1 << all.length; subset++)
+      for (const [at, last] of all.entries()) {
+        if ((subset & (1 << at)) === 0) continue;
+        const total = force(step(totals[subset ^ (1 << at)]!, last));
+        totals[subset] ??= total;
+        if (!same(total, force(totals[subset]!))) return false;
+      }
+    return true;
+  } catch (error) {
+    if (error instanceof NoValue) return false;
+    throw error;
+  }
+}
+
+const COMMUTING: readonly string[] = ["+", "*", "\\cup", "\\cap", "and", "or"];
+
+/** Whether an operator only joins terms to the result so far, its parameter `at`, by one commutative and associative operator. */
+export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
+  return COMMUTING.some((operator) => joins(body, parameters[at]!, operator));
+}
+
+function joins(written: Term, total: Local, operator: string): boolean {
+  const term = unfolded(written);
+  if (term.kind === "local") return term.local === total;
+  if (term.kind !== "native" && term.kind !== "operator") return false;
+  const using = term.args.filter((arg) => factsOf(arg).free.has(total));
+  if (isOperation(term, "if"))
+    return !using.includes(term.args[0]!) && term.args.slice(1).every((arm) => joins(arm, total, operator));
+  const name = term.kind === "native" ? term.native.name : term.operator;
+  return name === operator && using.length === 1 && joins(using[0]!, total, operator);
+}

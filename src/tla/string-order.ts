@@ -1,0 +1,95 @@
+/** The order in which TLC reads the words of a specification, which is its order of strings and model values. */
+import type { Place } from "./errors.ts";
+import { READINGS } from "./library/module-facts.ts";
+import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
+import type { ParsedFile } from "./syntax/parser.ts";
+import { isUnplaced } from "./values/names.ts";
+
+/**
+ * Returns texts in the order that TLC gives to strings and model values: the values of the configuration, then the names
+ * of each module as it is parsed, then the strings of each module after those of the modules that it needs.
+ */
+export function* textsInOrder(
+  constants: readonly ConfigConstant[],
+  files: readonly ParsedFile[],
+): Generator<string> {
+  for (const { args, value } of constants) yield* textsIn([...args, value ?? []]);
+  const readings = new Map([
+    ...BUILT_IN,
+    ...files.map((file) => [file.module.name, readingOf(file)] as const),
+  ]);
+  const root = files[0]!.module.name;
+  const parsed = new Set([root]);
+  /** SANY parses next the first module that it misses: among those that a module names, and then within each of them. */
+  const missed = (
+    name: string,
+    among: "extended" | "imports",
+    seen = new Set<string>(),
+  ): string | undefined => {
+    if (seen.has(name)) return undefined;
+    seen.add(name);
+    const reading = readings.get(name)!;
+    let found = reading[among].find((other) => readings.has(other) && !parsed.has(other));
+    for (const other of reading.imports) if (parsed.has(other)) found ??= missed(other, among, seen);
+    return found;
+  };
+  for (const _ of parsed) parsed.add(missed(root, "extended") ?? missed(root, "imports") ?? root);
+  yield* OPERATORS;
+  for (const name of parsed) yield* readings.get(name)!.words;
+  function* strings(name: string): Generator<string> {
+    if (!parsed.delete(name)) return;
+    for (const other of readings.get(name)!.imports) yield* strings(other);
+    yield* readings.get(name)!.strings;
+  }
+  yield* strings(root);
+}
+
+/** SANY knows these before it reads a module. */
+const OPERATORS =
+  String.raw`STRING FALSE TRUE BOOLEAN = /= . ' => SUBSET UNION DOMAIN \ ~> [] <> ENABLED UNCHANGED -+-> [ ^ / *
+  - -. + ^+ ^* ^# < > ... .. | || && & $$ $ ?? %% % ## ++ -- ** // ^^ @@ !! |- |= -| =| <: :> := ::= ~
+  /\ \/ <=> # <= =< >= (+) (-) (.) (/) (\X) @`.split(/\s+/);
+
+/** The modules that a module names, and its tokens and strings in the order in which SANY first meets them. */
+type Reading = Readonly<Record<"extended" | "imports" | "words" | "strings", readonly string[]>>;
+
+const BUILT_IN = Object.entries(READINGS).map(([name, lists]): [string, Reading] => {
+  const [extended = [], imports = [], words = []] = lists.map((list) => list.match(/\S+/g) ?? []);
+  return [name, { extended, imports, words, strings: JSON.parse(lists[3]) }];
+});
+
+export function readingOf({ module, imports, tokens }: ParsedFile): Reading {
+  const words = new Set(
+    tokens.filter(({ kind }) => kind !== "string" && kind !== "end").map(({ written }) => written),
+  );
+  const strings = stringsIn(module.units, []);
+  const inTree = new Set(strings.map(({ place }) => place));
+  for (const ofProof of tokens.filter(({ kind, place }) => kind === "string" && !inTree.has(place))) {
+    const { line, column } = ofProof.place;
+    strings.splice(
+      strings.findLastIndex(({ place }) => (place.line - line || place.column - column) < 0) + 1,
+      0,
+      ofProof,
+    );
+  }
+  return {
+    extended: module.extended.map(({ name }) => name),
+    imports: imports.map(({ name }) => name),
+    words: [...words].filter((word) => !isUnplaced(word) && !OPERATORS.includes(word)),
+    strings: [...new Set(strings.map(({ text }) => text))],
+  };
+}
+
+type Placed = { readonly text: string; readonly place: Place };
+
+/** Adds the strings of any part of a syntax tree. Bounds stand before their body there, also in `{e : x \in S}`. */
+function stringsIn(node: unknown, found: Placed[]): Placed[] {
+  if (typeof node !== "object" || node === null) return found;
+  if ("text" in node) found.push(node as Placed);
+  else if (!("file" in node)) for (const child of Object.values(node)) stringsIn(child, found);
+  return found;
+}
+
+function textsIn(value: ConfigValue): string[] {
+  return Array.isArray(value) ? value.flatMap(textsIn) : typeof value === "object" ? [value.text] : [];
+}

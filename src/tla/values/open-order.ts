@@ -1,0 +1,98 @@
+/**
+ * Where TLC's order of values is open. TLC orders the strings that a specification computes by when its run first makes them,
+ * which no other search can repeat, and it does not sort a kSubset. A result that depends on such an order is refused.
+ */
+
+import { BeyondLimits } from "../errors.ts";
+import type { Result } from "./lazy.ts";
+import { COMPUTED, type Names } from "./names.ts";
+import { areSame, compare, same } from "./order.ts";
+import { asSet, members, UNSORTED } from "./sets.ts";
+import { brief } from "./text.ts";
+import { Atom, FiniteSet, keysOf, Mapping, tupleOf, type Value } from "./value.ts";
+
+type Pair = readonly [Atom, Atom];
+
+/** Returns two strings whose order may decide that of two different values, or null. */
+function openBetween(a: Value, b: Value): Pair | null {
+  if (a instanceof Atom && b instanceof Atom)
+    return ((a.rank === COMPUTED && b.rank === COMPUTED) || a.isUnplaced || b.isUnplaced) &&
+      a.isModelValue === b.isModelValue
+      ? [a, b]
+      : null;
+  if (a instanceof FiniteSet && b instanceof FiniteSet && a.members.length === b.members.length)
+    return openWithin(a.members) ?? openWithin(b.members) ?? openAtDifference(a.members, b.members);
+  if (!(a instanceof Mapping && b instanceof Mapping) || a.values.length !== b.values.length) return null;
+  if (!areSame(a.keys, b.keys)) return openBetween(new FiniteSet(keysOf(a)), new FiniteSet(keysOf(b)));
+  const differing = keysOf(a).filter((_, at) => !same(a.values[at]!, b.values[at]!));
+  return openWithin(differing) ?? openAtDifference(a.values, b.values);
+}
+
+function openAtDifference(some: readonly Value[], others: readonly Value[]): Pair | null {
+  const at = some.findIndex((one, n) => !same(one, others[n]!));
+  return openBetween(some[at]!, others[at]!);
+}
+
+function openWithin(sorted: readonly Value[]): Pair | null {
+  let pair: Pair | null = null;
+  for (let at = 1; pair === null && at < sorted.length; at++)
+    pair = openBetween(sorted[at - 1]!, sorted[at]!);
+  return pair;
+}
+
+function refuseOrder(construct: string, [a, b]: Pair): never {
+  const unplaced = [a, b].find(({ isUnplaced }) => isUnplaced);
+  const remedy = unplaced
+    ? `TLC's parser has texts like ${brief(unplaced)} of its own: choose another text`
+    : "TLC orders computed strings by when its run makes them: write them out in any definition";
+  throw new BeyondLimits(
+    `${construct} that may depend on the order of ${brief(a)} and ${brief(b)} is not supported; ${remedy}`,
+  );
+}
+
+function isKSubset(set: Result): boolean {
+  return UNSORTED.get(asSet(set)) === "kSubset";
+}
+
+/** Whether TLC lists the members of a kSubset, which are in our order, the other way round: it compares their last members first. */
+function areExchanged(earlier: Value, later: Value): boolean {
+  return compare(tupleOf(members(earlier).toReversed()), tupleOf(members(later).toReversed())) > 0;
+}
+
+function refuseKSubset(construct: string): never {
+  throw new BeyondLimits(
+    `${construct} that may depend on the order of a kSubset is not supported; TLC does not sort such a set S: write {x : x \\in S}`,
+  );
+}
+
+/** Refuses a set whose members TLC may list in another order, unless that `isHarmless`. */
+export function expectOrder(construct: string, names: Names, set: Result, isHarmless = () => false): void {
+  const all = members(set);
+  const pair = names.hasOpenOrder ? openWithin(all) : null;
+  const isOpen =
+    pair !== null || (isKSubset(set) && all.some((one, at) => at > 0 && areExchanged(all[at - 1]!, one)));
+  if (!isOpen || isHarmless()) return;
+  if (pair === null) refuseKSubset(construct);
+  refuseOrder(construct, pair);
+}
+
+/** Whether `expectFirst` can refuse a choice from this set. */
+export function mayBeOpen(names: Names, set: Result): boolean {
+  return names.hasOpenOrder || isKSubset(set);
+}
+
+/** Refuses the choice of the member at `first` if TLC might meet a later member before it that `fits` too. */
+export function expectFirst(
+  construct: string,
+  set: Result,
+  first: number,
+  fits: (member: Value) => boolean,
+): void {
+  const all = members(set);
+  const isOfSubsets = isKSubset(set);
+  for (const later of all.slice(first + 1)) {
+    const pair = openBetween(all[first]!, later);
+    if (pair !== null && fits(later)) refuseOrder(construct, pair);
+    if (isOfSubsets && areExchanged(all[first]!, later) && fits(later)) refuseKSubset(construct);
+  }
+}
