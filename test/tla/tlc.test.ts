@@ -9,6 +9,7 @@ import { describe, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
 import { CORNERS, moduleOfCorner } from "./corners.ts";
 import { CONSTANTS, EXPRESSIONS, moduleOf } from "./expressions.ts";
+import { DIFFERENCES, moduleOfDifference } from "./grammar/differences.ts";
 import { filesOf, MODELS } from "./models.ts";
 import { recorded } from "./support.ts";
 import { moduleWith, TEXTS } from "./texts.ts";
@@ -85,6 +86,19 @@ describe.runIf(TLA2TOOLS !== undefined)(
         return [name, printed![1]!.replace(/\s+/g, " ")];
       });
       await expectRecorded("corners", values);
+    });
+
+    test("differences", async () => {
+      const values = Object.entries(DIFFERENCES).map(([name, text]) => {
+        const { stdout } = java({ "M.tla": moduleOfDifference(text), "M.cfg": "" }, ...TLC);
+        return [
+          name,
+          /Parsing or semantic analysis failed/.test(stdout)
+            ? "refused"
+            : /^<<"A", (.*)>>$/m.exec(stdout)![1],
+        ];
+      });
+      await expectRecorded("differences", values);
     });
 
     test("texts", async () => {
