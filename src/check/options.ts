@@ -147,7 +147,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
-  if (!options.search.symmetry && model.idSets.every((set) => set.ordered))
+  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !model.dialect?.partialSymmetry)
     throw wrongOption(
       `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
     );
@@ -163,12 +163,22 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
 }
 
 /** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
-function checkDialect(spec: Spec, model: Model, { search, caller, expect }: CheckedOptions): void {
+function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, caller);
   const { dialect } = model;
   if (search.trustsView === true && dialect?.view == null)
     throw wrongOption(
       `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
+    );
+  if (search.symmetry && dialect?.partialSymmetry)
+    throw new UnsupportedError(
+      `a SYMMETRY that has only some permutations of its sets is not supported; use a union of Permutations(S), or ${label("symmetry")}`,
+      dialect.partialSymmetry,
+    );
+  if (seed !== null && dialect?.modeAskedAt)
+    throw new UnsupportedError(
+      `TLCGet("config").mode is not supported with ${label("simulate")}; remove one`,
+      dialect.modeAskedAt,
     );
   const view = appliedView(dialect, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)

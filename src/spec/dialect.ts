@@ -29,6 +29,10 @@ export interface Dialect {
   /** Compiles an expression that a user asks about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
+  /** The place of a SYMMETRY that cannot be applied, so that a check needs `--no-symmetry`. */
+  readonly partialSymmetry: SourceLocation | null;
+  /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */
+  readonly modeAskedAt: SourceLocation | null;
   readonly view: View | null;
   /** The parts of the configuration that have no effect on a check. */
   readonly unused: readonly Remark[];

@@ -1,6 +1,7 @@
 /**
  * How steps are printed: as the call of the operator that names the action, `Send(n1, 7)`. Names that `\E` binds within that
- * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is `_`, and the names bound outside follow, too.
+ * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is shown as it is written,
+ * and the names bound outside follow, too.
  */
 import type { ActionDefinition } from "../spec/definitions.ts";
 import type { Shown } from "../spec/dialect.ts";
@@ -50,6 +51,7 @@ function callOf(
     call?.kind === "call"
       ? call.args.map((term, n) => ({ name: call.definition.parameters[n]!.name, term }))
       : [];
+  const written = call?.kind === "call" ? call.written : undefined;
   const inner = path.slice(at + 1).flatMap(localsOf);
   const locals = parameters.map(({ local }) => local);
   const compiled: ((state: typeof NO_STATE, row: readonly Value[]) => Value)[] = [];
@@ -68,7 +70,7 @@ function callOf(
         : [],
     );
     const texts = [
-      ...given.map(({ value }) => (value === null ? "_" : textOf(value))),
+      ...given.map(({ value }, n) => (value === null ? (written?.[n] ?? "_") : textOf(value))),
       ...chosen.map(({ name, value }) => `${name} = ${textOf(value)}`),
     ];
     return {

@@ -1,8 +1,9 @@
 /** A specification with its configuration: the formulas that are to be checked, and the means to evaluate terms. */
+
 import { noteOrderRead } from "../spec/order-reads.ts";
 import { Compiler, NO_STATE } from "./compile/compiler.ts";
 import { Frame } from "./compile/frame.ts";
-import { TlaError, unsupported } from "./errors.ts";
+import { type Place, TlaError, unsupported } from "./errors.ts";
 import type { Host } from "./library/native.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
@@ -14,6 +15,7 @@ import {
   type Section,
 } from "./syntax/config.ts";
 import { parseExpression, parseModule } from "./syntax/parser.ts";
+import { Answers, type Environment } from "./terms/answers.ts";
 import { configure, misconfigured } from "./terms/configure.ts";
 import { LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
@@ -32,6 +34,7 @@ export interface ProgramInput {
   readonly config: SourceText;
   /** Values that replace those of the configuration, written as there. */
   readonly constants?: Readonly<Record<string, string>>;
+  readonly environment?: Environment;
   /** Is given what Print and PrintT write in assumptions. Actions run too seldom for their output to mean anything. */
   readonly print?: (line: string) => void;
 }
@@ -62,6 +65,8 @@ export class Program {
   readonly alias: Named | null;
   readonly checksDeadlock: boolean;
   readonly symmetry: Symmetry | null;
+  /** The place of a SYMMETRY that has only some permutations of its sets, and is therefore not applied. */
+  readonly partialSymmetry: Place | null;
   readonly compiler: Compiler;
   readonly #modules: Modules;
   readonly #config: Config;
@@ -75,7 +80,17 @@ export class Program {
     const constants = withValues(this.#config.constants, input);
     this.name = root.name;
     this.names = new Names(textsInOrder(constants, files));
-    this.#modules = new Modules(root, new Map(files.map(({ module }) => [module.name, module])), this.names);
+    const answers = new Answers(
+      this.names,
+      input.environment ?? new Map(),
+      constants.map(({ name }) => name),
+    );
+    this.#modules = new Modules(
+      root,
+      new Map(files.map(({ module }) => [module.name, module])),
+      this.names,
+      answers,
+    );
     configure(this.#modules, constants);
     this.variables = this.#modules.variables;
     this.invariants = this.#section("INVARIANT", LEVEL.state);
@@ -103,7 +118,8 @@ export class Program {
     };
     const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);
     const plain = new Compiler(host, this.variables, null);
-    this.symmetry = symmetry ? new Symmetry(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
+    this.symmetry = symmetry ? Symmetry.of(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
+    this.partialSymmetry = symmetry && this.symmetry === null ? symmetry.place : null;
     this.compiler = new Compiler(host, this.variables, this.symmetry);
   }
 
@@ -113,6 +129,11 @@ export class Program {
 
   get modelValues(): readonly string[] {
     return this.names.modelValues;
+  }
+
+  /** A place where the specification asks for the mode of the search, or null. */
+  get modeAskedAt(): Place | null {
+    return this.#modules.answers.modeAskedAt;
   }
 
   /** Throws a TlaError for the first ASSUME that is false. */

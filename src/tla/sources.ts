@@ -1,7 +1,7 @@
 /** The texts of a specification: which modules it needs. */
 
 import { TlaError } from "./errors.ts";
-import type { SourceText } from "./syntax/lexer.ts";
+import { type SourceText, tokensOfModule } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 
 export type { SourceText };
@@ -34,6 +34,17 @@ export function collectModules(root: SourceText, read: (module: string) => Sourc
   };
   visit(root, null);
   return sources;
+}
+
+/** Returns the names in `IOEnv.NAME`, `IOEnv["NAME"]` and `"NAME" \in DOMAIN IOEnv`. */
+export function environmentNames(modules: readonly SourceText[]): string[] {
+  const tokens = modules.filter(({ text }) => text.includes("IOEnv")).flatMap(tokensOfModule);
+  const names = tokens.flatMap(({ text }, at) => {
+    if (text !== "IOEnv") return [];
+    if (tokens[at - 1]!.text === "DOMAIN") return tokens[at - 3]!.text;
+    return [".", "["].includes(tokens[at + 1]!.text) ? tokens[at + 2]!.text : [];
+  });
+  return [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
 }
 
 /** As in TLC, a module may stand in the root's file, below the root. The lines above it are emptied. */

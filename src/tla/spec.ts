@@ -1,4 +1,5 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
+
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
@@ -12,12 +13,14 @@ import type { SourceText } from "./sources.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
+import type { Environment } from "./terms/answers.ts";
 import { isDeclared, unusedIn } from "./unused.ts";
 
 export interface TlaSources {
   /** The root module comes first. */
   readonly modules: readonly SourceText[];
   readonly config: SourceText;
+  readonly environment?: Environment;
 }
 
 /** For tests. */
@@ -52,7 +55,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
 let last: { readonly key: string; readonly program: Program } | null = null;
 
 function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
-  const key = JSON.stringify([sources, constants]);
+  const key = JSON.stringify([sources, [...(sources.environment ?? [])], constants]);
   if (last?.key === key) return last.program;
   const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
   const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
@@ -76,6 +79,8 @@ function declare(
   model.dialect = {
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
+    partialSymmetry: program.partialSymmetry,
+    modeAskedAt: program.modeAskedAt,
     view: viewOf(tla),
     unused: unusedIn(program, config),
   };

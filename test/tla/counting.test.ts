@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Model } from "../../src/spec/model.ts";
 import { counters, MODELS, type TlaCase } from "./models.ts";
-import { errorOf, modelOf, recorded, resultOf } from "./support.ts";
+import { modelOf, recorded, resultOf } from "./support.ts";
 
 const { raw } = String;
 const RECORDED = recorded("models");
@@ -28,6 +28,9 @@ test.each([
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
   [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
   [raw`Next == Up /\ y' = TLCGet("level")`, "TLCGet"],
+  [raw`Next == Up /\ TLCSet(1, x) /\ y' = TLCGet(1)`, "TLCGet"],
+  [raw`Next == Up /\ TLCSet("exit", TRUE) /\ y' = y`, "TLCSet"],
+  [raw`INSTANCE IOUtils Next == Up /\ y' \in DOMAIN IOEnv`, "IOEnv"],
 ])("refused by name: %s", (text, construct) => {
   expect(() => resultOf(modelOf(counters(text)))).toThrow(`${construct} is not supported`);
 });
@@ -64,10 +67,11 @@ Take(n) == taken' = taken \cup {n} Next == ${next}`,
     expect(resultOf(modelOf(picking(next)))).toBe("13 generated, 4 distinct");
   });
 
-  test("rotations alone are refused, and accepted with an exchange", () => {
+  test("rotations alone are not applied, but they are with an exchange", () => {
     const withAlike = (others: string): Model =>
       modelOf(picking(raw`\E n \in Node : Take(n)`, `{a :> b @@ b :> c @@ c :> a${others}}`));
-    expect(errorOf(() => withAlike(""))).toContain("only some permutations");
+    expect(withAlike("").dialect!.partialSymmetry).not.toBeNull();
+    expect(resultOf(withAlike(""))).toBe("25 generated, 8 distinct");
     expect(resultOf(withAlike(", a :> b @@ b :> a"))).toBe("13 generated, 4 distinct");
   });
 });

@@ -199,6 +199,13 @@ Alike == Permutations(Node)`,
   "a record of infinite sets": counters(
     raw`T == [a |-> Nat, b |-> Seq(Nat)] Next == Up /\ y' = y /\ x \in T.a /\ <<x>> \in T.b`,
   ),
+  "the mode of the search, and a register that is never read": counters(
+    raw`ASSUME TLCGet("config").mode = "bfs" /\ TLCSet(2, 9) Next == Up /\ y' \in 0..TLCGet("config").worker /\ TLCSet(2, x)`,
+  ),
+  "a replacement of TLCGet": counters(
+    raw`Mine(k) == [worker |-> 3] Next == Up /\ y' \in 0..TLCGet("config").worker`,
+    "CONSTANT TLCGet <- Mine",
+  ),
   "names in the standard modules come before strings": counters(
     raw`At(q) == CHOOSE k \in DOMAIN q : q[k] = CHOOSE w \in {q[z] : z \in DOMAIN q} : TRUE
 Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", "d", "out">>)`,

@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { collectModules, type SourceText } from "../../tla/sources.ts";
+import { collectModules, environmentNames, type SourceText } from "../../tla/sources.ts";
 import { placedError } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
@@ -30,7 +30,8 @@ export function bundleTla(path: string, files: TlaFiles): Bundle {
     'import { files, specOfTla } from "./places.mjs";',
     `const texts = ${JSON.stringify(texts)};`,
     'const [config, ...modules] = texts.map((text, at) => ({ file: files[at], text: Buffer.from(text, "base64").toString() }));',
-    "export default specOfTla({ modules, config });",
+    `const environment = new Map(${JSON.stringify(environmentNames(sources.slice(1)))}.map((name) => [name, process.env[name]]));`,
+    "export default specOfTla({ modules, config, environment });",
   ];
   writeFileSync(file, lines.join("\n"));
   writeFileSync(`${file}.map`, JSON.stringify({ version: 3, sources: [], names: [], mappings: "" }));

@@ -394,6 +394,7 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
 function secondOpinion({ secondOpinion: opinion, states }: SearchResult): string | null {
   if (opinion === null) return "no second opinion, as not all states were in memory";
   if (opinion === undefined || opinion.states === 0) return null;
+  if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
   const looked =
     opinion.states === states.distinct
       ? `all ${plural(states.distinct, "state")}`

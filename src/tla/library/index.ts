@@ -7,7 +7,7 @@ import { Bags, BagsExt } from "./bags.ts";
 import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
 import { Graphs, Relation, UndirectedGraphs } from "./graphs.ts";
 import type { LibraryModule, Native } from "./native.ts";
-import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
+import { atoi, Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
 import { EXTERNAL, RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
 
@@ -30,9 +30,11 @@ export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
       },
     },
     IOUtils: {
+      hastened: "atoi",
+      operators: { atoi },
       refused: {
         [EXTERNAL]: `IOSerialize/000 IODeserialize/00 Serialize/000 Deserialize/00 IOExec/0 IOEnvExec/00 IOExecTemplate/00
-          IOEnvExecTemplate/000 IOEnv/ atoi/0 zeroPadN/00`,
+          IOEnvExecTemplate/000 IOEnv/ zeroPadN/00`,
       },
     },
     SVG: {

@@ -1,12 +1,20 @@
 /** The modules about numbers. As in TLC, integers have 32 bits, and a result beyond them is an error. */
+
 import { fail } from "../errors.ts";
 import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";
-import { integer, type Result } from "../values/lazy.ts";
+import { expected, integer, type Result } from "../values/lazy.ts";
 import { DescribedSet, Interval, noMember } from "../values/sets.ts";
+import { isString } from "../values/value.ts";
 import type { Host, LibraryModule } from "./native.ts";
 
 export function fitting(number: number): number {
   return (number | 0) === number ? number | 0 : fail(`${number} does not fit an integer of 32 bits`);
+}
+
+export function atoi(digits: Result): number {
+  return isString(digits) && /^[+-]?\d+$/.test(digits.text)
+    ? fitting(Number(digits.text))
+    : expected("a string of digits", digits);
 }
 
 const NAT = new DescribedSet((n) => (typeof n === "number" ? n >= 0 : noMember("an integer", n)), "Nat");

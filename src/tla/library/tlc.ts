@@ -12,11 +12,9 @@ import { sorted } from "./sequences.ts";
 import { exactText } from "./to-string.ts";
 
 export const RANDOM = "a search must give the same result each time: choose with \\E";
-export const EXTERNAL = "a specification cannot use files, programs or the environment";
+export const EXTERNAL =
+  "a specification cannot use files or programs, and of the environment only IOEnv.NAME";
 const OF_THE_RUN = "a formula can depend on the state only, not on the run of the checker";
-
-/** The answers of TLCGet that are the same in every run. Specifications assume this one before they use `\cdot`. */
-export const SETTINGS: ReadonlyMap<string, string> = new Map([["-Dtlc2.tool.impl.Tool.cdot", "true"]]);
 
 const ANY = new DescribedSet(() => true, "Any");
 

@@ -58,6 +58,19 @@ export class Cursor {
     return items;
   }
 
+  /** Reads an item, and returns it with its text on one line and without comments. */
+  withText<T>(item: () => T): [T, string] {
+    const from = this.#at;
+    const read = item();
+    const words = this.#tokens.slice(from, this.#at).map(({ written, place }, at, all) => {
+      const next = all[at + 1]?.place;
+      const isJoined =
+        next === undefined || (next.line === place.line && next.column === place.column + written.length);
+      return isJoined ? written : `${written} `;
+    });
+    return [read, words.join("")];
+  }
+
   unexpected(expected: string): TlaError {
     const { kind, text, place } = this.peek();
     const found = kind === "end" ? "the end of the file" : kind === "string" ? JSON.stringify(text) : text;

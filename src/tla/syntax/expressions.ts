@@ -196,9 +196,9 @@ export class Expressions {
     const name = this.#in.symbol() === "(" ? "" : this.#in.next().text;
     if (this.#following() !== "(") return { name, place, args: [] };
     const opening = this.#in.next();
-    const args = this.#in.list(() => this.argument());
+    const given = this.#in.list(() => this.#in.withText(() => this.argument()));
     this.#in.expect(")", opening);
-    return { name, place, args };
+    return { name, place, args: given.map(([arg]) => arg), written: given.map(([, text]) => text) };
   }
 
   #parentheses(opening: Token): Expression {

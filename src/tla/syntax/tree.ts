@@ -15,6 +15,8 @@ export interface Declared extends Name {
 /** One part of `M(a)!Op(b)`. */
 export interface Applied extends Name {
   readonly args: readonly Expression[];
+  /** The texts of arguments that stand in parentheses. */
+  readonly written?: readonly string[];
 }
 
 export interface BoundSyntax {

@@ -2,6 +2,7 @@
  * Gives meaning to modules: declarations, definitions, EXTENDS and INSTANCE. A module is read once for each instance of it,
  * with its constants and variables standing for what the instance substitutes.
  */
+
 import { type Place, TlaError } from "../errors.ts";
 import { definitionsOf, LIBRARY, overrideOf } from "../library/index.ts";
 import type {
@@ -15,6 +16,7 @@ import type {
   Unit,
 } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
+import type { Answers } from "./answers.ts";
 import { counted, declareLocal, isBuiltInName, Resolver, type Surroundings } from "./resolve.ts";
 import { type DefinitionMeaning, isDeclared, type Meaning, Scope, wrong } from "./scope.ts";
 import { type Definition, type Local, newLocal, type Term, type Variable } from "./term.ts";
@@ -28,6 +30,7 @@ export interface Named {
 /** All modules of one specification. */
 export class Modules {
   readonly names: Names;
+  readonly answers: Answers;
   readonly files: ReadonlyMap<string, ModuleSyntax>;
   readonly variables: Variable[] = [];
   readonly mapped: { name: string; index: number; place: Place }[] = [];
@@ -47,7 +50,8 @@ export class Modules {
   readonly root: Scope;
   readonly #resolver: Resolver;
 
-  constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names) {
+  constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names, answers: Answers) {
+    this.answers = answers;
     this.names = names;
     this.files = files;
     const instance = new Instance(this, null, []);
@@ -103,6 +107,7 @@ function undefinedYet({ name, place, arity }: Declared): Definition {
 /** The root module or an INSTANCE, with the modules that it extends. */
 class Instance implements Surroundings {
   readonly names: Names;
+  readonly answers: Answers;
   readonly own: Variable[];
   readonly resolver = new Resolver(this);
   readonly #all: Modules;
@@ -116,6 +121,7 @@ class Instance implements Surroundings {
   constructor(all: Modules, substitute: ((declared: Declared) => Term) | null, own: readonly Variable[]) {
     this.#all = all;
     this.names = all.names;
+    this.answers = all.answers;
     this.#substitute = substitute;
     this.own = [...own];
   }

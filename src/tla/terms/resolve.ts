@@ -1,10 +1,10 @@
 /** Turns expressions into terms: finds what each name means, and checks the number and arity of arguments. */
 
 import type { Place } from "../errors.ts";
-import { SETTINGS } from "../library/tlc.ts";
 import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
+import type { Answers } from "./answers.ts";
 import { type DefinitionMeaning, Scope, wrong } from "./scope.ts";
 import { subexpression } from "./subexpression.ts";
 import {
@@ -21,6 +21,7 @@ import {
 /** What the module around an expression contributes. */
 export interface Surroundings {
   readonly names: Names;
+  readonly answers: Answers;
   /** See `own` of a Term. */
   readonly own: readonly Variable[];
   /** Adds the definitions of a LET to a scope, and returns those that became locals. */
@@ -87,12 +88,7 @@ export class Resolver {
         return { ...expression, remedy: "" };
       case "name": {
         const { arities, call } = this.#callee(expression, scope);
-        const last = expression.parts.at(-1)!;
-        const setting =
-          last.name === "TLCGet" && last.args[0]?.kind === "string" && SETTINGS.get(last.args[0].text);
-        return setting
-          ? literal(this.#around.names.string(setting), place)
-          : call(this.#arguments(last, arities, scope));
+        return this.#around.answers.to(call(this.#arguments(expression.parts.at(-1)!, arities, scope)));
       }
       case "form":
         if (expression.operator === "record" || expression.operator === "records")
@@ -161,7 +157,9 @@ export class Resolver {
 
   #operation(operator: Operator, args: readonly Term[], place: Place): Term {
     const term = { kind: "operator", operator, args, place } as const;
-    return ["ENABLED", "WF", "SF"].includes(operator) ? { ...term, own: this.#around.own } : term;
+    return ["ENABLED", "WF", "SF"].includes(operator)
+      ? { ...term, own: this.#around.own }
+      : this.#around.answers.to(term);
   }
 
   #arguments({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
@@ -211,10 +209,11 @@ export class Resolver {
         call: (args) => ({ kind: "local", local, args, place }),
       };
     }
+    const written = parts.flatMap((part) => part.written ?? []);
     const called = at === 0 ? definition! : this.#around.alias(definition!, parameters);
     return {
       arities: aritiesOf(called.parameters.slice(given.length)),
-      call: (args) => ({ kind: "call", definition: called, args: [...given, ...args], place }),
+      call: (args) => ({ kind: "call", definition: called, args: [...given, ...args], written, place }),
     };
   }
 

@@ -62,7 +62,13 @@ export type Term = { readonly place: Place } & (
   | { readonly kind: "value"; readonly value: Value }
   | { readonly kind: "variable"; readonly variable: Variable }
   | { readonly kind: "local"; readonly local: Local; readonly args: readonly Term[] }
-  | { readonly kind: "call"; readonly definition: Definition; readonly args: readonly Term[] }
+  | {
+      readonly kind: "call";
+      readonly definition: Definition;
+      readonly args: readonly Term[];
+      /** The texts of the arguments, for the names of steps. */
+      readonly written?: readonly string[];
+    }
   | {
       readonly kind: "operator";
       readonly operator: Operator;

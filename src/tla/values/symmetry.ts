@@ -1,5 +1,5 @@
 /** The sets of model values that SYMMETRY makes interchangeable. */
-import { type Place, TlaError, unsupported } from "../errors.ts";
+import { type Place, TlaError } from "../errors.ts";
 import { entriesOf, fromEntries } from "./functions.ts";
 import { areSame, compare, same, setOf } from "./order.ts";
 import { brief, textOf } from "./text.ts";
@@ -15,8 +15,8 @@ export class Symmetry {
   /** The exchanges of neighbours, which generate all renamings. */
   readonly #swaps: readonly Permutation[];
 
-  /** Marks the model values as symmetric. Throws unless the permutations generate all renamings within some sets. */
-  constructor(given: Value, place: Place) {
+  /** Marks the model values as symmetric. Returns null unless the permutations generate all renamings within some sets. */
+  static of(given: Value, place: Place): Symmetry | null {
     const permutations = (given instanceof FiniteSet ? given.members : [false]).map((one) => {
       const isPermutation =
         one instanceof Mapping &&
@@ -29,13 +29,12 @@ export class Symmetry {
         `SYMMETRY needs a set of permutations of model values, found ${brief(given)}`,
       );
     });
-    this.orbits = orbitsOf(permutations);
-    if (!generatesAll(permutations, this.orbits))
-      throw unsupported(
-        place,
-        "a SYMMETRY that has only some permutations of its sets",
-        "use a union of Permutations(S), or remove it",
-      );
+    const orbits = orbitsOf(permutations);
+    return generatesAll(permutations, orbits) ? new Symmetry(orbits) : null;
+  }
+
+  private constructor(orbits: readonly (readonly Atom[])[]) {
+    this.orbits = orbits;
     for (const [at, orbit] of this.orbits.entries()) for (const atom of orbit) atom.orbit = at;
     this.#swaps = this.orbits.flatMap((orbit) =>
       orbit.slice(1).map(

@@ -23,16 +23,16 @@ test("a step has the arguments of its operator, and the place of its disjunct", 
       instance.action.location!.column,
     ]),
   ).toEqual([
-    ["Go(7, _)", 5, 1],
+    ["Go(7, x)", 5, 1],
     ["Next", 7, 21],
     ["Go(2, 1)", 5, 1],
     ["Next(j = 1, i = 2)", 7, 69],
   ]);
 });
 
-test("an argument that is not constant does not hide the bound name", () => {
-  const stepper = new Stepper(model("0", "\\E i \\in {2} : Go(i + x, 1)"));
-  expect(stepper.expand(stepper.initialStates()[0]!).successors[0]!.text).toBe("Go(_, 1, i = 2)");
+test("an argument that is not constant is shown as it is written, with the bound name", () => {
+  const stepper = new Stepper(model("0", "\\E i \\in {2} : Go(i (* and *) +\n x, 1)"));
+  expect(stepper.expand(stepper.initialStates()[0]!).successors[0]!.text).toBe("Go(i + x, 1, i = 2)");
 });
 
 test.each([

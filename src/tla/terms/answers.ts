@@ -1,0 +1,93 @@
+/**
+ * The uses of TLCGet, TLCSet and IOEnv that have one value in the whole run. They are known by their form; every other use of
+ * these operators stays refused.
+ */
+import type { Place } from "../errors.ts";
+import type { Native } from "../library/native.ts";
+import type { Names } from "../values/names.ts";
+import { EMPTY_TUPLE, isString, mappingOf } from "../values/value.ts";
+import { isOperation, literal, operation, type Term } from "./term.ts";
+
+/** The environment variables that a specification names; undefined for one that is not set. */
+export type Environment = ReadonlyMap<string, string | undefined>;
+
+const ARITIES = { IOEnv: 0, TLCGet: 1, TLCSet: 2 } as const;
+
+/** Since TLCGet of a register is refused, nothing can see what is written to one. */
+const SET_REGISTER: Native = { name: "TLCSet", arities: [0, 0], run: () => true };
+
+export class Answers {
+  /** The first place of an answer that is true only of a breadth-first search. */
+  modeAskedAt: Place | null = null;
+  readonly #names: Names;
+  readonly #environment: Environment;
+  readonly #replaced: readonly string[];
+
+  /** `replaced`: the names to which the configuration gives another meaning. */
+  constructor(names: Names, environment: Environment, replaced: readonly string[]) {
+    this.#names = names;
+    this.#environment = environment;
+    this.#replaced = replaced.map((name) => name.split("!").at(-1)!);
+  }
+
+  /** Returns the answer to a term, or the term itself. */
+  to(term: Term): Term {
+    return this.#setting(term) ?? this.#register(term) ?? this.#variable(term) ?? term;
+  }
+
+  #setting(term: Term): Term | null {
+    const { place } = term;
+    // Specifications assume this one before they use \cdot.
+    if (stringIn(this.#argsOf(term, "TLCGet")?.[0]) === "-Dtlc2.tool.impl.Tool.cdot")
+      return literal(this.#names.string("true"), place);
+    if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0]!, "TLCGet")?.[0]) !== "config")
+      return null;
+    const field = stringIn(term.args[1]);
+    // Any number of our workers find what one finds, a shortest trace included.
+    if (field === "worker") return literal(1, place);
+    if (field !== "mode") return null;
+    this.modeAskedAt ??= place;
+    return literal(this.#names.string("bfs"), place);
+  }
+
+  #register(term: Term): Term | null {
+    const args = this.#argsOf(term, "TLCSet");
+    const isNumbered = args?.[0]?.kind === "value" && typeof args[0].value === "number";
+    return isNumbered ? { kind: "native", native: SET_REGISTER, args, place: term.place } : null;
+  }
+
+  #variable(term: Term): Term | null {
+    if (term.kind !== "operator") return null;
+    const [a, b] = term.args as [Term, Term];
+    if (term.operator === "apply") {
+      const part = this.#partOfEnvironment(a, b);
+      return part && { ...term, args: [part, b] };
+    }
+    if ((term.operator !== "\\in" && term.operator !== "\\notin") || !isOperation(b, "DOMAIN")) return null;
+    const part = this.#partOfEnvironment(b.args[0]!, a);
+    return part && { ...term, args: [a, operation("DOMAIN", [part], b.place)] };
+  }
+
+  /** Returns IOEnv restricted to one name. */
+  #partOfEnvironment(whole: Term, key: Term): Term | null {
+    const name = stringIn(key);
+    if (this.#argsOf(whole, "IOEnv") === null || name === null || !this.#environment.has(name)) return null;
+    const text = this.#environment.get(name);
+    const part =
+      text === undefined ? EMPTY_TUPLE : mappingOf([this.#names.string(name)], [this.#names.string(text)]);
+    return literal(part, whole.place);
+  }
+
+  /** Returns the arguments of a call of a module's refused operator, or null for any other term. */
+  #argsOf(term: Term, name: keyof typeof ARITIES): readonly Term[] | null {
+    if (term.kind !== "call" || this.#replaced.includes(name)) return null;
+    const { body } = term.definition;
+    // A constant that has no value yet is refused without a remedy.
+    const isRefused = body.kind === "unsupported" && body.construct === name && body.remedy !== "";
+    return isRefused ? term.args.slice(term.args.length - ARITIES[name]) : null;
+  }
+}
+
+function stringIn(term: Term | undefined): string | null {
+  return term?.kind === "value" && isString(term.value) ? term.value.text : null;
+}

@@ -1,0 +1,58 @@
+/** Specs that depend on the options or the environment of a run. */
+import { afterAll, expect, test } from "vitest";
+import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { counters, filesOf, type TlaCase } from "../models.ts";
+
+const { raw } = String;
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function run(one: TlaCase, words: string[] = [], environment = {}): Ran {
+  for (const [name, text] of Object.entries(filesOf(one))) scratch.write(name, text);
+  return dscheck(["M.tla", "--workers", "1", ...words], scratch.directory, environment);
+}
+
+const JSON_FORMAT = ["--format", "json"];
+const distinct = ({ stdout }: Ran): number => JSON.parse(stdout).states.distinct;
+const refused = (pattern: RegExp) => ({ code: 150, stderr: expect.stringMatching(pattern) });
+
+test("a SYMMETRY of rotations is refused, unless --no-symmetry is given", () => {
+  const ring = counters(
+    raw`CONSTANTS a, b, c Turns == {a :> b @@ b :> c @@ c :> a} Next == x' \in {a, b, c} /\ y' = y`,
+    "CONSTANTS a = a b = b c = c SYMMETRY Turns",
+  );
+  expect(run(ring)).toMatchObject(refused(/M.tla:6:.*only some permutations.*--no-symmetry/));
+  expect(distinct(run(ring, ["--no-symmetry", ...JSON_FORMAT]))).toBe(4);
+});
+
+test("a spec that is told that the search is breadth-first is not simulated", () => {
+  const asking = counters(raw`ASSUME TLCGet("config").mode = "bfs" Next == Up /\ y' = y`);
+  expect(run(asking, ["--simulate"])).toMatchObject(
+    refused(/M.tla:6:.*mode is not supported with --simulate/),
+  );
+});
+
+test("IOEnv has the variables that the spec names, and ci does not take the result for another value", () => {
+  const sized = counters(
+    raw`INSTANCE IOUtils Top == IF "TOP" \in DOMAIN IOEnv THEN atoi(IOEnv.TOP) ELSE 1 Next == x' \in 0..Top /\ y' = y Low == x < 5`,
+    "INVARIANT Low",
+  );
+  expect(distinct(run(sized, JSON_FORMAT))).toBe(2);
+  expect(dscheck(["init"], scratch.directory).code).toBe(0);
+  expect(dscheck(["ci"], scratch.directory, { TOP: "4" }).code).toBe(0);
+  expect(dscheck(["ci"], scratch.directory, { TOP: "5" })).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("Low"),
+  });
+});
+
+test("a choice among computed strings in a late step ends the search without a verdict", () => {
+  const late = counters(
+    raw`Next == x < 900 /\ x' = x + 1 /\ y' = Len(CHOOSE w \in {"n" \o ToString(k) : k \in 0..x \div 800} : TRUE)`,
+  );
+  const { code, stdout } = run(late, JSON_FORMAT);
+  expect(code).toBe(150);
+  expect(JSON.parse(stdout).error.message).toMatch(
+    /M.tla:6.*a CHOOSE that may depend on the order of "n0" and "n1"/,
+  );
+});
