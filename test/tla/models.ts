@@ -199,8 +199,12 @@ Alike == Permutations(Node)`,
   "a record of infinite sets": counters(
     raw`T == [a |-> Nat, b |-> Seq(Nat)] Next == Up /\ y' = y /\ x \in T.a /\ <<x>> \in T.b`,
   ),
-  "computed strings that count up": counters(
-    raw`Next == Up /\ y' \in 1..Len(CHOOSE w \in {"n" \o ToString(k) : k \in 9..10} : TRUE)`,
+  "the mode of the search, and a register that is never read": counters(
+    raw`ASSUME TLCGet("config").mode = "bfs" /\ TLCSet(2, 9) Next == Up /\ y' \in 0..TLCGet("config").worker /\ TLCSet(2, x)`,
+  ),
+  "a replacement of TLCGet": counters(
+    raw`Mine(k) == [worker |-> 3] Next == Up /\ y' \in 0..TLCGet("config").worker`,
+    "CONSTANT TLCGet <- Mine",
   ),
   "names in the standard modules come before strings": counters(
     raw`At(q) == CHOOSE k \in DOMAIN q : q[k] = CHOOSE w \in {q[z] : z \in DOMAIN q} : TRUE
