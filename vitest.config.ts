@@ -3,8 +3,14 @@ import { configDefaults, defineConfig } from "vitest/config";
 import { SLOW_FILES } from "./test/slow-files.ts";
 import { plainExports } from "./test/support/plain-exports.ts";
 
-// They need a browser, Spark, Go, or hours: npm run test:browser, test:spark, test:systems, test:nightly.
-const OTHERS = ["test/browser/**", "test/spark/**", "test/systems/**", "test/nightly/**"];
+// They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
+const OTHERS = [
+  "test/browser/**",
+  "test/spark/**",
+  "test/systems/**",
+  "test/tla/grammar/**",
+  "test/nightly/**",
+];
 
 export default defineConfig({
   plugins: [plainExports],

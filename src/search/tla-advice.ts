@@ -4,7 +4,7 @@ import type { SearchResult } from "./result.ts";
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [
     /Do not choose by order or position.*orderedIds\(\)/,
-    "CHOOSE among them does that, and so does a constant that names one; remove SYMMETRY from the configuration",
+    "CHOOSE among them does that, as does a constant that names one, or an error that only some of them meet; remove SYMMETRY from the configuration",
   ],
   [/, or declare them with orderedIds\(\)/, ""],
   [
