@@ -1099,6 +1099,12 @@ const checks: readonly RecordedCheck[] = [
     counts: { traceLength: 18 },
     ...MEASURED,
   },
+  // Without the bug, a change waits for a committed request.
+  {
+    spec: "raft-modules.ts",
+    parameters: { singleChanges: true, nodes: 4, requests: 1, changes: 2, maxElections: 3 },
+    ...MEASURED,
+  },
   // Published reports on the modules, and their repairs; docs/RAFT.md has the sources.
   {
     spec: "raft/reports/or-753.ts",
