@@ -42,6 +42,12 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
     ...RANGE,
     text: "<<Range(<<1>>), AntiFunction(<<2, 1>>), ToSet(<<1>>)>>",
   },
+  "a replacement in the domain of a function": {
+    above: "C == INSTANCE Combinatorics Few == 0..3",
+    config: "CONSTANT Nat <- Few",
+    text: raw`5 \in DOMAIN C!factorial`,
+    refused: ["factorial with a replacement for Nat", "TRUE"],
+  },
   "a replacement of both operators": {
     ...RANGE,
     config: `${RANGE.config} Inverse <- Nine`,

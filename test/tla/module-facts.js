@@ -58,7 +58,9 @@ for (const { module, name, parameters, body } of definitions) {
   const isInJava =
     LIBRARY.get(module)?.isStandard || module === "TLCExt"
       ? !BY_TEXT.includes(name)
-      : read(`tlc2/overrides/${module}.java`)?.text.includes(`identifier = "${name}"`);
+      : // Java replaces no definition of a function, such as factorial.
+        parameters.length > 0 &&
+        read(`tlc2/overrides/${module}.java`)?.text.includes(`identifier = "${name}"`);
   const used = namesIn(body).filter(
     (one) =>
       definitions.some((other) => other.name === one) && !parameters.some((other) => other.name === one),

@@ -62,6 +62,7 @@ export const USES: ReadonlyMap<string, string> = new Map(
     "|": ">= Or",
     "^^": ">= Xor",
     NotR: "^ % \\div + * NotR",
+    factorial: "Nat * factorial -",
     Divides: ".. *",
     Divisors: ".. Divides",
     GCD: "Max Divisors",
@@ -104,6 +105,8 @@ export const USES: ReadonlyMap<string, string> = new Map(
     Roots: "Predecessors",
     Leaves: "Successors",
     IsStronglyConnected: "ConnectedComponents",
+    Serialize: "Int",
+    zeroPadN: "ToString - Len .. \\o FoldLeft",
   }),
 );
 
