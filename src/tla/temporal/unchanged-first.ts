@@ -6,6 +6,7 @@ import { opened } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, operation, type Term } from "../terms/term.ts";
+import { termsIn } from "./closed.ts";
 
 /** So many subterms of one formula are rewritten. Expanded, its definitions may have exponentially many. */
 const VISITS_MAX = 1000;
@@ -56,15 +57,4 @@ function byVariables(kept: Term): Term {
     termsIn(kept).flatMap((one) => (one.kind === "variable" ? [[one.variable, one]] : [])),
   );
   return operation("or", [unchanged(operation("tuple", [...uses.values()], kept.place)), kept], kept.place);
-}
-
-/** Returns a term and all within it, also within the definitions and names that it uses. */
-function termsIn(whole: Term): Term[] {
-  const terms = new Set([whole]);
-  for (const term of terms) {
-    for (const child of childrenOf(term)) terms.add(child);
-    if (term.kind === "call") terms.add(term.definition.body);
-    if (term.kind === "local" && term.local.meaning !== null) terms.add(term.local.meaning);
-  }
-  return [...terms];
 }
