@@ -20,7 +20,8 @@ export type { CheckOptions, CheckReport };
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
   const { runCheck } = await import("./check/check.ts");
   const { report, result } = await runCheck(specFileOrUrl, options, "program");
-  if (options.checkpoint !== undefined)
-    (await import("./check/checkpoints.ts")).settleCheckpoint(options.checkpoint, result);
+  const directory = options.checkpoint ?? options.disk;
+  if (directory !== undefined)
+    (await import("./check/checkpoints.ts")).settleCheckpoint(directory, result, options.continue === true);
   return report;
 }

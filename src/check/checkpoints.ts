@@ -122,8 +122,8 @@ export function outdated(
  * Called after the result was reported. Removes the checkpoint if the search has come to its end, else returns how to
  * resume it. Returns null if there is nothing to resume.
  */
-export function settleCheckpoint(directory: string, result: SearchResult): string | null {
-  if (!isResumable(result)) {
+export function settleCheckpoint(directory: string, result: SearchResult, keepGoing: boolean): string | null {
+  if (!isResumable(result, keepGoing)) {
     // An old checkpoint stays if the search that was to replace it failed: it is all that there is.
     if (result.failure === null || readManifest(directory)?.engine === ENGINE) removeCheckpoint(directory);
     return null;

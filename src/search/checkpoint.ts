@@ -188,8 +188,8 @@ export class CheckpointError extends Error {
 
 const RESUMABLE: readonly string[] = ["states", "seconds", "memory", "interrupt", "capacity", "disk"];
 
-/** Whether a search that ended so has more to find out than its result says. */
-export function isResumable({ failure, stopped, verdict }: SearchResult): boolean {
+/** Whether a search that ended so has more to find out than its result says. `keepGoing`: also after a violation. */
+export function isResumable({ failure, stopped, verdict }: SearchResult, keepGoing: boolean): boolean {
   if (failure !== null) return failure.kind === "system" || failure.kind === "internal";
-  return verdict === "stopped" && stopped !== null && RESUMABLE.includes(stopped.by);
+  return (verdict === "stopped" || keepGoing) && stopped !== null && RESUMABLE.includes(stopped.by);
 }

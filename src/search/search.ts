@@ -151,7 +151,7 @@ class Search {
       return result;
     } finally {
       // All that was stored is still there, whatever became of the workers.
-      await this.#checkpoints?.end(result !== null && isResumable(result));
+      await this.#checkpoints?.end(result !== null && isResumable(result, this.#options.keepGoing));
     }
   }
 

@@ -142,6 +142,29 @@ describe("the command", () => {
   const run = (...words: string[]): Ran => dscheck(words, scratch.directory);
   const states = (): number => JSON.parse(readFileSync(join(kept, "checkpoint.json"), "utf8")).states;
 
+  test.each(["--checkpoint", "--disk"])("with %s and --continue goes on after a violation", (option) => {
+    scratch.write(
+      "counter.ts",
+      COUNTER.replace("2_000);", '20); m.invariant("Late", (s) => s.get(count) < 150);'),
+    );
+    const first = run(
+      "counter.ts",
+      option,
+      "kept",
+      "--continue",
+      "--max-states",
+      "100",
+      "--set",
+      "limit=200",
+    );
+    expect([first.code, first.stderr]).toEqual([12, expect.stringContaining("npx dscheck resume kept")]);
+    const { stdout } = run("resume", "kept");
+    expect(stdout).toMatch(
+      /Small is violated after 20 steps.*Late is violated after 150 steps.*201 distinct/s,
+    );
+    expect(existsSync(kept)).toBe(false);
+  });
+
   test("refuses what belongs to another search, and says why", () => {
     scratch.write("counter.ts", COUNTER);
     run("counter.ts", "--checkpoint", "kept", "--max-states", "100", "--set", "limit=500");
@@ -310,6 +333,8 @@ const options = { set: { limit: 900 }, checkpoint: "kept" };
 const first = await check("counter.ts", { ...options, maxStates: 100 });
 const other = await check("counter.ts", { ...options, resume: true, deadlock: false }).catch(({ message }) => message);
 const last = await check("counter.ts", { ...options, resume: true });
+await check("counter.ts", { set: options.set, disk: "kept", maxStates: 100 });
+await check("counter.ts", { set: options.set, disk: "kept", resume: true });
 console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.distinct]));`,
   );
   const { stdout } = spawnSync(process.execPath, [program], { cwd: scratch.directory, encoding: "utf8" });

@@ -49,7 +49,7 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
   const printed = await writeReports(targets, told);
   await print((json ? jsonText(report) : await terminalText(told, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
-  if (directory !== undefined) await tellKept(directory, checked);
+  if (directory !== undefined) await tellKept(directory, checked, given.flags.has("continue"));
   // Wait for the process, so that tools which measure this command count its time and memory: the system counts a child
   // process only after its parent has waited for it.
   await started?.end();
@@ -72,9 +72,9 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
  * Removes or keeps the checkpoint. Called after the report, so that no result is lost if the process is killed in
  * between.
  */
-async function tellKept(directory: string, { result }: FinishedRun): Promise<void> {
+async function tellKept(directory: string, { result }: FinishedRun, keepGoing: boolean): Promise<void> {
   const { settleCheckpoint } = await import("../../check/checkpoints.ts");
-  const howToGoOn = settleCheckpoint(directory, result);
+  const howToGoOn = settleCheckpoint(directory, result, keepGoing);
   if (howToGoOn !== null) process.stderr.write(`dscheck: ${howToGoOn}\n`);
 }
 

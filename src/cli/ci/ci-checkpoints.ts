@@ -256,5 +256,6 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
  * run.
  */
 function isOver(result: SearchResult): boolean {
-  return !isResumable(result) || result.failure?.kind === "internal";
+  // A violation decides a check of ci, whatever else the search might find.
+  return !isResumable(result, false) || result.failure?.kind === "internal";
 }
