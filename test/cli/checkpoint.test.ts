@@ -95,7 +95,9 @@ describe("a search that is killed at any moment", () => {
         const isKept = existsSync(join(kept, "checkpoint.json"));
         const begun = isKept ? ["resume", "kept"] : [...words, "--checkpoint", "kept"];
         const more = ["--checkpoint-minutes", "0", "--workers", String(1 + Math.floor(next() * 3))];
-        const ms = kills >= KILLS / 2 ? 600_000 : next() * wholeMs;
+        // On a busy machine the first kills may all come before the first checkpoint.
+        const isEnough = kills >= KILLS / 2 && (isKept || resumed > 0);
+        const ms = isEnough ? 600_000 : next() * wholeMs;
         const ended = await killedAfter(ms, [...begun, ...more, "--report", `json=${PATHS.parts}`]);
         if (isKept) resumed++;
         if (ended.code === null) {
@@ -106,9 +108,8 @@ describe("a search that is killed at any moment", () => {
         expect(ended.code).toBe(code);
         expect(told(ended.stdout, PATHS.parts)).toEqual(told(whole.stdout, PATHS.whole));
         expect(existsSync(kept)).toBe(false);
-        if (kills >= KILLS / 2) break;
+        if (isEnough) break;
       }
-      expect(resumed).toBeGreaterThan(0);
     },
   );
 });
