@@ -18,3 +18,11 @@ test.each(Object.entries(CORNERS))("%s", (name, one) => {
   expect(error).toContain(message);
   expect(value(otherwise)).not.toBe(ofTlc);
 });
+
+test("a definition that is a TLCSet evaluates what that is given, and not its own arguments", () => {
+  const above = 'Fails == TLCSet(1, Assert(FALSE, "met")) Log(e) == TLCSet(1, 0)';
+  const program = programOf(`---- MODULE M ---- EXTENDS Integers, TLC\n${above}\n====`);
+  const value = (text: string) => program.constant(program.expression({ file: "input", text }));
+  expect(() => value("Fails")).toThrow("met");
+  expect(value("Log(1 \\div 0)")).toBe(true);
+});

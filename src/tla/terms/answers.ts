@@ -53,7 +53,9 @@ export class Answers {
   #register(term: Term): Term | null {
     const args = this.#argsOf(term, "TLCSet");
     const isNumbered = args?.[0]?.kind === "value" && typeof args[0].value === "number";
-    return isNumbered ? { kind: "native", native: SET_REGISTER, args, place: term.place } : null;
+    if (!isNumbered) return null;
+    // A definition whose body is a native term would be taken for a library's, which hands on its own parameters.
+    return operation("and", [{ kind: "native", native: SET_REGISTER, args, place: term.place }], term.place);
   }
 
   #variable(term: Term): Term | null {
