@@ -132,7 +132,7 @@ async function begin(): Promise<SharedMemory | null> {
   const reserved = reserve(memoryBytesMax, workers, needs);
   const memory = { ...reserved, control: new Int32Array(setup.control) };
   const { spec, told } = prepared;
-  if (checkpoint?.isDisk !== true) copy = await loadCopy(spec);
+  copy = await loadCopy(spec);
   tell({
     type: "loaded",
     loaded: { spec, buffers: buffersOf(memory), actions: actions.map(({ name }) => name), told },

@@ -347,3 +347,11 @@ console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.dist
   ]);
   expect(existsSync(kept)).toBe(false);
 });
+
+test("a search with --disk has a second opinion while its states are in memory, and one without says so", () => {
+  const words = [join(ROOT_SPECS, "classic/two-phase-commit.ts"), "--no-symmetry", "--nodes"];
+  expect(dscheck([...words, "2", "--disk", kept]).stdout).toContain("second opinion: all 56 states agree");
+  expect(dscheck([...words, "7", "--simulate", "--max-states", "20000"]).stdout).toContain(
+    "no second opinion",
+  );
+});
