@@ -1103,6 +1103,7 @@ const checks: readonly RecordedCheck[] = [
   {
     spec: "raft-modules.ts",
     parameters: { singleChanges: true, nodes: 4, requests: 1, changes: 2, maxElections: 3 },
+    counts: { distinct: 5685788, generated: 32556965, depth: 57 },
     ...MEASURED,
   },
   // Published reports on the modules, and their repairs; docs/RAFT.md has the sources.
