@@ -7,7 +7,7 @@ import { cleanEnvironment, ROOT } from "./cli/binary.ts";
 import { SLOW_FILES } from "./slow-files.ts";
 
 /** They have configurations of their own. */
-const OTHERS = /^test\/(?:browser|spark|systems|nightly)\//;
+const OTHERS = /^test\/(?:browser|spark|systems|nightly|tla\/grammar)\//;
 
 test("every slow file is there", () => {
   expect(SLOW_FILES.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
