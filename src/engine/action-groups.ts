@@ -327,7 +327,7 @@ export class ActionGroups {
     const hasFields = key.some((at) => this.#fieldsReadBy(instances, at, this.#readsAt) >= 0);
     if (!hasFields && (link >= 0 || instances.every((one) => this.#readsOf(one).length >= key.length)))
       return false;
-    // Every worker writes the same word here, and reads the copy that is made at the barrier.
+    // Workers may write different words here. Each keying is exact, and all read the copy that is made at the barrier.
     for (const { ordinal } of instances)
       tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = hasFields ? keying + 1 : KEYED.byReads;
     control[CONTROL.groupsGrew] = 1;

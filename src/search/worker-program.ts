@@ -794,7 +794,7 @@ export class WorkerProgram {
     const now = performance.now();
     if (now < this.#growthAt) return;
     const { levels } = this.#memory;
-    // Levels cannot get narrower for ever, so an endless search comes past this.
+    // An endless search has levels that do not shrink, so the worker looks for growth only at those.
     if (levels[2 * depth + 1]! < levels[2 * depth - 1]!) return this.#tell.growing("");
     this.#growthAt = 2 * now;
     this.#tell.growing(this.#growing(false));

@@ -173,7 +173,10 @@ export class SecondOpinion {
     return CALLS / this.#callsPerState;
   }
 
-  /** Returns a lower bound on the number of states under all names, so that a search of too many is not begun. */
+  /**
+   * Counts the stored states under some renamings, so that a search of too many is not begun. If the initial states are not
+   * symmetric, fewer may be reachable.
+   */
   #renamedCount(): number {
     const { parts, space, model } = this.#engine;
     const ids = new Int32Array(model.locationCount);

@@ -1,4 +1,4 @@
-/** What TLC's results owe to the texts of the modules that are built in here. Written by test/tla/module-facts.js. */
+/** These tables list the names and strings in TLC's texts of the built-in modules. test/tla/module-facts.js writes them. */
 
 /** For each operator that TLC computes by its text: the operators that the text names. */
 export const USES: ReadonlyMap<string, string> = new Map(
