@@ -356,8 +356,8 @@ describe("layers", () => {
       "worker-threads-pool": ["src/search/search.ts"],
       esbuild: ["src/check/load/bundle.ts"],
       yaml: ["src/cli/replay/scenario-file.ts"],
-      acorn: ["src/check/load/syntax.ts"],
-      "@sveltejs/acorn-typescript": ["src/check/load/syntax.ts"],
+      acorn: ["src/check/load/syntax.ts", "src/check/load/typescript-syntax.ts"],
+      "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
     });
   });
 });

@@ -1,18 +1,9 @@
-/** The syntax of a TypeScript module, with the place of every expression. No other file imports the parser. */
-import { tsPlugin } from "@sveltejs/acorn-typescript";
+/** The syntax of a module, with the place of every expression. */
 import { type AnyNode, Parser } from "acorn";
 
 /** Nodes for types have types of their own, which begin with TS. */
 export type Node = AnyNode;
 export type NodeOf<Type extends Node["type"]> = Extract<Node, { readonly type: Type }>;
-
-const TypeScriptParser = Parser.extend(tsPlugin());
-
-/** Parses TypeScript. Throws a SyntaxError, which names line and column, for what the parser does not know. */
-export function parse(source: string): Node {
-  // The plugin reads line numbers.
-  return TypeScriptParser.parse(source, { sourceType: "module", ecmaVersion: "latest", locations: true });
-}
 
 /** Parses JavaScript, as bundles have it. */
 export function parseJavaScript(source: string): Node {
@@ -21,9 +12,20 @@ export function parseJavaScript(source: string): Node {
 
 /** Returns the parts of a node in the order of the text, without types. */
 export function partsOf(node: Node): Node[] {
-  return Object.values(node)
-    .flat()
-    .filter((part): part is Node => typeof part?.type === "string" && !isType(part));
+  const parts: Node[] = [];
+  const values = Object.values(node);
+  // Every check of a symmetric spec comes here for each node, before V8 has compiled anything.
+  for (let at = 0; at < values.length; at++) {
+    const value = values[at];
+    if (typeof value !== "object") continue;
+    if (isPart(value)) parts.push(value);
+    else if (Array.isArray(value)) for (const item of value) if (isPart(item)) parts.push(item);
+  }
+  return parts;
+}
+
+function isPart(value: Node | null): boolean {
+  return typeof value?.type === "string" && !isType(value);
 }
 
 const HOLDS_EXPRESSION = /^TS(?:As|Satisfies|NonNull|Instantiation)Expression$|^TSTypeAssertion$/;
