@@ -12,8 +12,11 @@ import { search } from "../search/search.ts";
 import { ownParts } from "./load/module-mistakes.ts";
 import type { CheckAsk } from "./prepare.ts";
 
-/** Variables are split when they have so many values in one level. To begin anew costs as much as to search these. */
-const VALUES_MIN = 150;
+/**
+ * Variables are split when they have so many values in one level, or fewer under symmetry. To begin anew costs as much as to
+ * search these.
+ */
+const VALUES_MIN = 80;
 
 export async function splitSearch(
   spec: UnloadedSpec,

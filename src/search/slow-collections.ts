@@ -14,6 +14,9 @@ export const STORED_MAX = 100_000;
 /** Variables are slow if together they have a value of their own for so many states of a level, or for fewer. */
 const STATES_PER_VALUE = 8;
 
+/** Under symmetry a value costs up to so many times as much: it is signed, renamed, and audited under other names. */
+const SYMMETRY_COST_MAX = 4;
+
 /** A plan is made from so many values of a variable at most. */
 const SAMPLES_MAX = 2000;
 
@@ -26,7 +29,10 @@ export interface Level {
 /** Returns plans that split more than the engine's do, if the variables have at least `valuesMin` values in a level; or null. */
 export function finerPlans(engine: Engine, level: Level, valuesMin: number): Plans | null {
   const { model, parts, values } = engine;
-  const least = Math.max(valuesMin, level.width / STATES_PER_VALUE);
+  const least = Math.max(
+    valuesMin / Math.min(parts.names.order, SYMMETRY_COST_MAX),
+    level.width / STATES_PER_VALUE,
+  );
   // The trials of ignored messages put values of their own choice into a state, part by part.
   if (level.width < least || model.ignores.length > 0) return null;
   /** Returns the variable, and those of its parts that belong to no id. */
