@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const dist = fileURLToPath(new URL("../dist/", import.meta.url));
+const root = dirname(dist);
 rmSync(join(dist, "chunks"), { recursive: true, force: true });
 
 /** What a spec imports, what bin/dscheck.js does, and what a cluster starts. */
@@ -53,6 +54,7 @@ const packing = {
 
 const { metafile } = await build({
   entryPoints: [...entries],
+  absWorkingDir: root,
   outbase: dist,
   outdir: dist,
   allowOverwrite: true,
@@ -78,10 +80,24 @@ const { metafile } = await build({
   logLevel: "warning",
 });
 
+// esbuild declares all variables of a module with `var`, and V8 then loads their values at each use. The search loop is a
+// tenth faster if the constants of the engine are constants again.
+for (const name of Object.keys(metafile.outputs)) {
+  const file = join(root, name);
+  const modules = readFileSync(file, "utf8").split(/^(?=\/\/ )/m);
+  const restored = modules.map((text) =>
+    /^\/\/ dist\/(?:engine|search)\//.test(text)
+      ? text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ")
+      : text,
+  );
+  writeFileSync(file, restored.join(""));
+}
+
 const packages = Object.keys(metafile.inputs).flatMap(
   (name) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(name) ?? [],
 );
-const licences = [...new Set(packages)].sort().map((directory) => {
+const licences = [...new Set(packages)].sort().map((path) => {
+  const directory = join(root, path);
   const { name, version, license } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
   const file = readdirSync(directory).find((other) => /^licen[cs]e/i.test(other));
   const text = file === undefined ? "" : `\n\n${readFileSync(join(directory, file), "utf8").trim()}`;

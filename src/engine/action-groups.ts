@@ -14,7 +14,6 @@ import type { PartKind } from "../spec/part-kind.ts";
 import { BEYOND } from "./decision-tree.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
 import { type Instance, instancesOf } from "./instances.ts";
-import type { Layout } from "./layout.ts";
 import type { PartStore } from "./part-store.ts";
 import { PartViews } from "./part-views.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
@@ -62,8 +61,6 @@ export interface ActionGroup {
   readonly known: ReadonlyMap<number, number>;
   /** Locations whose whole part is in the key. */
   readonly whole: ReadonlySet<number>;
-  /** Words of a state of which all parts are in the key. */
-  readonly wholeWords: ReadonlySet<number>;
   lookups: number;
   misses: number;
   direct: boolean;
@@ -141,7 +138,7 @@ export class ActionGroups {
   }
 
   /** After a barrier, from the notes that were published there. */
-  form(layout: Layout): void {
+  form(): void {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
       const keying = this.#keyingOf(instance, this.#publishedAt);
@@ -155,8 +152,6 @@ export class ActionGroups {
       if (members === undefined) byNodes.set(key, [instance]);
       else members.push(instance);
     }
-    const partsIn = new Int32Array(layout.wordCount);
-    for (const word of layout.wordOf) partsIn[word]!++;
     const old = this.all;
     this.all = [...byNodes.values()].map((instances, ordinal) => {
       const union = new Set<number>();
@@ -178,16 +173,12 @@ export class ActionGroups {
       );
       const whole = new Set<number>();
       const known = new Map<number, number>();
-      const missing = new Map<number, number>();
       key.forEach((at, n) => {
         known.set(at, views[n] === null ? -1 : fields[n]!);
         if (at >= this.#locationCount || views[n] !== null) return;
         whole.add(at);
         known.set(at + this.#locationCount, 1);
-        const word = layout.wordOf[at]!;
-        missing.set(word, (missing.get(word) ?? partsIn[word]!) - 1);
       });
-      const wholeWords = new Set([...missing.keys()].filter((word) => missing.get(word) === 0));
       const before = old[ordinal];
       const same = before !== undefined && areSame(before.key, key) && areSame(before.views, views);
       const link = instances[0]!.location;
@@ -199,7 +190,6 @@ export class ActionGroups {
         views,
         known,
         whole,
-        wholeWords,
         lookups: same ? before.lookups : 0,
         misses: same ? before.misses : 0,
         direct: same && before.direct,
@@ -273,7 +263,7 @@ export class ActionGroups {
 
   /**
    * Has a run that reads of no node, and gives a variable of one node a simple value, join the group of that node. Its effect
-   * is then words to replace, and no operation. `steps`: those of its one outcome.
+   * is then bits to flip, and no operation. `steps`: those of its one outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
     if (steps.length !== 2 || steps[1]! >= 0 || instance.location >= 0) return;

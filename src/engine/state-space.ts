@@ -12,13 +12,14 @@
 import type { Model } from "../spec/model.ts";
 import { Canonicalizer } from "./canonicalizer.ts";
 import type { Check, Checks } from "./checks.ts";
+import { ACTION_MASK, FAULT_FLAG } from "./entry-layout.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 import { BATCH_SIZE, type Batch, BLOCK_SIZE, type OpenBatch } from "./loop/batch.ts";
 import { createLoop, type Loop } from "./loop/loop.ts";
 import type { PartStore } from "./part-store.ts";
 import { StateTable } from "./state-table.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
-import { ACTION_MASK, FAULT_FLAG, type Transitions } from "./transitions.ts";
+import type { Transitions } from "./transitions.ts";
 
 /** No state, and no state that was wanted before. */
 const NONE = -(2 ** 31);

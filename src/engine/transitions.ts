@@ -11,14 +11,8 @@
  * more than the key has, groups are formed anew at a barrier, and those that change lose their entries. An entry made before is still right
  * (its runs read no more than its key holds); a run that reads more is used once and not remembered until then.
  *
- * A key of whole parts gives the fastest effects: words to replace. Where it has only the fields that are read, an effect on
+ * A key of whole parts gives the fastest effects: bits to flip. Where it has only the fields that are read, an effect on
  * a part is an operation, remembered for each part alone.
- *
- * Layout of an entry, in words: group, effect count, bounds hit, and for an empty one what alone makes it so (a location
- * plus 1; 0 for more than one, -1 for none); the key; then effects. An effect:
- * flags and action; counts of what follows; checks concerned; whole words (word, value); parts of words
- * (word, bits to clear, bits to set); operations (location, operation), budgets first and DROP_IGNORED last; and, under
- * symmetry, what it adds to the signature of each name.
  */
 
 import { EvaluationError, RuleError } from "../spec/errors.ts";
@@ -28,6 +22,26 @@ import type { Operation } from "../spec/state.ts";
 import { type ActionGroup, ActionGroups } from "./action-groups.ts";
 import type { Checks } from "./checks.ts";
 import { BEYOND, NotDeterministicError } from "./decision-tree.ts";
+import {
+  DROP_IGNORED,
+  EFFECT_CHANGES,
+  EFFECT_CHECKS,
+  EFFECT_COUNTS,
+  ENTRY_BOUNDS_HIT,
+  ENTRY_DISABLED_BY,
+  ENTRY_EFFECTS,
+  ENTRY_GROUP,
+  ENTRY_KEY,
+  ERROR_FLAG,
+  FAULT_FLAG,
+  finish,
+  mix,
+  ONE_BUDGET_FLAG,
+  OPERATION_CHECKS,
+  OPERATION_DELTAS,
+  OPERATION_RESULT,
+  REFUSED_FLAG,
+} from "./entry-layout.ts";
 import type { RunOutcome } from "./error-places.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 import { type Instance, instancesOf } from "./instances.ts";
@@ -44,30 +58,8 @@ import { Memo } from "./store/memo.ts";
 import { CONTROL, headerOf, SCRATCH_WORDS, type SharedMemory } from "./store/memory.ts";
 import type { NamedWords } from "./store/savepoint.ts";
 
-export const ENTRY = { group: 0, effectCount: 1, boundsHit: 2, disabledBy: 3, key: 4 } as const;
-export const EFFECT = { flags: 0, counts: 1, checks: 2, first: 3 } as const;
-
 /** The header of the table of entries holds: words used, slots in use, entries, and whether there should be more room. */
 const HEADER = { top: 0, slots: 1, entries: 2, isCrowded: 3 } as const;
-
-/** Bits of an effect's flags: the action's ordinal is below them. */
-export const ACTION_MASK = 0xffff;
-export const FAULT_FLAG = 1 << 16;
-/** The instance threw: there is no successor, and the search has found a violation. */
-export const ERROR_FLAG = 1 << 17;
-/** There is no successor, but the budgets among the operations may be short of it all the same. */
-export const REFUSED_FLAG = 1 << 18;
-
-/** In place of an operation: what is ignored leaves the links of this location (see ignored.ts). */
-export const DROP_IGNORED = -1;
-
-/** Values of an operation's memo entry: the part it gives, the checks concerned, then signature changes. */
-export const OPERATION_RESULT = 0;
-export const OPERATION_CHECKS = 1;
-export const OPERATION_DELTAS = 2;
-
-/** Parts that an effect changes itself: more would not fit its counts. What is left is done by operations. */
-const CHANGES_MAX = 255;
 
 /**
  * Operations of an outcome: all of them may be left for the search to apply, each with a look at what is ignored, and an
@@ -324,7 +316,7 @@ export class Transitions {
       this.layout = layoutFor(this.model, this.bits);
       // Every worker writes the same words here.
       this.places.set(placesOf(this.layout));
-      this.groups.form(this.layout);
+      this.groups.form();
     }
   }
 
@@ -373,11 +365,11 @@ export class Transitions {
     let count = 0;
     for (let slot = 0; slot < kept.length; slot++) {
       const entry = kept[slot]!;
-      const group = entry === 0 ? null : groups[effects[entry + ENTRY.group]!]!;
+      const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]!]!;
       if (group === null) continue;
-      effects[entry + ENTRY.group] = group.ordinal;
+      effects[entry + ENTRY_GROUP] = group.ordinal;
       let hash = group.ordinal + 1;
-      for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY.key + n]!);
+      for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY_KEY + n]!);
       let at = finish(hash) & mask;
       while (effectIndex[at] !== 0) at = (at + 1) & mask;
       effectIndex[at] = entry;
@@ -433,7 +425,7 @@ export class Transitions {
 
   /** Has the group of an empty entry passed over wherever that part stands which alone makes it empty, if one does. */
   noteEmpty(group: ActionGroup, entry: number, ids: Int32Array): void {
-    const by = this.effects[entry + ENTRY.disabledBy]!;
+    const by = this.effects[entry + ENTRY_DISABLED_BY]!;
     if (by > 0) this.groups.disabled.note(by - 1, ids[by - 1]!, group.ordinal);
     else if (by < 0) this.groups.disabled.noteAlways(group.ordinal);
   }
@@ -454,7 +446,7 @@ export class Transitions {
         if (entry === 0) break;
         if (effects[entry] !== group.ordinal) continue;
         let n = 0;
-        while (n < count && effects[entry + ENTRY.key + n] === this.#keyAt(group, n, ids)) n++;
+        while (n < count && effects[entry + ENTRY_KEY + n] === this.#keyAt(group, n, ids)) n++;
         if (n === count) return entry;
       }
     }
@@ -480,8 +472,8 @@ export class Transitions {
       for (const message of this.messagesFor(instance, ids))
         this.#addRun(group, instance, this.#run(instance, message, ids), ids);
     }
-    if (words[ENTRY.effectCount] === 0 && words[ENTRY.boundsHit] === 0)
-      words[ENTRY.disabledBy] = this.#onlyRead + 1;
+    if (words[ENTRY_EFFECTS] === 0 && words[ENTRY_BOUNDS_HIT] === 0)
+      words[ENTRY_DISABLED_BY] = this.#onlyRead + 1;
     return this.overflow ? 0 : this.#remember(group, hash);
   }
 
@@ -506,10 +498,9 @@ export class Transitions {
       if (at === readsEnd) record[run + RUN.knownAt] = this.#groupVersion + 1;
       else this.#noteIncomplete();
     }
-    words[ENTRY.boundsHit]! |= record[run + RUN.boundsHit]!;
+    words[ENTRY_BOUNDS_HIT]! |= record[run + RUN.boundsHit]!;
     if (record[run + RUN.error] === 1) {
-      words.push(instance.action.ordinal | ERROR_FLAG, 0, 0);
-      words[ENTRY.effectCount]!++;
+      this.#writeWithoutSuccessor(instance.action.ordinal | ERROR_FLAG, []);
       return;
     }
     at = readsEnd;
@@ -765,47 +756,39 @@ export class Transitions {
       else refused |= this.bitOfBudget[-2 - result]!;
     }
     if (refused !== 0 || !possible) {
-      this.#writeRefusal(instance, refused, budgets);
+      this.#words[ENTRY_BOUNDS_HIT]! |= refused;
+      if (budgets.length > 0) this.#writeWithoutSuccessor(instance.action.ordinal | REFUSED_FLAG, budgets);
       return;
     }
+    const flags =
+      instance.action.ordinal |
+      (record[at] === 1 ? FAULT_FLAG : 0) |
+      (budgets.length === 2 ? ONE_BUDGET_FLAG : 0);
     for (const pair of others) budgets.push(pair);
-    for (const location of changed.splice(CHANGES_MAX))
-      if (after[location] !== ids[location])
-        budgets.push(location, this.parts.internOperationWords(location, ASSIGN, after[location]!));
     const { linksAt } = this.#ignored;
     for (let n = at + 2; n < end; n += 2)
       if (linksAt[record[n]!]!.length > 0 && (n === at + 2 || record[n] !== record[n - 2]))
         budgets.push(record[n]!, DROP_IGNORED);
-    this.#writeEffect(group, instance, record[at] === 1, ids, budgets);
+    this.#writeEffect(instance, flags, ids, budgets);
   }
 
-  #writeRefusal(instance: Instance, refused: number, pending: readonly number[]): void {
+  #writeWithoutSuccessor(flags: number, pending: readonly number[]): void {
     const words = this.#words;
-    words[ENTRY.boundsHit]! |= refused;
-    if (pending.length === 0) return;
-    words[ENTRY.effectCount]!++;
-    words.push(instance.action.ordinal | REFUSED_FLAG, (pending.length / 2) << 16, 0);
+    words[ENTRY_EFFECTS]!++;
+    words.push(flags, (pending.length / 2) << 16, 0);
     for (const word of pending) words.push(word);
     for (let name = 0; name < this.#nameCount; name++) words.push(0);
   }
 
   /** Writes an effect: `ids` before it, #after at the locations in #changed, and what is left to apply. */
-  #writeEffect(
-    group: ActionGroup,
-    instance: Instance,
-    fault: boolean,
-    ids: Int32Array,
-    pending: readonly number[],
-  ): void {
+  #writeEffect(instance: Instance, flags: number, ids: Int32Array, pending: readonly number[]): void {
     const words = this.#words;
     const { layout } = this;
     const { kindAt } = this.parts;
     const after = this.#after;
     const start = words.length;
-    words.push(instance.action.ordinal | (fault ? FAULT_FLAG : 0), 0, 0);
+    words.push(flags, 0, 0);
     let checks = 0;
-    let wholeCount = 0;
-    let partialCount = 0;
     for (const at of this.#changed) {
       const to = after[at]!;
       if (to === ids[at]) continue;
@@ -817,34 +800,18 @@ export class Transitions {
       }
       checks |= this.#checks.maskOfChange(kindAt[at]!, ids[at]!, to);
       this.onChange?.(at, ids[at]!, to, ids, instance.action.name);
-      if (group.wholeWords.has(layout.wordOf[at]!)) wholeCount += this.#pushWholeWord(at, ids, start);
+      let change = start + EFFECT_CHANGES;
+      while (change < words.length && words[change] !== layout.wordOf[at]) change += 2;
+      if (change === words.length) words.push(layout.wordOf[at]!, 0);
+      // The key has the whole part, so every state with this entry has the same bits here.
+      words[change + 1]! |= (ids[at]! ^ to) << layout.shiftOf[at]!;
     }
-    for (const at of this.#changed) {
-      const to = after[at]!;
-      if (to === ids[at] || group.wholeWords.has(layout.wordOf[at]!)) continue;
-      const shift = layout.shiftOf[at]!;
-      words.push(layout.wordOf[at]!, layout.maskOf[at]! << shift, to << shift);
-      partialCount++;
-    }
-    words[ENTRY.effectCount]!++;
-    words[start + EFFECT.counts] = wholeCount | (partialCount << 8) | ((pending.length / 2) << 16);
-    words[start + EFFECT.checks] = checks;
+    words[ENTRY_EFFECTS]!++;
+    words[start + EFFECT_COUNTS] =
+      ((words.length - start - EFFECT_CHANGES) / 2) | ((pending.length / 2) << 16);
+    words[start + EFFECT_CHECKS] = checks;
     for (const word of pending) words.push(word);
     if (this.#nameCount > 0) this.#pushDeltas(ids);
-  }
-
-  /** Adds the word of a changed location, if the effect that begins at `start` has not got it; how many were added. */
-  #pushWholeWord(location: number, ids: Int32Array, start: number): number {
-    const words = this.#words;
-    const { wordOf, shiftOf } = this.layout;
-    const word = wordOf[location]!;
-    for (let n = start + EFFECT.first; n < words.length; n += 2) if (words[n] === word) return 0;
-    let packed = 0;
-    for (let at = 0; at < this.#locationCount; at++)
-      if (wordOf[at] === word)
-        packed |= (this.#changed.includes(at) ? this.#after[at]! : ids[at]!) << shiftOf[at]!;
-    words.push(word, packed);
-    return 1;
   }
 
   #pushDeltas(ids: Int32Array): void {
@@ -906,7 +873,7 @@ export class Transitions {
     if (words.length > (this.effects.length - this.#arenaBase) / 2)
       throw new EvaluationError(
         "action",
-        `one state has ${words[ENTRY.effectCount]} successors by actions that read the same variables, more than there is room for; raise --max-memory, or make the choice in several steps`,
+        `one state has ${words[ENTRY_EFFECTS]} successors by actions that read the same variables, more than there is room for; raise --max-memory, or make the choice in several steps`,
       );
     if (this.#allocate(words.length)) return this.#write();
     // At a barrier everything else is forgotten, and then the state is expanded again.
@@ -1155,15 +1122,4 @@ function recordOf(
     for (const word of steps) record.push(word);
   }
   return record;
-}
-
-/** Adds a word to the hash of a key; `finish` ends it. */
-export function mix(hash: number, word: number): number {
-  return Math.imul(hash ^ word, 0x9e3779b1) ^ (hash >>> 15);
-}
-
-export function finish(hash: number): number {
-  let h = hash ^ (hash >>> 16);
-  h = Math.imul(h, 0x85ebca6b);
-  return h ^ (h >>> 13);
 }

@@ -3,11 +3,11 @@ import type { Canonicalizer } from "../canonicalizer.ts";
 import type { StateTable } from "../state-table.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 
-/** Parts whose signatures stand close together here; in the arena each takes a cache line. A power of two. */
-const SIGNATURE_SLOTS = 2 ** 15;
+/** A cache has the sums of signatures for 2^SIGNED_BITS words of states; in the arena each part takes a cache line. */
+const SIGNED_BITS = 13;
 
-/** Words of such a slot: the location plus 1, the part, and a signature for each name. */
-const SLOT = { location: 0, part: 1, signatures: 2 } as const;
+/** Before its sums a slot holds the position of a word in the state, plus 1, and the word. */
+const SLOT_SUMS = 2;
 
 export interface Block {
   /** The parts of the states, one state after the other; and the same words for each state by itself. */
@@ -17,24 +17,30 @@ export interface Block {
   readonly sums: Int32Array;
   /** Loads `size` states of the batch, from the slot `first` on. */
   readonly load: (first: number, size: number) => void;
+  /** Called when the layout has changed. */
+  readonly forget: () => void;
 }
 
 export function createBlock(
-  { parents, parentValues, wordOf, shiftOf, maskOf }: OpenBatch,
+  batch: OpenBatch,
   table: StateTable,
   canonicalizer: Canonicalizer,
   arena: Int32Array,
 ): Block {
-  const locationCount = wordOf.length;
+  const locationCount = batch.wordOf.length;
   const { nameCount, namelessUpTo } = canonicalizer;
-  const rootPairs = table.roots.pairs;
-  const innerPairs = table.inner.pairs;
-  const ids = fixedWords(BLOCK_SIZE * locationCount);
-  const sums = fixedWords(BLOCK_SIZE * nameCount);
-  const slotWords = SLOT.signatures + nameCount;
-  const signatures = fixedWords(nameCount === 0 ? 0 : SIGNATURE_SLOTS * slotWords);
+  const slotWords = SLOT_SUMS + nameCount;
+  const own = {
+    rootPairs: table.roots.pairs,
+    innerPairs: table.inner.pairs,
+    ids: fixedWords(BLOCK_SIZE * locationCount),
+    sums: fixedWords(BLOCK_SIZE * nameCount),
+    signed: fixedWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
+  };
 
   function decode(first: number, end: number): void {
+    const { parents, parentValues } = batch;
+    const { rootPairs, innerPairs } = own;
     const { wordCount, valueCount, rootLeft, rootRight, left, right } = table;
     for (let slot = first; slot < end; slot++) {
       const state = parents[slot]!;
@@ -43,11 +49,11 @@ export function createBlock(
     }
     const last = end * valueCount;
     for (let pair = left.length - 1; pair >= 0; pair--) {
-      const own = wordCount + pair;
+      const place = wordCount + pair;
       const l = left[pair]!;
       const r = right[pair]!;
       for (let base = first * valueCount; base < last; base += valueCount) {
-        const id = parentValues[base + own]!;
+        const id = parentValues[base + place]!;
         parentValues[base + l] = innerPairs[2 * id]!;
         parentValues[base + r] = innerPairs[2 * id + 1]!;
       }
@@ -55,6 +61,8 @@ export function createBlock(
   }
 
   function unpack(first: number, size: number): void {
+    const { parentValues, wordOf, shiftOf, maskOf } = batch;
+    const { ids } = own;
     const { valueCount } = table;
     const end = size * locationCount;
     for (let at = 0; at < locationCount; at++) {
@@ -66,43 +74,58 @@ export function createBlock(
     }
   }
 
-  function sign(size: number): void {
+  function sign(first: number, size: number): void {
+    const { parentValues } = batch;
+    const { sums, signed } = own;
+    const { wordCount, valueCount } = table;
     const end = size * nameCount;
     for (let name = 0; name < end; name++) sums[name] = 0;
-    for (let at = 0; at < locationCount; at++) {
-      const nameless = namelessUpTo[at]!;
-      if (nameless >= maskOf[at]!) continue;
-      const offset = Math.imul(at, 0x9e3779b1) >>> 16;
-      for (let base = 0, from = at; base < end; base += nameCount, from += locationCount) {
-        const part = ids[from]!;
-        if (part <= nameless) continue;
-        const slot = ((offset + part) & (SIGNATURE_SLOTS - 1)) * slotWords;
-        if (signatures[slot + SLOT.part] !== part || signatures[slot + SLOT.location] !== at + 1)
-          keep(slot, at, part);
+    for (let word = 0; word < wordCount; word++) {
+      const salt = Math.imul(word, 0x85ebca6b);
+      for (
+        let base = 0, from = first * valueCount + word;
+        base < end;
+        base += nameCount, from += valueCount
+      ) {
+        const bits = parentValues[from]!;
+        const slot = (Math.imul(bits ^ (bits >>> 15) ^ salt, 0x9e3779b1) >>> (32 - SIGNED_BITS)) * slotWords;
+        if (signed[slot] !== word + 1 || signed[slot + 1] !== bits) signWord(slot, word, bits);
         for (let name = 0; name < nameCount; name++)
-          sums[base + name] = (sums[base + name]! + signatures[slot + SLOT.signatures + name]!) | 0;
+          sums[base + name] = (sums[base + name]! + signed[slot + SLOT_SUMS + name]!) | 0;
       }
     }
   }
 
-  function keep(slot: number, at: number, part: number): void {
-    const row = canonicalizer.rowsOf(at, part);
-    signatures[slot + SLOT.location] = at + 1;
-    signatures[slot + SLOT.part] = part;
-    for (let name = 0; name < nameCount; name++)
-      signatures[slot + SLOT.signatures + name] = arena[row + name]!;
+  /** Fills a slot with the sums over the parts in a word. */
+  function signWord(slot: number, word: number, bits: number): void {
+    const { shiftOf, maskOf } = batch;
+    const { signed } = own;
+    const { byWord, wordStart } = table;
+    for (let n = 0; n < slotWords; n++) signed[slot + n] = 0;
+    for (let n = wordStart[word]!, end = wordStart[word + 1]!; n < end; n++) {
+      const at = byWord[n]!;
+      const part = (bits >> shiftOf[at]!) & maskOf[at]!;
+      if (part <= namelessUpTo[at]!) continue;
+      const row = canonicalizer.rowsOf(at, part);
+      for (let name = 0; name < nameCount; name++) signed[slot + SLOT_SUMS + name]! += arena[row + name]!;
+    }
+    signed[slot] = word + 1;
+    signed[slot + 1] = bits;
   }
 
   return {
-    ids,
+    ids: own.ids,
     idsOf: Array.from({ length: BLOCK_SIZE }, (_, n) =>
-      ids.subarray(n * locationCount, (n + 1) * locationCount),
+      own.ids.subarray(n * locationCount, (n + 1) * locationCount),
     ),
-    sums,
+    sums: own.sums,
     load(first, size): void {
       decode(first, first + size);
       unpack(first, size);
-      if (nameCount > 0) sign(size);
+      if (nameCount > 0) sign(first, size);
+    },
+    forget(): void {
+      own.signed.fill(0);
     },
   };
 }

@@ -6,11 +6,22 @@
  * `Transitions` looks again, with `Atomics`.
  */
 import type { ActionGroup } from "../action-groups.ts";
+import {
+  ENTRY_BOUNDS_HIT,
+  ENTRY_DISABLED_BY,
+  ENTRY_EFFECTS,
+  ENTRY_GROUP,
+  ENTRY_KEY,
+  finish,
+  mix,
+} from "../entry-layout.ts";
 import { EMPTY_LINK } from "../part-store.ts";
+import type { StateTable } from "../state-table.ts";
 import type { SharedMemory } from "../store/memory.ts";
-import { ENTRY, finish, mix, type Transitions } from "../transitions.ts";
-import { BLOCK_SIZE, fixedWords } from "./batch.ts";
+import type { Transitions } from "../transitions.ts";
+import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
+import { createRecentEntries } from "./recent-entries.ts";
 
 /** Words in a cache line of common machines. */
 const CACHE_LINE_WORDS = 16;
@@ -24,30 +35,44 @@ export interface Entries {
   /** The words of state `n` begin at `n * stride` and end before `ends[n]`. */
   readonly stride: number;
   readonly ends: Int32Array;
-  /** Fills `found` for the first `size` states of the block. */
-  readonly find: (size: number) => void;
+  /** Fills `found` for the `size` states of the block, which begins at the slot `first` of the batch. */
+  readonly find: (first: number, size: number) => void;
+  /** Called after a barrier, when the batch has the layout. */
+  readonly refresh: () => void;
 }
 
 export function createEntries(
-  { ids, idsOf }: Block,
-  transitions: Transitions,
-  { effects, effectIndex }: SharedMemory,
+  batch: OpenBatch,
+  block: Block,
+  { transitions, table }: { readonly transitions: Transitions; readonly table: StateTable },
+  memory: SharedMemory,
 ): Entries {
   const { groups, instances, parts } = transitions;
   const locationCount = parts.kindAt.length;
   const stride = 2 * instances.length;
-  const found = fixedWords(BLOCK_SIZE * stride);
-  const ends = fixedWords(BLOCK_SIZE);
-  /** By state: those of 32 groups that do nothing there, as bits. */
-  const disabled = fixedWords(BLOCK_SIZE);
-  // Of one group: the states that it is looked up for, their keys, position after position, and the hashes of these.
-  const chosen = fixedWords(BLOCK_SIZE + 1);
-  const keys = fixedWords(BLOCK_SIZE * locationCount);
-  const hashes = fixedWords(BLOCK_SIZE);
-  /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
-  const readAhead = fixedWords(1);
+  const { idsOf } = block;
+  const own = {
+    effects: memory.effects,
+    effectIndex: memory.effectIndex,
+    found: fixedWords(BLOCK_SIZE * stride),
+    ends: fixedWords(BLOCK_SIZE),
+    /** By state: those of 32 groups that do nothing there, as bits. */
+    disabled: fixedWords(BLOCK_SIZE),
+    /** The states that one group is looked up for, where their words begin in the batch, and their recent entries. */
+    chosen: fixedWords(BLOCK_SIZE + 1),
+    bases: fixedWords(BLOCK_SIZE + 1),
+    entries: fixedWords(BLOCK_SIZE),
+    /** Their keys, position after position, and the hashes of these. */
+    keys: fixedWords(BLOCK_SIZE * locationCount),
+    hashes: fixedWords(BLOCK_SIZE),
+    /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
+    readAhead: fixedWords(1),
+  };
+  const { find: findRecent, keep, isCached, refresh } = createRecentEntries(batch, instances.length, own);
 
-  function find(size: number): void {
+  function find(first: number, size: number): void {
+    const { ends, disabled } = own;
+    const { ids } = block;
     const { all } = groups;
     for (let n = 0; n < size; n++) ends[n] = n * stride;
     for (let word = 0; 32 * word < all.length; word++) {
@@ -55,7 +80,8 @@ export function createEntries(
       for (let left = ~everywhere; left !== 0; left &= (left - 1) | 0) {
         const bit = 31 - Math.clz32(left & ((0 - left) | 0));
         const group = all[32 * word + bit]!;
-        const count = choose(group.link, bit, size);
+        let count = choose(group.link, bit, first, size);
+        if (count > 0 && isCached(group.ordinal)) count = takeRecent(group, count);
         if (count === 0) continue;
         makeKeys(group, count);
         lookUp(group, count);
@@ -64,10 +90,14 @@ export function createEntries(
   }
 
   /** Lists the states in which a group may do something, and returns their number. An empty link disables its groups. */
-  function choose(link: number, bit: number, size: number): number {
+  function choose(link: number, bit: number, first: number, size: number): number {
+    const { chosen, bases, disabled } = own;
+    const { ids } = block;
+    const { valueCount } = table;
     let count = 0;
     for (let n = 0; n < size; n++) {
       chosen[count] = n;
+      bases[count] = Math.imul(first + n, valueCount);
       // Without a branch, which the processor could not predict.
       const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * locationCount + link]!) >>> 31;
       count += (~disabled[n]! >> bit) & hasMessages;
@@ -75,7 +105,31 @@ export function createEntries(
     return count;
   }
 
+  /** Takes the states whose entries are recent off the list, and returns how many stay. */
+  function takeRecent(group: ActionGroup, count: number): number {
+    const { chosen, bases, entries, found, ends } = own;
+    const effectsAt = ENTRY_KEY + group.key.length;
+    findRecent(group.ordinal, count);
+    let left = 0;
+    // Each state is written to both lists. The sign of its entry decides where it counts.
+    for (let c = 0; c < count; c++) {
+      const n = chosen[c]!;
+      const entry = entries[c]!;
+      const end = ends[n]!;
+      found[end] = entry;
+      found[end + 1] = entry + effectsAt;
+      ends[n] = end + (((0 - entry) >> 31) & 2);
+      chosen[left] = n;
+      bases[left] = bases[c]!;
+      left += entry >>> 31;
+    }
+    group.lookups += count - left;
+    return left;
+  }
+
   function makeKeys({ ordinal, key, views }: ActionGroup, count: number): void {
+    const { chosen, keys, hashes } = own;
+    const { ids } = block;
     for (let c = 0; c < count; c++) hashes[c] = ordinal + 1;
     for (let position = 0; position < key.length; position++) {
       const at = key[position]!;
@@ -92,6 +146,7 @@ export function createEntries(
   }
 
   function lookUp(group: ActionGroup, count: number): void {
+    const { effects, effectIndex, chosen, bases, hashes, found, ends, readAhead } = own;
     const { ordinal, direct } = group;
     const { length } = group.key;
     const mask = transitions.entryMask;
@@ -116,11 +171,13 @@ export function createEntries(
         continue;
       }
       hits++;
-      if ((effects[entry + ENTRY.effectCount]! | effects[entry + ENTRY.boundsHit]!) !== 0) {
+      const isEmpty = (effects[entry + ENTRY_EFFECTS]! | effects[entry + ENTRY_BOUNDS_HIT]!) === 0;
+      if (isCached(ordinal)) keep(ordinal, bases[c]!, isEmpty ? 0 : entry);
+      if (!isEmpty) {
         found[end] = entry;
-        found[end + 1] = entry + ENTRY.key + length;
+        found[end + 1] = entry + ENTRY_KEY + length;
         ends[n] = end + 2;
-      } else if (effects[entry + ENTRY.disabledBy] !== 0) transitions.noteEmpty(group, entry, idsOf[n]!);
+      } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]!);
     }
     // Groups decide by their look-ups how finely they are keyed.
     group.lookups += hits;
@@ -128,15 +185,16 @@ export function createEntries(
 
   /** Returns the position of the entry for chosen state `c`, or 0. */
   function probe(ordinal: number, length: number, c: number, mask: number): number {
+    const { effects, effectIndex, keys, hashes } = own;
     for (let at = hashes[c]! & mask; ; at = (at + 1) & mask) {
       const entry = effectIndex[at]!;
       if (entry === 0) return 0;
-      if (effects[entry + ENTRY.group] !== ordinal) continue;
+      if (effects[entry + ENTRY_GROUP] !== ordinal) continue;
       let same = 0;
-      while (same < length && effects[entry + ENTRY.key + same] === keys[same * BLOCK_SIZE + c]) same++;
+      while (same < length && effects[entry + ENTRY_KEY + same] === keys[same * BLOCK_SIZE + c]) same++;
       if (same === length) return entry;
     }
   }
 
-  return { found, stride, ends, find };
+  return { found: own.found, stride, ends: own.ends, find, refresh: () => refresh(groups.all) };
 }

@@ -5,6 +5,9 @@
  * made once for each worker, so that V8 compiles it with the arrays as constants. A stage goes through many states in its
  * innermost loop, for one location or group at a time: the layout then stays in registers, branches repeat, and cache misses
  * overlap. For results that are not remembered yet it asks the classes, which remember them for the next time.
+ *
+ * A function takes its arrays into local names before its first loop. V8 finds out too late that a variable of the closure is a
+ * constant if it is first read in or after a loop, and then checks the array's kind, length and address at each access.
  */
 import type { Canonicalizer } from "../canonicalizer.ts";
 import type { IgnoredMessages } from "../ignored.ts";
@@ -44,10 +47,11 @@ export function createLoop(
   const { locationCount, actions } = transitions.model;
   const batch = createBatch(locationCount, canonicalizer.nameCount, actions.length, capacityMin);
   const block = createBlock(batch, table, canonicalizer, memory.arena);
-  const entries = createEntries(block, transitions, memory);
+  const entries = createEntries(batch, block, engine, memory);
   const results = createResults(transitions, ignored);
   const successors = createSuccessors(batch, { block, entries, results }, engine);
   const representatives = createRepresentatives(batch, table, canonicalizer, transitions);
+  let { layout } = transitions;
 
   function clear(): void {
     batch.count = batch.parentCount = batch.boundsHit = 0;
@@ -59,9 +63,12 @@ export function createLoop(
     representatives,
     stored: createStored(batch, table),
     refresh(): void {
+      if (layout !== transitions.layout) block.forget();
+      layout = transitions.layout;
       batch.wordOf.set(table.wordOf);
       batch.shiftOf.set(table.shiftOf);
       batch.maskOf.set(table.maskOf);
+      entries.refresh();
       results.refresh();
       representatives.forget();
       clear();
@@ -71,7 +78,7 @@ export function createLoop(
       const size = batch.parentCount - first;
       if (size === 0) return;
       block.load(first, size);
-      entries.find(size);
+      entries.find(first, size);
       for (let n = 0; n < size && !transitions.overflow; n++) successors.expand(first + n, n, events);
     },
   };

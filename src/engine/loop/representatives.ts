@@ -36,26 +36,29 @@ export function createRepresentatives(
   canonicalizer: Canonicalizer,
   transitions: Transitions,
 ): Representatives {
-  const { words, values, sums, ranks, outside, fresh, wordOf, shiftOf, maskOf } = batch;
   const { names, kindAt } = transitions.parts;
   const { nameCount, order: renamingCount } = names;
   const { namelessUpTo, renamed } = canonicalizer;
   const locationCount = kindAt.length;
-  /** By name: the name after the last one of its set. */
-  const setEnd = fixedCopy(names.setOf.map((set) => names.starts[set]! + names.sizes[set]!));
   const isRanked = renamingCount * locationCount <= RANKED_PLACES_MAX;
-  /** By rank: the renaming, and for each location the one whose part it moves there. */
+  /** By rank: the renaming. */
   const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
-  const sources = fixedWords(permutations.length * locationCount);
-  /** The successors that wait for their renaming. */
-  const waiting = fixedWords(batch.capacity);
-  const unpacked = fixedWords(locationCount);
-  const representative = fixedWords(locationCount);
-  /** A slot holds a generation, and the words of the last state whose hash leads there. Only the present generation counts. */
-  const recent = fixedWords(Math.max(RECENT_WORDS, 2 * (locationCount + 3)));
+  const own = {
+    /** By name: the name after the last one of its set. */
+    setEnd: fixedCopy(names.setOf.map((set) => names.starts[set]! + names.sizes[set]!)),
+    /** By rank and location: the location whose part the renaming moves there. */
+    sources: fixedWords(permutations.length * locationCount),
+    /** The successors that wait for their renaming. */
+    waiting: fixedWords(batch.capacity),
+    unpacked: fixedWords(locationCount),
+    representative: fixedWords(locationCount),
+    /** A slot holds a generation, and the words of the last state whose hash leads there. Only the present generation counts. */
+    recent: fixedWords(Math.max(RECENT_WORDS, 2 * (locationCount + 3))),
+  };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
 
   function forget(): void {
+    const { recent } = own;
     const { wordCount } = table;
     if (slots.wordCount !== wordCount || slots.generation === 2 ** 30) {
       recent.fill(0);
@@ -66,8 +69,9 @@ export function createRepresentatives(
     slots.generation++;
   }
 
-  /** Whether a state is in the table of recent ones; if not, enters it. */
-  function isRecent(of: Int32Array, base: number): boolean {
+  /** Enters a state in the table of recent ones. Returns 0 if it was there, else 1: a branch on that could not be predicted. */
+  function enter(of: Int32Array, base: number): number {
+    const { recent } = own;
     const { wordCount, generation } = slots;
     let hash = 0;
     for (let w = 0; w < wordCount; w++) hash = Math.imul(hash ^ (hash >>> 15) ^ of[base + w]!, 0x9e3779b1);
@@ -79,10 +83,12 @@ export function createRepresentatives(
       difference |= recent[at + w]! ^ word;
       recent[at + w] = word;
     }
-    return difference === 0;
+    return (0 - difference) >>> 31;
   }
 
   function make(skipsRecent: boolean, pass: { readonly isOver: () => boolean }): boolean {
+    const { words, values, ranks, fresh } = batch;
+    const { waiting } = own;
     const { wordCount, valueCount } = table;
     const count = listFresh(skipsRecent);
     let waitingCount = 0;
@@ -90,12 +96,12 @@ export function createRepresentatives(
       const k = fresh[f]!;
       const rank = rankOf(k * nameCount);
       const base = k * wordCount;
-      const own = k * valueCount;
+      const to = k * valueCount;
       ranks[k] = rank;
-      if (rank === 0) for (let w = 0; w < wordCount; w++) values[own + w] = words[base + w]!;
+      if (rank === 0) for (let w = 0; w < wordCount; w++) values[to + w] = words[base + w]!;
       else if (rank !== TIED && isRanked) {
         if (permutations[rank] === null) learn(rank);
-        for (let w = 0; w < wordCount; w++) values[own + w] = 0;
+        for (let w = 0; w < wordCount; w++) values[to + w] = 0;
         waiting[waitingCount++] = k;
         // To break a tie may take milliseconds, and a batch may have hundreds.
       } else if (pass.isOver() || !canonicalize(k)) return false;
@@ -108,27 +114,33 @@ export function createRepresentatives(
 
   /** Lists the successors that are not recent as they are, and returns their number. */
   function listFresh(skipsRecent: boolean): number {
+    const { words, outside, fresh } = batch;
     const { wordCount } = table;
     let count = 0;
-    for (let k = 0, end = batch.count; k < end; k++)
-      if (!skipsRecent || outside[k] === 1 || !isRecent(words, k * wordCount)) fresh[count++] = k;
+    for (let k = 0, end = batch.count; k < end; k++) {
+      fresh[count] = k;
+      count += skipsRecent === false || outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount));
+    }
     return count;
   }
 
   /** Takes those off the list whose representative is recent, and returns how many stay. */
   function keepFresh(count: number): number {
+    const { values, ranks, outside, fresh } = batch;
     const { valueCount } = table;
     let kept = 0;
     for (let f = 0; f < count; f++) {
       const k = fresh[f]!;
+      fresh[kept] = k;
       // A successor that is its own representative has entered it just now.
-      if (ranks[k] === 0 || outside[k] === 1 || !isRenamed(k) || !isRecent(values, k * valueCount))
-        fresh[kept++] = k;
+      kept +=
+        ranks[k] === 0 || outside[k] === 1 || !isRenamed(k) ? 1 : enter(values, Math.imul(k, valueCount));
     }
     return kept;
   }
 
   function isRenamed(k: number): boolean {
+    const { words, values } = batch;
     const { wordCount, valueCount } = table;
     for (let w = 0; w < wordCount; w++)
       if (words[k * wordCount + w] !== values[k * valueCount + w]) return true;
@@ -137,6 +149,8 @@ export function createRepresentatives(
 
   /** Returns the rank of the renaming that sorts the names by their signatures, as `NameTable.rank` counts it; or TIED. */
   function rankOf(base: number): number {
+    const { sums } = batch;
+    const { setEnd } = own;
     let rank = 0;
     for (let name = 0; name < nameCount; name++) {
       const end = setEnd[name]!;
@@ -152,6 +166,7 @@ export function createRepresentatives(
   }
 
   function learn(rank: number): void {
+    const { sources } = own;
     const permutation = canonicalizer.withLocations(names.permutationOf(rank));
     permutations[rank] = permutation;
     permutation.locations.forEach((to, at) => {
@@ -160,6 +175,8 @@ export function createRepresentatives(
   }
 
   function canonicalize(k: number): boolean {
+    const { words, values, sums, ranks, wordOf, shiftOf, maskOf } = batch;
+    const { unpacked, representative } = own;
     const base = k * table.wordCount;
     for (let at = 0; at < locationCount; at++)
       unpacked[at] = (words[base + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!;
@@ -169,6 +186,8 @@ export function createRepresentatives(
 
   /** Writes the part at one location of each waiting successor's representative; false if one does not fit the layout. */
   function renameAll(to: number, count: number): boolean {
+    const { words, values, ranks, wordOf, shiftOf, maskOf } = batch;
+    const { waiting, sources } = own;
     const { wordCount, valueCount } = table;
     const kind = kindAt[to]!;
     const nameless = namelessUpTo[to]!;

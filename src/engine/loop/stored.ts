@@ -16,15 +16,18 @@ export interface Stored {
 }
 
 export function createStored(batch: OpenBatch, table: StateTable): Stored {
-  const { values, parentValues, parentOf, outside, isNew, targets, fresh, capacity } = batch;
   const { roots, inner } = table;
-  const { pairs: rootPairs, index: rootIndex } = roots;
-  const { pairs: innerPairs, index: innerIndex } = inner;
-  /** Of the pairs that are looked up: their hashes, and where the values of their successors begin. */
-  const hashes = fixedWords(capacity);
-  const bases = fixedWords(capacity);
-  /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
-  const readAhead = fixedWords(1);
+  const own = {
+    rootPairs: roots.pairs,
+    rootIndex: roots.index,
+    innerPairs: inner.pairs,
+    innerIndex: inner.index,
+    /** Of the pairs that are looked up: their hashes, and where the values of their successors begin. */
+    hashes: fixedWords(batch.capacity),
+    bases: fixedWords(batch.capacity),
+    /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
+    readAhead: fixedWords(1),
+  };
 
   function reserve(): boolean {
     const pairCount = batch.freshCount * table.left.length;
@@ -35,6 +38,8 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
   }
 
   function store(): number {
+    const { values, fresh, outside, isNew } = batch;
+    const { rootPairs, rootIndex, hashes } = own;
     const { valueCount, rootLeft, rootRight } = table;
     const { freshCount } = batch;
     const { mask } = roots;
@@ -60,6 +65,8 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
   }
 
   function lookUp(): void {
+    const { values, outside, targets } = batch;
+    const { hashes } = own;
     const { valueCount, rootLeft, rootRight } = table;
     for (let n = 0; n < table.left.length; n++) pairWords(n, false);
     hashRoots();
@@ -73,11 +80,13 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
 
   /** Interns inner pair `n` of all fresh representatives, or finds it. */
   function pairWords(n: number, stores: boolean): void {
+    const { values, parentValues, parentOf, fresh } = batch;
+    const { innerPairs, innerIndex, hashes, bases } = own;
     const { valueCount } = table;
     const { mask } = inner;
     const l = table.left[n]!;
     const r = table.right[n]!;
-    const own = table.wordCount + n;
+    const place = table.wordCount + n;
     let count = 0;
     for (let f = 0, end = batch.freshCount; f < end; f++) {
       const k = fresh[f]!;
@@ -86,7 +95,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
       const a = values[at + l]!;
       const b = values[at + r]!;
       // A pair that the parent has too needs no look-up. This has no branch, which the processor could not predict.
-      values[at + own] = parentValues[from + own]!;
+      values[at + place] = parentValues[from + place]!;
       hashes[count] = hashPair(a, b);
       bases[count] = at;
       count += Number(((a ^ parentValues[from + l]!) | (b ^ parentValues[from + r]!)) !== 0);
@@ -98,14 +107,16 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
       const a = values[at + l]!;
       const b = values[at + r]!;
       const found = findPair(innerPairs, innerIndex, mask, a, b, hash);
-      if (found >= 0) values[at + own] = found;
-      else if (stores) values[at + own] = inner.insertAt(~found, a, b, hash);
+      if (found >= 0) values[at + place] = found;
+      else if (stores) values[at + place] = inner.insertAt(~found, a, b, hash);
       // Words have 31 bits, so none of them is MISSING.
-      else values[at + own] = a === MISSING || b === MISSING ? MISSING : inner.find(a, b, hash);
+      else values[at + place] = a === MISSING || b === MISSING ? MISSING : inner.find(a, b, hash);
     }
   }
 
   function hashRoots(): void {
+    const { values, fresh } = batch;
+    const { rootPairs, rootIndex, hashes } = own;
     const { valueCount, rootLeft, rootRight } = table;
     const { freshCount } = batch;
     for (let f = 0; f < freshCount; f++) {
@@ -117,6 +128,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
 
   /** Reads the first slot for each hash, and its pair if the tag fits, so that the cache misses of a batch overlap. */
   function readSlots(pairs: Int32Array, index: Int32Array, mask: number, count: number): void {
+    const { hashes, readAhead } = own;
     let ahead = 0;
     for (let n = 0; n < count; n++) ahead ^= index[hashes[n]! & mask]!;
     for (let n = 0; n < count; n++) {

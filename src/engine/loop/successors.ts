@@ -1,20 +1,27 @@
 /** The third stage of the loop: applies the effects of each state's entries, and appends the successors to the batch. */
-import type { IgnoredMessages } from "../ignored.ts";
-import { EMPTY_LINK, NOT_POSSIBLE } from "../part-store.ts";
-import type { StateTable } from "../state-table.ts";
+
 import {
   ACTION_MASK,
   DROP_IGNORED,
-  EFFECT,
-  ENTRY,
+  EFFECT_CHANGES,
+  EFFECT_CHECKS,
+  EFFECT_COUNTS,
+  EFFECT_FLAGS,
+  ENTRY_BOUNDS_HIT,
+  ENTRY_EFFECTS,
+  ENTRY_KEY,
   ERROR_FLAG,
   FAULT_FLAG,
+  ONE_BUDGET_FLAG,
   OPERATION_CHECKS,
   OPERATION_DELTAS,
   OPERATION_RESULT,
   REFUSED_FLAG,
-  type Transitions,
-} from "../transitions.ts";
+} from "../entry-layout.ts";
+import type { IgnoredMessages } from "../ignored.ts";
+import { EMPTY_LINK, NOT_POSSIBLE } from "../part-store.ts";
+import type { StateTable } from "../state-table.ts";
+import type { Transitions } from "../transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
 import type { Entries } from "./entries.ts";
@@ -52,126 +59,138 @@ export function createSuccessors(
     table,
   }: { readonly transitions: Transitions; readonly ignored: IgnoredMessages; readonly table: StateTable },
 ): Successors {
-  const { parentValues, words, sums, parentOf, enabled, generated, capacity, wordOf, shiftOf, maskOf } =
-    batch;
-  const { flags: flagsOf, concerned: concernedBy } = batch;
-  const { ids, idsOf, sums: blockSums } = block;
-  const { found, stride, ends } = entries;
-  const { words: resultWords, of: resultOf, ofIgnoring } = results;
-  const { effects, groups } = transitions;
+  const { capacity } = batch;
+  const { idsOf } = block;
+  const { of: resultOf, ofIgnoring } = results;
+  const { groups } = transitions;
   const { nameCount } = transitions.parts.names;
-  const locationCount = wordOf.length;
-  const isBudget = fixedCopy(transitions.isBudget);
-  const bitOfBudget = fixedCopy(transitions.bitOfBudget);
-  const receiverAt = fixedCopy(ignored.receiverAt);
+  const locationCount = batch.wordOf.length;
   const { linksAt } = ignored;
-  /** By action: the slot, plus 1, of the last state in which it was enabled. */
-  const enabledAt = fixedWords(enabled.length);
-  /** Of the state that is being expanded: bounds and budgets that are short of something, as bits; whether an action threw. */
-  const state = { short: 0, hasFailed: false, skipsIdle: false };
+  const own = {
+    effects: transitions.effects,
+    isBudget: fixedCopy(transitions.isBudget),
+    bitOfBudget: fixedCopy(transitions.bitOfBudget),
+    receiverAt: fixedCopy(ignored.receiverAt),
+    /** By action: the slot, plus 1, of the last state in which it was enabled. */
+    enabledAt: fixedWords(batch.enabled.length),
+    /** Of the state that is being expanded: the budgets that have refused an operation, as bits. */
+    short: 0,
+  };
 
   function expand(slot: number, n: number, events: LoopEvents): void {
+    const { found, stride, ends } = entries;
+    const { effects } = own;
     const first = batch.count;
-    state.short = 0;
-    state.hasFailed = state.skipsIdle = false;
+    let short = 0;
+    let hasFailed = false;
+    let skipsIdle = 0;
+    own.short = 0;
     for (let next = n * stride, end = ends[n]!; next < end; next += 2) {
       if (found[next]! < 0 && !compute(next, n)) return;
-      if (!applyEntry(next, slot, n, events)) return;
+      let left = effects[found[next]! + ENTRY_EFFECTS]!;
+      short |= effects[found[next]! + ENTRY_BOUNDS_HIT]!;
+      if (!hasRoomFor(left)) return;
+      for (let at = found[next + 1]!; left > 0; left--) {
+        const effect = at;
+        const flags = effects[effect + EFFECT_FLAGS]!;
+        const counts = effects[effect + EFFECT_COUNTS]!;
+        const operations = effect + EFFECT_CHANGES + 2 * (counts & 0xffff);
+        at = operations + 2 * (counts >>> 16) + nameCount;
+        if (flags > ACTION_MASK) {
+          if ((flags & ONE_BUDGET_FLAG) !== 0 && isSpent(operations, n)) continue;
+          if ((flags & ERROR_FLAG) !== 0) {
+            hasFailed = true;
+            events.onError(slot, flags & ACTION_MASK);
+            continue;
+          }
+        } else if (counts === 0) {
+          if (skipsIdle === 1) {
+            count(flags, slot);
+            continue;
+          }
+          // The first step that changes nothing stays in the batch, so that the state is known to have one.
+          skipsIdle = events.skipsIdle === true ? 1 : 0;
+        }
+        if (apply(effect, slot, n)) count(flags & ACTION_MASK, slot);
+        else if (transitions.overflow) return;
+      }
     }
-    batch.boundsHit |= state.short;
-    if (!state.hasFailed) tellEnd(slot, n, first, events);
+    short |= own.short;
+    batch.boundsHit |= short;
+    if (!hasFailed) tellEnd(slot, n, first, short, events);
+  }
+
+  /** If the batch has no room, it is put off until after a barrier; see StateSpace.refresh. */
+  function hasRoomFor(more: number): boolean {
+    if (batch.count + more <= capacity) return true;
+    batch.capacityWanted = 2 * (batch.count + more);
+    transitions.overflow = true;
+    return false;
   }
 
   /** Has an entry made that was not found; it may stand in scratch memory, until the next one is made. False on overflow. */
   function compute(next: number, n: number): boolean {
+    const { found } = entries;
     const group = groups.all[~found[next]!]!;
     const entry = transitions.entryFor(group, idsOf[n]!, found[next + 1]!);
     if (transitions.overflow) return false;
     transitions.noteEmpty(group, entry, idsOf[n]!);
     found[next] = entry;
-    found[next + 1] = entry + ENTRY.key + group.key.length;
+    found[next + 1] = entry + ENTRY_KEY + group.key.length;
     return true;
   }
 
-  /** Appends the successors that the entry at `found[next]` gives. False on overflow. */
-  function applyEntry(next: number, slot: number, n: number, events: LoopEvents): boolean {
-    const entry = found[next]!;
-    let left = effects[entry + ENTRY.effectCount]!;
-    state.short |= effects[entry + ENTRY.boundsHit]!;
-    if (batch.count + left > capacity) {
-      // The batch is put off until after a barrier; see StateSpace.refresh.
-      batch.capacityWanted = 2 * (batch.count + left);
-      transitions.overflow = true;
-      return false;
-    }
-    for (let at = found[next + 1]!; left > 0; left--) {
-      const effect = at;
-      const flags = effects[effect + EFFECT.flags]!;
-      if ((flags & ERROR_FLAG) !== 0) {
-        state.hasFailed = true;
-        events.onError(slot, flags & ACTION_MASK);
-        at += EFFECT.first;
-        continue;
-      }
-      const counts = effects[effect + EFFECT.counts]!;
-      const partial = effect + EFFECT.first + 2 * (counts & 0xff);
-      const pending = partial + 3 * ((counts >>> 8) & 0xff);
-      const deltas = pending + 2 * (counts >>> 16);
-      at = deltas + nameCount;
-      if (counts === 0 && flags <= ACTION_MASK) {
-        if (state.skipsIdle) {
-          count(flags, slot);
-          continue;
-        }
-        // The first step that changes nothing stays in the batch, so that the state is known to have one.
-        state.skipsIdle = events.skipsIdle === true;
-      }
-      if (pending < deltas && isBudget[effects[pending]!] === 1 && isSpent(pending, deltas, n)) continue;
-
-      const k = batch.count;
-      const { wordCount } = table;
-      const base = k * wordCount;
-      const from = slot * table.valueCount;
-      for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w]!;
-      for (let c = effect + EFFECT.first; c < partial; c += 2) words[base + effects[c]!] = effects[c + 1]!;
-      for (let c = partial; c < pending; c += 3) {
-        const word = base + effects[c]!;
-        words[word] = (words[word]! & ~effects[c + 1]!) | effects[c + 2]!;
-      }
-      for (let name = 0; name < nameCount; name++)
-        sums[k * nameCount + name] = (blockSums[n * nameCount + name]! + effects[deltas + name]!) | 0;
-      const concerned = pending === deltas ? 0 : operate(pending, deltas, base, k * nameCount);
-      if (transitions.overflow) return false;
-      // A refused effect has no operations but those on budgets.
-      if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
-
-      count(flags & ACTION_MASK, slot);
-      parentOf[k] = slot;
-      flagsOf[k] = flags;
-      concernedBy[k] = effects[effect + EFFECT.checks]! | concerned;
-      batch.count = k + 1;
-    }
+  /** Appends the successor that an effect gives. False if an operation is not possible, and on overflow. */
+  function apply(effect: number, slot: number, n: number): boolean {
+    const { words, parentValues, sums, parentOf, flags: flagsOf, concerned: checksOf, count: k } = batch;
+    const { sums: parentSums } = block;
+    const { effects } = own;
+    const { wordCount, valueCount } = table;
+    const flags = effects[effect + EFFECT_FLAGS]!;
+    const counts = effects[effect + EFFECT_COUNTS]!;
+    const operations = effect + EFFECT_CHANGES + 2 * (counts & 0xffff);
+    const deltas = operations + 2 * (counts >>> 16);
+    const base = Math.imul(k, wordCount);
+    const from = Math.imul(slot, valueCount);
+    for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w]!;
+    for (let c = effect + EFFECT_CHANGES; c < operations; c += 2)
+      words[base + effects[c]!]! ^= effects[c + 1]!;
+    for (let name = 0; name < nameCount; name++)
+      sums[k * nameCount + name] = (parentSums[n * nameCount + name]! + effects[deltas + name]!) | 0;
+    const concerned = operations === deltas ? 0 : operate(operations, deltas, base, k * nameCount);
+    // A refused effect has no operations but those on budgets.
+    if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) return false;
+    parentOf[k] = slot;
+    flagsOf[k] = flags;
+    checksOf[k] = effects[effect + EFFECT_CHECKS]! | concerned;
+    batch.count = k + 1;
     return true;
   }
 
   function count(action: number, slot: number): void {
+    const { generated, enabled } = batch;
+    const { enabledAt } = own;
     generated[action]!++;
     enabled[action]! += Number(enabledAt[action] !== slot + 1);
     enabledAt[action] = slot + 1;
   }
 
-  /** Whether an effect asks one budget alone, and too little of it is left. That is often so, and then nothing is written. */
-  function isSpent(pending: number, end: number, n: number): boolean {
-    if (pending + 2 < end && isBudget[effects[pending + 2]!] === 1) return false;
+  /** Whether too little is left of the budget that an operation spends. That is often so, and then nothing is written. */
+  function isSpent(pending: number, n: number): boolean {
+    const { effects, bitOfBudget } = own;
+    const { ids } = block;
+    const { words: resultWords } = results;
     const location = effects[pending]!;
     const at = resultOf(effects[pending + 1]!, location, ids[n * locationCount + location]!);
     const result = resultWords[at + OPERATION_RESULT]!;
-    if (result < NOT_POSSIBLE) state.short |= bitOfBudget[-2 - result]!;
+    if (result < NOT_POSSIBLE) own.short |= bitOfBudget[-2 - result]!;
     return result < 0;
   }
 
   /** Applies operations to the successor whose words begin at `base`. Returns the checks that they concern, or DISABLED. */
   function operate(first: number, end: number, base: number, ownSums: number): number {
+    const { effects, isBudget, bitOfBudget } = own;
+    const { words: resultWords } = results;
     let concerned = 0;
     for (let next = first; next < end; next += 2) {
       const location = effects[next]!;
@@ -188,13 +207,14 @@ export function createSuccessors(
       else if (result === NOT_POSSIBLE) return DISABLED;
       else {
         concerned = DISABLED;
-        state.short |= bitOfBudget[-2 - result]!;
+        own.short |= bitOfBudget[-2 - result]!;
       }
     }
     return concerned;
   }
 
   function partAt(location: number, base: number): number {
+    const { words, wordOf, shiftOf, maskOf } = batch;
     return (words[base + wordOf[location]!]! >> shiftOf[location]!) & maskOf[location]!;
   }
 
@@ -203,6 +223,8 @@ export function createSuccessors(
    * set, if the id of the part does not fit the layout.
    */
   function put(location: number, at: number, base: number, ownSums: number): number {
+    const { words, sums, wordOf, shiftOf, maskOf } = batch;
+    const { words: resultWords } = results;
     const part = resultWords[at + OPERATION_RESULT]!;
     const mask = maskOf[location]!;
     if (part > mask) return overflow(location);
@@ -222,6 +244,8 @@ export function createSuccessors(
 
   /** Takes off the links of a location the messages that their receivers ignore. Returns checks as `put` does. */
   function dropIgnored(location: number, base: number, ownSums: number): number {
+    const { receiverAt } = own;
+    const { words: resultWords } = results;
     let concerned = 0;
     const links = linksAt[location]!;
     for (let n = 0; n < links.length; n++) {
@@ -235,8 +259,8 @@ export function createSuccessors(
   }
 
   /** Tells the pass of a state from which nothing leads on, faults alone do, or all steps lead to the state itself. */
-  function tellEnd(slot: number, n: number, first: number, events: LoopEvents): void {
-    const { short } = state;
+  function tellEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
+    const { flags: flagsOf } = batch;
     if (batch.count === first) events.onEnd(slot, idsOf[n]!, short);
     else if ((flagsOf[first]! & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
       events.onFaultsAlone(idsOf[n]!, short);
@@ -246,12 +270,14 @@ export function createSuccessors(
 
   /** Whether all successors from `first` on are made by faults. */
   function areFaults(first: number): boolean {
+    const { flags: flagsOf } = batch;
     for (let k = first; k < batch.count; k++) if ((flagsOf[k]! & FAULT_FLAG) === 0) return false;
     return true;
   }
 
   /** Whether all successors from `first` on are the state whose values begin at `from`; mostly the first is not. */
   function isIdle(first: number, from: number): boolean {
+    const { words, parentValues } = batch;
     const { wordCount } = table;
     for (let k = first; k < batch.count; k++)
       for (let w = 0; w < wordCount; w++)
@@ -262,6 +288,8 @@ export function createSuccessors(
   return {
     expand,
     clear(): void {
+      const { enabled, generated } = batch;
+      const { enabledAt } = own;
       for (let action = 0; action < enabled.length; action++)
         enabled[action] = generated[action] = enabledAt[action] = 0;
     },
