@@ -27,7 +27,8 @@ import {
 import { RuleError, ValueError } from "../spec/errors.ts";
 import { type Id, type IdSet, ModelValue, membersOf, OrderedId } from "../spec/ids.ts";
 import { factoryOfCopy, findRecordType, recordTypeOf } from "../spec/record-types.ts";
-import { isPlainObject, isValueObject, value as valueObject } from "../spec/value.ts";
+import { isPlainObject, isValueObject, unfinishedValue } from "../spec/value.ts";
+import { fieldNamesOf } from "./field-names.ts";
 
 const TAG = {
   null: 0,
@@ -238,7 +239,7 @@ export class Codec {
     if (isValueObject(value)) {
       if (Object.getOwnPropertySymbols(value).length > 0)
         throw new ValueError("has a field named by a symbol, which cannot be part of a state");
-      return this.#fields(TAG.object, "", Object.keys(value).sort(), value);
+      return this.#fields(TAG.object, "", fieldNamesOf(value), value);
     }
     if (isRecord(value)) {
       const type = recordTypeOf(value as never);
@@ -316,17 +317,37 @@ export class Codec {
   /** Writes members one after the other, sorted by their encodings unless the collection is ordered. */
   #members(ordered: boolean, members: Iterable<unknown>, write: (member: unknown) => void): void {
     const start = this.#length;
-    const encoded: Uint8Array[] = [];
+    const encoded: Span[] = [];
     for (const member of members) {
-      this.#length = start;
+      const from = this.#length;
       write(member);
-      encoded.push(this.#bytes.slice(start, this.#length));
+      encoded.push({ from, to: this.#length });
     }
-    this.#length = start;
-    if (!ordered) encoded.sort(compareBytes);
+    const end = this.#length;
+    if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
+    // They are put in order behind what was written, and then take its place.
     this.#varint(encoded.length);
-    for (const bytes of encoded) this.#raw(bytes);
+    for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]!);
+    const bytes = this.#bytes;
+    const length = this.#length - end;
+    for (let at = 0; at < length; at++) bytes[start + at] = bytes[end + at]!;
+    this.#length = start + length;
   }
+}
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** As `compareBytes`, for two pieces of one array. */
+function compareSpans(bytes: Uint8Array, a: Span, b: Span): number {
+  const length = Math.min(a.to - a.from, b.to - b.from);
+  for (let at = 0; at < length; at++) {
+    const difference = bytes[a.from + at]! - bytes[b.from + at]!;
+    if (difference !== 0) return difference;
+  }
+  return a.to - a.from - (b.to - b.from);
 }
 
 class Reader {
@@ -386,7 +407,8 @@ class Reader {
         return OrderedMap(this.#entries());
       case TAG.record: {
         const name = this.#string();
-        const fields = this.#named();
+        // An object without a prototype, so that __proto__ is a field like others.
+        const fields = this.#named(Object.create(null));
         const type = findRecordType(name, Object.keys(fields));
         if (type === undefined)
           throw new ValueError(
@@ -395,7 +417,7 @@ class Reader {
         return (this.#isOfCopy ? factoryOfCopy(type) : type.make)(fields);
       }
       case TAG.object:
-        return valueObject(this.#named());
+        return Object.freeze(this.#named(unfinishedValue()));
       default:
         throw new Error(`not an encoding: tag ${String(tag)} at byte ${this.#at - 1}`);
     }
@@ -435,9 +457,7 @@ class Reader {
     return entries;
   }
 
-  #named(): Record<string, unknown> {
-    // An object without a prototype, so that __proto__ is a field like others.
-    const fields = Object.create(null) as Record<string, unknown>;
+  #named(fields: Record<string, unknown>): Record<string, unknown> {
     const count = this.#varint();
     for (let at = 0; at < count; at++) {
       const field = this.#string();

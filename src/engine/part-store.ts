@@ -19,9 +19,10 @@ import type { Model } from "../spec/model.ts";
 import type { FifoRules, UnorderedRules } from "../spec/networks/index.ts";
 import { Disabled, type OperationCode, type PartKind, SENDING } from "../spec/part-kind.ts";
 import { findRecordType, type RecordType, recordTypeOf } from "../spec/record-types.ts";
-import { isValueObject, value as valueObject } from "../spec/value.ts";
+import { isValueObject, unfinishedValue } from "../spec/value.ts";
 import { atPath, Codec, compareBytes, type Naming, STRING_LENGTH_MAX } from "./codec.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
+import { fieldNamesOf } from "./field-names.ts";
 import { type ObservedParts, SHAPE } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import type { NameTable, Permutation } from "./permutation.ts";
@@ -179,6 +180,8 @@ interface StoredKind extends KindForm {
   starts: Int32Array;
   /** By the id that stands for them. */
   readonly shapes: (Shape | undefined)[];
+  /** Ids of shapes among these values, by record type or by the names of fields. */
+  readonly shapeIds: WeakMap<object, number>;
   readonly freeIds: number[];
   /** Values that were taken up from another process. */
   kept: number;
@@ -200,8 +203,6 @@ export class PartStore {
   readonly #notesKind: number;
   /** Kind of the events of a history, by the ordinal of its kind. */
   readonly #eventKind: Int32Array;
-  /** By record type (or names of fields), and by kind. */
-  readonly #shapeIds = new Map<RecordType | string, Map<number, number>>();
   readonly #denseOrder: number;
   readonly #rowWords: number;
   readonly #renames: Memo;
@@ -210,7 +211,6 @@ export class PartStore {
   #arenaEnd = 0;
   #bytes = new Uint8Array(4096);
   #contentWords = new Int32Array(this.#bytes.buffer);
-  readonly #scratch: number[] = [];
   readonly #probe = new Probe();
   readonly #values = new PartCache<unknown>(DECODED_BYTES_MAX);
   readonly #reversed = new PartCache<unknown>(REVERSED_BYTES_MAX);
@@ -339,6 +339,7 @@ export class PartStore {
       primitives: new Map(),
       starts: new Int32Array(1024),
       shapes: [],
+      shapeIds: new WeakMap(),
       freeIds: [],
       kept: 0,
     });
@@ -541,25 +542,19 @@ export class PartStore {
         words.push(this.#internField(members, field, value.get(field as never)));
     } else if (isValueObject(value)) {
       if (Object.getOwnPropertySymbols(value).length > 0) this.codec.encode(value);
-      const fields = Object.keys(value).sort();
-      // Fields may have any name, also that of WHOLE, and any character in it.
-      words.push(this.#shapeId(members, JSON.stringify(fields), fields));
+      const fields = fieldNamesOf(value);
+      words.push(this.#shapeId(members, null, fields));
       for (const field of fields) words.push(this.#internField(members, field, value[field]));
-    } else words.push(this.#shapeId(members, WHOLE, null), this.#internValue(members, value));
+    } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
   }
 
   /** The id of a shape among the values of fields: a list of the record type's name (or none) and the fields. */
-  #shapeId(members: StoredKind, key: RecordType | string, fields: readonly string[] | null): number {
-    let ids = this.#shapeIds.get(key);
-    if (ids === undefined) {
-      ids = new Map();
-      this.#shapeIds.set(key, ids);
-    }
-    let id = ids.get(members.ordinal);
+  #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
+    const key = type ?? fields;
+    let id = members.shapeIds.get(key);
     if (id === undefined) {
-      const name = typeof key === "string" ? null : key.name;
-      id = this.#internValue(members, fields === null ? WHOLE : List<string | null>([name, ...fields]));
-      ids.set(members.ordinal, id);
+      id = this.#internValue(members, List<string | null>([type === null ? null : type.name, ...fields]));
+      members.shapeIds.set(key, id);
     }
     return id;
   }
@@ -666,7 +661,7 @@ export class PartStore {
   /** All that was kept so. */
   *notes(): Generator<readonly number[]> {
     const stored = this.#kinds[this.#notesKind]!;
-    for (let id = 0; id < this.countOf(this.#notesKind); id++) yield [...this.#content(stored, id)];
+    for (let id = 0; id < this.countOf(this.#notesKind); id++) yield this.#content(stored, id);
   }
 
   /** The id of an operation at a location. */
@@ -710,13 +705,13 @@ export class PartStore {
 
   /** The message that an operation takes off a network; -1 if it does something else. */
   messageTaken(operation: number): number {
-    const [, code, message] = this.#operationWords(operation);
+    const { code, operand: message } = this.#operationWords(operation);
     return code === REMOVE ? message : -1;
   }
 
   /** The message that an operation sends only if it is not there; -1 if it does something else. */
   messageSentOnce(operation: number): number {
-    const [, code, message] = this.#operationWords(operation);
+    const { code, operand: message } = this.#operationWords(operation);
     return code === SEND_ONCE ? message : -1;
   }
 
@@ -724,7 +719,7 @@ export class PartStore {
   messagesSentOnce(network: number): Set<number> {
     const found = new Set<number>();
     for (let operation = 0; operation < this.countOf(this.#operationKind); operation++) {
-      const [location, code, message] = this.#operationWords(operation);
+      const { location, code, operand: message } = this.#operationWords(operation);
       if (code === SEND_ONCE && this.kindAt[location] === network) found.add(message);
     }
     return found;
@@ -767,7 +762,8 @@ export class PartStore {
     this.#bytes.set(bytes);
     let low = 0x811c9dc5 ^ bytes.length;
     let high = 0x2c1b3c6d;
-    for (const byte of bytes) {
+    for (let at = 0; at < bytes.length; at++) {
+      const byte = bytes[at]!;
       low = Math.imul(low ^ byte, 0x01000193);
       high = Math.imul((high << 5) ^ (high >>> 27) ^ byte, 0x85ebca6b);
     }
@@ -779,6 +775,28 @@ export class PartStore {
   #internCollection(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
     const content = this.#contentWords;
+    for (let at = 0; at < words.length; at++) content[at] = words[at]!;
+    const hash = hashWords(content, words.length) ^ stored.ordinal;
+    const known = this.#peek(stored, hash, words.length);
+    return known >= 0 ? known : this.#storeCollection(stored, hash, words);
+  }
+
+  /**
+   * Returns the id of the collection in #contentWords if it has the first slot for its hash, as most have; else -1. A plain
+   * load suffices: a record is written before its slot, and is read through it.
+   */
+  #peek(stored: StoredKind, hash: number, length: number): number {
+    const { arena, partIndex } = this.#memory;
+    const record = partIndex[hash & this.#indexMask]!;
+    const isFound =
+      record !== 0 &&
+      arena[record + RECORD.kind] === stored.ordinal &&
+      arena[record + RECORD.length] === length &&
+      equalWords(arena, record + this.#contentOffset(stored), this.#contentWords, length);
+    return isFound ? arena[record + RECORD.id]! : -1;
+  }
+
+  #storeCollection(stored: StoredKind, hash: number, words: readonly number[]): number {
     const { members } = stored;
     const paired = stored.form === "unordered";
     let low = 0x51ed270b;
@@ -797,8 +815,6 @@ export class PartStore {
           (high + avalanche(arena[record + RECORD.hashHigh]! ^ Math.imul(words[at + 1]!, 0x85ebca6b))) | 0;
       }
     }
-    for (let at = 0; at < words.length; at++) content[at] = words[at]!;
-    const hash = hashWords(content, words.length) ^ stored.ordinal;
     return this.#store(stored, hash, words.length, words.length, avalanche(low), avalanche(high), names);
   }
 
@@ -981,9 +997,9 @@ export class PartStore {
       const { type, fields } = this.#shapeOf(stored, arena[start]!);
       if (fields === null) return memberAt(1);
       // Without a prototype, so that __proto__ is a field like others.
-      const made = Object.create(null) as Record<string, unknown>;
+      const made: Record<string, unknown> = type === null ? unfinishedValue() : Object.create(null);
       for (let at = 0; at < fields.length; at++) made[fields[at]!] = memberAt(at + 1);
-      return type === null ? valueObject(made) : type.make(made);
+      return type === null ? Object.freeze(made) : type.make(made);
     }
     if (stored.form === "ordered") return List(Array.from({ length }, (_, at) => memberAt(at)));
     const entries: { bytes: Uint8Array; entry: [unknown, number] }[] = [];
@@ -1045,7 +1061,7 @@ export class PartStore {
   /** A link without the messages that are ignored. */
   filtered(kind: number, id: number, isIgnored: (message: number) => boolean): number {
     const stored = this.#kinds[kind]!;
-    const words = [...this.#content(stored, id)];
+    const words = this.#content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
     const kept: number[] = [];
     for (let at = 0; at < words.length; at += step)
@@ -1110,14 +1126,14 @@ export class PartStore {
 
   /** An event that an operation appends to a history, and its kind. */
   appended(operation: number): readonly [number, number] {
-    const [location, , event] = this.#operationWords(operation);
+    const { location, operand: event } = this.#operationWords(operation);
     return [this.#eventKind[this.kindAt[location]!]!, event];
   }
 
   /** A hash of what a step of an outcome does to a part, whatever with: which operation, and which fields it changes. */
   hashOfWrite(step: number): number {
     if (step < 0) return ASSIGN;
-    const [, code, operand] = this.#operationWords(step);
+    const { code, operand } = this.#operationWords(step);
     if (code !== CHANGE) return code;
     return this.#content(this.#kinds[this.#changesKind]!, operand).reduce(
       (hash, word, at) => (at % 2 === 0 ? Math.imul(hash ^ word, 0x9e3779b1) : hash),
@@ -1139,15 +1155,19 @@ export class PartStore {
   // --- operations ----------------------------------------------------------------------------------
 
   /** Returns the location, the code and the operand of an operation. */
-  #operationWords(operation: number): readonly [number, number, number] {
+  #operationWords(operation: number): {
+    readonly location: number;
+    readonly code: number;
+    readonly operand: number;
+  } {
     const { arena } = this.#memory;
     const start = this.#record(this.#operationKind, operation) + RECORD.rows;
-    return [arena[start]!, arena[start + 1]!, arena[start + 2]!];
+    return { location: arena[start]!, code: arena[start + 1]!, operand: arena[start + 2]! };
   }
 
   /** For traces: what an operation does, and with which message if it is about one. */
   describeOperation(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
-    const [location, code, operand] = this.#operationWords(operation);
+    const { location, code, operand } = this.#operationWords(operation);
     const kind = this.kindAt[location]!;
     const name = CODES[code]!;
     return { code: name, kind, operand: isOfMessage(name) ? this.message(kind, operand) : operand };
@@ -1159,9 +1179,9 @@ export class PartStore {
    */
   apply(operation: number, part: number, reversed = false): number {
     const words = this.#operationWords(operation);
-    const kind = this.kindAt[words[0]!]!;
-    const code = CODES[words[1]!]!;
-    const operand = words[2]!;
+    const kind = this.kindAt[words.location]!;
+    const code = CODES[words.code]!;
+    const { operand } = words;
     if (code === "assign") return operand;
     if (code === "ignore") throw new Error("what is ignored depends on the receiver");
     const stored = this.#kinds[kind]!;
@@ -1187,24 +1207,24 @@ export class PartStore {
 
   /** Returns the code of an operation, and the id of its operand. */
   operationOf(operation: number): { readonly code: (typeof CODES)[number]; readonly operand: number } {
-    const [, code, operand] = this.#operationWords(operation);
+    const { code, operand } = this.#operationWords(operation);
     return { code: CODES[code]!, operand };
   }
 
   /** Whether an operation calls a function of the spec, as recording in a history does. */
   isRecording(operation: number): boolean {
-    return CODES[this.#operationWords(operation)[1]!] === "record";
+    return CODES[this.#operationWords(operation).code] === "record";
   }
 
   /** Whether an operation on anything but a budget may answer NOT_POSSIBLE. */
   mayRefuse(operation: number): boolean {
-    const code = CODES[this.#operationWords(operation)[1]!]!;
+    const code = CODES[this.#operationWords(operation).code]!;
     return code === "remove" || code === "sendOnce";
   }
 
   /** Positions of the fields that an operation replaces, as bits; -1 if it changes a part in another way. */
   positionsChanged(operation: number): number {
-    const [, code, changes] = this.#operationWords(operation);
+    const { code, operand: changes } = this.#operationWords(operation);
     if (code !== CHANGE) return -1;
     const words = this.#content(this.#kinds[this.#changesKind]!, changes);
     let bits = 0;
@@ -1227,9 +1247,9 @@ export class PartStore {
     const record = this.#record(stored.ordinal, id);
     const start = record + this.#contentOffset(stored);
     const length = this.#memory.arena[record + RECORD.length]!;
-    const words = this.#scratch;
-    words.length = length;
-    for (let at = 0; at < length; at++) words[at] = this.#memory.arena[start + at]!;
+    const { arena } = this.#memory;
+    const words: number[] = [];
+    for (let at = 0; at < length; at++) words.push(arena[start + at]!);
     return words;
   }
 
@@ -1355,7 +1375,7 @@ export class PartStore {
 
   /** The same operation under other names; `locations`: where the part at each location goes. */
   renameOperation(operation: number, permutation: Permutation, locations: Int32Array): number {
-    const [location, code, operand] = this.#operationWords(operation);
+    const { location, code, operand } = this.#operationWords(operation);
     const kind = this.kindAt[location]!;
     const renamed = this.#renamedOperand(kind, CODES[code]!, operand, permutation);
     return this.internOperationWords(locations[location]!, code, renamed);
@@ -1373,7 +1393,7 @@ export class PartStore {
     if (isOfMessage(code)) return this.rename(members, operand, permutation);
     if (code !== "change") return operand;
     const changes = this.#kinds[this.#changesKind]!;
-    const words = [...this.#content(changes, operand)];
+    const words = this.#content(changes, operand);
     for (let at = 1; at < words.length; at += 2) words[at] = this.rename(members, words[at]!, permutation);
     return this.#internWords(changes, words);
   }
@@ -1397,7 +1417,7 @@ export class PartStore {
         stored,
         this.codec.encode(this.value(stored.ordinal, id), this.#namingOf(permutation)),
       );
-    const words = [...this.#content(stored, id)];
+    const words = this.#content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step)
       words[at] = this.rename(stored.members, words[at]!, permutation);
@@ -1433,7 +1453,7 @@ export class PartStore {
       });
       return;
     }
-    const words = [...this.#content(stored, id)];
+    const words = this.#content(stored, id);
     const { nameCount } = this.names;
     // Summed apart and written once: another worker may be filling, or already reading, the same row.
     const sums = new Int32Array(nameCount);
@@ -1515,7 +1535,7 @@ export class PartStore {
       });
       return;
     }
-    const words = [...this.#content(stored, id)];
+    const words = this.#content(stored, id);
     const own = new Int32Array(sums.length);
     for (let at = 0; at < words.length; at += stored.form === "unordered" ? 2 : 1) {
       own.fill(0);

@@ -169,11 +169,9 @@ export class Transitions {
   #incomplete = false;
   /** The only location that the runs of the entry under construction have read of, or one of the constants. */
   #onlyRead = NOTHING_READ;
-  // The effect under construction: changed locations with their new parts, and operations left to apply.
-  readonly #changed: number[] = [];
+  // The effect under construction: changed locations with their new parts.
+  #changed: number[] = [];
   readonly #after: Int32Array;
-  readonly #budgets: number[] = [];
-  readonly #others: number[] = [];
   readonly #operationValues: Int32Array;
   /** By the position of the record of a run. */
   readonly #observed = new Map<number, Run>();
@@ -456,9 +454,8 @@ export class Transitions {
 
   #compute(group: ActionGroup, ids: Int32Array, hash: number): number {
     this.#lastIds = ids;
-    const words = this.#words;
-    words.length = 0;
-    words.push(group.ordinal, 0, 0, 0);
+    const words = [group.ordinal, 0, 0, 0];
+    this.#words = words;
     for (let n = 0; n < group.key.length; n++) words.push(this.#keyAt(group, n, ids));
     this.#incomplete = false;
     this.#onlyRead = NOTHING_READ;
@@ -730,10 +727,10 @@ export class Transitions {
     ids: Int32Array,
   ): void {
     const after = this.#after;
-    const changed = this.#changed;
-    const budgets = this.#budgets;
-    const others = this.#others;
-    changed.length = budgets.length = others.length = 0;
+    const changed: number[] = [];
+    const budgets: number[] = [];
+    const others: number[] = [];
+    this.#changed = changed;
     let refused = 0;
     let possible = true;
     for (let n = at + 2; n < end; n += 2) {

@@ -66,6 +66,11 @@ export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): 
   return value({ ...old, ...fields });
 }
 
+/** Returns an object that is a value object once its fields are assigned and it is frozen. */
+export function unfinishedValue(): Record<string, unknown> {
+  return Object.create(PROTOTYPE);
+}
+
 export function isValueObject(candidate: unknown): candidate is Value<Record<string, unknown>> {
   return (
     typeof candidate === "object" && candidate !== null && Object.getPrototypeOf(candidate) === PROTOTYPE
@@ -92,5 +97,6 @@ const ARGUMENTS: object = new Proxy(Object.prototype, {
 
 /** An object with these fields, for a function of a spec; it refuses to be asked for others. */
 export function argumentsOf(fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  return Object.assign(Object.create(ARGUMENTS), fields);
+  // To assign a field would ask the proxy, which takes six times as long.
+  return { __proto__: ARGUMENTS, ...fields };
 }

@@ -1,0 +1,32 @@
+/** Sorts the names of a value object's fields, once for each order in which a spec writes them. */
+
+/** Lists of names that a thread keeps, and their beginnings. */
+const NODES_MAX = 10_000;
+
+interface Node {
+  sorted: readonly string[] | null;
+  readonly next: Map<string, Node>;
+}
+
+const root: Node = { sorted: null, next: new Map() };
+let nodeCount = 0;
+
+/** Returns the sorted names. Objects that were written alike mostly get the same array. */
+export function fieldNamesOf(value: object): readonly string[] {
+  if (nodeCount > NODES_MAX) {
+    root.next.clear();
+    nodeCount = 0;
+  }
+  const names = Object.keys(value);
+  let node = root;
+  for (let at = 0; at < names.length; at++) node = node.next.get(names[at]!) ?? added(node, names[at]!);
+  node.sorted ??= names.sort();
+  return node.sorted;
+}
+
+function added(parent: Node, name: string): Node {
+  const node: Node = { sorted: null, next: new Map() };
+  parent.next.set(name, node);
+  nodeCount++;
+  return node;
+}
