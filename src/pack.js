@@ -31,7 +31,7 @@ for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
 const packing = {
   name: "packing",
   setup({ onLoad, onResolve }) {
-    // Modules find files by their own place, which is no longer that of the code; see `define` and `banner`.
+    // Modules find files by their own place, which is no longer that of the code; see `define` and `withPreamble`.
     onLoad({ filter: /\.m?js$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
       if (!text.includes("import.meta.url")) return undefined;
@@ -68,29 +68,30 @@ const { metafile } = await build({
   external: ["esbuild", "xmlbuilder2", "yaml"],
   chunkNames: "chunks/[hash]",
   define: { "import.meta.url": "ownUrl" },
-  banner: {
-    js: [
-      'import { createRequire as packedRequire } from "node:module";',
-      // For scripts among the packages, which call require() for Node's own modules.
-      "const require = packedRequire(import.meta.url);",
-      "const packedUrl = import.meta.url;",
-    ].join(" "),
-  },
   plugins: [packing],
   logLevel: "warning",
 });
 
-// esbuild declares all variables of a module with `var`, and V8 then loads their values at each use. The search loop is a
-// tenth faster if the constants of the engine are constants again.
-for (const name of Object.keys(metafile.outputs)) {
-  const file = join(root, name);
-  const modules = readFileSync(file, "utf8").split(/^(?=\/\/ )/m);
-  const restored = modules.map((text) =>
-    /^\/\/ dist\/(?:engine|search)\//.test(text)
-      ? text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ")
-      : text,
-  );
-  writeFileSync(file, restored.join(""));
+for (const name of Object.keys(metafile.outputs))
+  writeFileSync(join(root, name), withPreamble(withConstants(readFileSync(join(root, name), "utf8"))));
+
+/**
+ * esbuild declares all variables of a module with `var`, and V8 then loads their values at each use. The search loop is faster
+ * if the constants of the engine are constants again.
+ */
+function withConstants(packed) {
+  const restored = (text) => text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ");
+  const modules = packed.split(/^(?=\/\/ )/m);
+  return modules
+    .map((text) => (/^\/\/ dist\/(?:engine|search)\//.test(text) ? restored(text) : text))
+    .join("");
+}
+
+/** Scripts among the packages call require() for Node's own modules. To make that function takes a while. */
+function withPreamble(packed) {
+  const requiring =
+    'import { createRequire as packedRequire } from "node:module"; const require = packedRequire(packedUrl);';
+  return `const packedUrl = import.meta.url; ${/\brequire\b/.test(packed) ? requiring : ""}\n${packed}`;
 }
 
 const packages = Object.keys(metafile.inputs).flatMap(

@@ -2,10 +2,10 @@
  * Decision trees over what spec functions read, shared by all workers: for the runs of actions (run-tree.ts) and the
  * answers of properties (checks.ts).
  *
- * Which part a function reads next depends on what it has read before, so there is no flat key. A node is a word: 0 if
+ * Which part a function reads next depends on what it has read before, so there is no flat key. A node says: 0 if
  * nothing is known there yet, a positive number for what is read next, a negative one for the end of a path. The owner
  * of the tree knows what the numbers mean. An edge leads from a node and the number of what was found to the next node;
- * edges are in a memo. This is sound because a function is deterministic in what it has observed (see observe.ts): the
+ * a node holds its first edge, as most have no other, and a memo holds the rest. This is sound because a function is deterministic in what it has observed (see observe.ts): the
  * path to a node determines its content, whichever worker writes it.
  *
  * Threads: a worker writes what a word or an edge leads to before the word or the edge itself. Two workers may make
@@ -27,14 +27,19 @@ export const BEYOND = 2 ** 30;
  */
 const HEADER = { top: 0, version: 1, isCrowded: 2 } as const;
 
+/** Words of a node: what it says, the node behind its first edge, and the number on the edge that leads to it. */
+const NODE_WORDS = 3;
+const FIRST_CHILD = 1;
+const NUMBER = 2;
+
 /** Words that a worker takes from the region at once. */
-const CHUNK = 4096;
+const CHUNK = 1024 * NODE_WORDS;
 
 export class DecisionTree {
   readonly words: Int32Array;
   readonly #header: Int32Array;
   readonly #edges: Memo;
-  /** The roots of the trees are the words 1 to `rootCount`. */
+  /** The roots of the trees are the nodes 1 to `rootCount`. */
   readonly #rootCount: number;
   #version = -1;
   #next = 0;
@@ -49,8 +54,8 @@ export class DecisionTree {
 
   /** Forgets everything. Serial. */
   reset(): void {
-    this.words.fill(0, 0, this.#rootCount + 1);
-    this.#header[HEADER.top] = this.#rootCount + 1;
+    this.words.fill(0, 0, (this.#rootCount + 1) * NODE_WORDS);
+    this.#header[HEADER.top] = (this.#rootCount + 1) * NODE_WORDS;
     this.#header[HEADER.version]!++;
     this.#edges.reset(2 ** 14);
     // This worker may go on in the serial section, and the words that it had taken from the region are not its own any
@@ -92,16 +97,19 @@ export class DecisionTree {
   /** Returns what is at a node. */
   at(node: number): number {
     // A plain load suffices: `put` and `#cut` write the word after what it leads to, and that is read through the word.
-    return this.words[node]!;
+    return this.words[node * NODE_WORDS]!;
   }
 
   /** Sets what is at a node, if it is not set yet. Returns what was there before, or 0. */
   put(node: number, what: number): number {
-    return Atomics.compareExchange(this.words, node, 0, what);
+    return Atomics.compareExchange(this.words, node * NODE_WORDS, 0, what);
   }
 
   /** Returns the node behind an edge, or 0. */
   next(node: number, number: number): number {
+    // Plain loads suffice here, too: `grow` writes a node before the edge to it.
+    const first = this.words[node * NODE_WORDS + FIRST_CHILD]!;
+    if (first === 0 || this.words[first * NODE_WORDS + NUMBER] === number) return first;
     return this.#edges.peek(node, number);
   }
 
@@ -109,9 +117,16 @@ export class DecisionTree {
   grow(node: number, number: number): number {
     const known = this.next(node, number);
     if (known !== 0) return known;
-    const made = this.allocate(1);
-    if (made === 0) return 0;
-    Atomics.store(this.words, made, 0);
+    const { words } = this;
+    const at = this.allocate(NODE_WORDS);
+    if (at === 0) return 0;
+    const made = at / NODE_WORDS;
+    words[at] = words[at + FIRST_CHILD] = 0;
+    words[at + NUMBER] = number;
+    // Pairs with the same exchange in other workers: a node gets one first edge, and the memo has none with its number.
+    const first = Atomics.compareExchange(words, node * NODE_WORDS + FIRST_CHILD, 0, made);
+    if (first === 0) return made;
+    if (words[first * NODE_WORDS + NUMBER] === number) return first;
     this.#edges.put(node, number, [made]);
     // Another worker may have been faster, or there may be no room for the edge.
     return this.next(node, number);
@@ -143,12 +158,13 @@ export class DecisionTree {
   /** Ends a path at a node where only the audit has read further: the end is the same, whatever is found there. */
   #cut(node: number, end: number): number {
     // Pairs with the load in `at`: what the word leads to was written before it.
-    Atomics.store(this.words, node, end);
+    Atomics.store(this.words, node * NODE_WORDS, end);
     return end;
   }
 
   /** Returns the position of new words, for a node or for what a path ends with; 0 if there is no room. */
-  allocate(count: number): number {
+  allocate(wanted: number): number {
+    const count = Math.ceil(wanted / NODE_WORDS) * NODE_WORDS;
     if (this.#next + count > this.#end) {
       const header = this.#header;
       const size = Math.max(CHUNK, count);
