@@ -6,13 +6,7 @@
 
 import type { TlaFiles } from "../report/run-info.ts";
 import type { CheckpointOptions, SearchOptions } from "../search/result.ts";
-import type { Spec } from "../spec/define-spec.ts";
-import { isTemporal } from "../spec/definitions.ts";
-import { appliedView } from "../spec/dialect.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
-import { UnsupportedError } from "../spec/errors.ts";
-import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
-import type { Model } from "../spec/model.ts";
 import { positiveNumber, wholeNumber } from "../spec/numbers.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { CheckOptions } from "./check-options.ts";
@@ -103,124 +97,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   return options;
 }
 
-/** Returns the parameter values that were given, for `Spec.resolve`. */
-export function givenParameters(
-  spec: Spec,
-  options: Pick<CheckedOptions, "parameters" | "caller">,
-): Record<string, ParameterValue> {
-  const given: Record<string, ParameterValue> = Object.create(null);
-  const from = new Map<string, By>();
-  for (const { name, value, by } of options.parameters) {
-    const parameter = Object.hasOwn(spec.parameters, name) ? spec.parameters[name] : undefined;
-    const label = labelOf(by, options.caller);
-    if (by === "nodes" && parameter === undefined)
-      throw wrongOption(`${label} has no effect: ${spec.name} has no parameter nodes`);
-    if (by === "faults") {
-      const faults = Object.keys(spec.parameters).filter((key) => {
-        const other = spec.parameters[key]!;
-        return other.type === "integer" && other.fault;
-      });
-      const known = [...new Set([...faults, ...STANDARD_FAULT_NAMES])];
-      if (parameter === undefined && !known.includes(name))
-        throw wrongOption(`${label}: ${spec.name} has no fault ${name}${didYouMean(name, known)}`);
-      if (parameter !== undefined && !faults.includes(name))
-        throw wrongOption(
-          `${label}: the parameter ${name} of ${spec.name} is not a fault; use ${labelOf("set", options.caller)}`,
-        );
-    }
-    if (from.has(name))
-      throw wrongOption(
-        `the parameter ${name} is given twice (${labelOf(from.get(name)!, options.caller)}, ${label})`,
-      );
-    from.set(name, by);
-    given[name] = value;
-  }
-  return given;
-}
-
-/** Checks that the options name parts of the model that exist, and that every option has an effect on it. */
-export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
-  const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
-  const names = [...new Set(model.properties.map((property) => property.name))];
-  for (const name of options.search.properties ?? [])
-    if (!names.includes(name))
-      throw wrongOption(
-        `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
-      );
-  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !model.dialect?.partialSymmetry)
-    throw wrongOption(
-      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
-    );
-  const temporal = model.properties.filter(
-    ({ name, kind }) => isTemporal(kind) && (options.search.properties?.includes(name) ?? true),
-  );
-  if (options.search.checkpoint?.isDisk === true && temporal.length > 0)
-    throw wrongOption(
-      `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
-    );
-  checkDialect(spec, model, options);
-  checkExpectation(spec, model, options, label("expect"));
-}
-
-/** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
-function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
-  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
-  const { dialect } = model;
-  if (search.trustsView === true && dialect?.view == null)
-    throw wrongOption(
-      `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
-    );
-  if (search.symmetry && dialect?.partialSymmetry)
-    throw new UnsupportedError(
-      `a SYMMETRY that has only some permutations of its sets is not supported; use a union of Permutations(S), or ${label("symmetry")}`,
-      dialect.partialSymmetry,
-    );
-  if (seed !== null && dialect?.modeAskedAt)
-    throw new UnsupportedError(
-      `TLCGet("config").mode is not supported with ${label("simulate")}; remove one`,
-      dialect.modeAskedAt,
-    );
-  const view = appliedView(dialect, search.trustsView);
-  if (view !== null && search.checkpoint?.isDisk === true)
-    throw wrongOption(
-      `${label("disk")}: VIEW ${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
-    );
-  if (expect?.outcome === "deadlock" && dialect?.checksDeadlock === false)
-    throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
-  for (const { name, refusal } of model.checkedProperties(search.properties))
-    if (refusal !== undefined)
-      throw new UnsupportedError(
-        `${refusal.message}, so ${name} cannot be decided; name the other properties with ${label("properties")}`,
-        refusal.at,
-      );
-}
-
-function checkExpectation(spec: Spec, model: Model, { expect, search }: CheckedOptions, label: string): void {
-  if (expect === null) return;
-  const selected = model.checkedProperties(search.properties);
-  const reachables = selected.filter((p) => p.kind === "reachable").map((p) => p.name);
-  const failing = [
-    ...selected.filter((p) => p.kind !== "reachable").map((p) => p.name),
-    // A failed assertion is reported under the name of its action.
-    ...model.actions.map((action) => action.name),
-  ];
-  const known = expect.outcome === "unreached" ? reachables : failing;
-  if (expect.outcome === "unreached" && known.length === 0)
-    throw wrongOption(
-      `${label} ${expect.text} cannot be met: ${spec.name} declares nothing reachable that is checked`,
-    );
-  if (expect.name !== null && !known.includes(expect.name)) {
-    const unselected =
-      model.properties.some((p) => p.name === expect.name) && !selected.some((p) => p.name === expect.name);
-    throw wrongOption(
-      unselected
-        ? `${label} ${expect.text} cannot be met: ${expect.name} is not among the properties that are checked`
-        : `${label} ${expect.text}: ${spec.name} has nothing named ${expect.name} that can be ${expect.outcome}${didYouMean(expect.name, known)}`,
-    );
-  }
-}
-
-function labelOf(key: keyof CheckOptions, caller: Caller): string {
+export function labelOf(key: keyof CheckOptions, caller: Caller): string {
   return caller === "command" ? flagOf(key) : key;
 }
 

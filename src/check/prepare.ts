@@ -7,7 +7,8 @@ import { errorData } from "./error-data.ts";
 import { type BundleFile, openBundle } from "./load/bundle.ts";
 import { openSpec } from "./load/load-spec.ts";
 import { runInfo } from "./model-info.ts";
-import { type CheckedOptions, checkAgainstModel, givenParameters } from "./options.ts";
+import type { CheckedOptions } from "./options.ts";
+import { checkAgainstModel, givenParameters } from "./options-for-spec.ts";
 
 export interface CheckAsk {
   /** The path of the spec's file as a user reads it. */

@@ -7,7 +7,7 @@
  * semicolon. A result counts as used if this file does not understand the text around it.
  */
 import type { SourceLocation } from "../spec/call-site.ts";
-import { ASKED } from "../spec/collections.ts";
+import { ASKED } from "../spec/thrown-away.ts";
 import { linesOf, wordPattern } from "./module-text.ts";
 
 export function isThrownAway({ file, line, column }: SourceLocation): boolean {

@@ -6,7 +6,7 @@
  * the spec are left alone. Code that it does not understand is no mistake.
  */
 import { changesIn, endOfBrackets } from "../../engine/unused-states.ts";
-import { ASKED } from "../../spec/collections.ts";
+import { ASKED } from "../../spec/thrown-away.ts";
 
 export interface Mistake {
   readonly message: string;

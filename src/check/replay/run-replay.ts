@@ -32,14 +32,8 @@ import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { declaredBy, dialectInfo, meaningsOf, placed } from "../model-info.ts";
 import { optionWords, parameterWords } from "../option-table.ts";
-import {
-  type Caller,
-  type CheckedOptions,
-  checkOptions,
-  givenParameters,
-  type RawOptions,
-  wrongOption,
-} from "../options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions, wrongOption } from "../options.ts";
+import { givenParameters } from "../options-for-spec.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";

@@ -3,7 +3,8 @@
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { byName, declaredBy } from "../../check/model-info.ts";
-import { checkOptions, givenParameters, type RawOptions } from "../../check/options.ts";
+import { checkOptions, type RawOptions } from "../../check/options.ts";
+import { givenParameters } from "../../check/options-for-spec.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { Binding, SourceLocation } from "../../spec/definitions.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";

@@ -6,7 +6,8 @@
 import { readFileSync } from "node:fs";
 import { codeHash } from "../../check/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import { type CheckedOptions, givenParameters } from "../../check/options.ts";
+import type { CheckedOptions } from "../../check/options.ts";
+import { givenParameters } from "../../check/options-for-spec.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../walk/stepper.ts";
