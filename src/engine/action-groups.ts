@@ -23,6 +23,9 @@ import type { NamedWords } from "./store/savepoint.ts";
 const TRIAL_LOOKUPS = 20_000;
 const HIT_RATE_MIN = 0.1;
 
+/** During a trial a group is looked at after so many misses. */
+const MISSES_PER_LOOK = 1024;
+
 /** Where more look-ups than that find nothing, a group is keyed by the fields that it reads, if it reads no whole parts. */
 const MISS_RATE_MAX = 0.05;
 
@@ -298,7 +301,13 @@ export class ActionGroups {
   /** Notes that nothing was found; now and then decides whether entries are worth remembering, and under what. */
   noteMiss(group: ActionGroup): void {
     group.misses++;
-    if (group.lookups < TRIAL_LOOKUPS) return;
+    if (group.lookups < TRIAL_LOOKUPS) {
+      // With so many misses the trial is decided, whatever the rest of its look-ups find.
+      const least = group.misses / TRIAL_LOOKUPS;
+      if (group.misses % MISSES_PER_LOOK === 0 && least > MISS_RATE_MAX && this.#keyFinely(group, least))
+        group.lookups = group.misses = 0;
+      return;
+    }
     const missed = group.misses / group.lookups;
     group.lookups = group.misses = 0;
     if (missed > MISS_RATE_MAX && this.#keyFinely(group, missed)) return;

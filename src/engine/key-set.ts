@@ -18,37 +18,48 @@ export class KeySet {
     this.#words = new Int32Array((this.#mask + 1) * length);
   }
 
+  /** Returns the hash of the key that begins at `keys[from]`. */
+  hashOf(keys: Int32Array, from: number): number {
+    let hash = 0;
+    for (let n = 0; n < this.#length; n++)
+      hash = Math.imul(hash ^ keys[from + n]!, 0x9e3779b1) ^ (hash >>> 15);
+    hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+    return hash ^ (hash >>> 13);
+  }
+
+  /** Reads where a look-up will begin, so that the processor has it in its cache. */
+  firstWordAt(hash: number): number {
+    return this.#words[(hash & this.#mask) * this.#length]!;
+  }
+
   /**
    * Returns the position of a key, or of the empty place where it belongs. The first word of a key is stored plus 1,
    * because 0 marks an empty place.
    */
-  #find(key: Int32Array): number {
+  #find(keys: Int32Array, from: number, hash: number): number {
     const words = this.#words;
     const length = this.#length;
     const mask = this.#mask;
-    const first = key[0]! + 1;
-    let hash = first;
-    for (let n = 1; n < length; n++) hash = Math.imul(hash ^ key[n]!, 0x9e3779b1) ^ (hash >>> 15);
-    hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-    for (let slot = (hash ^ (hash >>> 13)) & mask; ; slot = (slot + 1) & mask) {
+    const first = keys[from]! + 1;
+    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
       const at = slot * length;
       if (words[at] === 0) return at;
       if (words[at] !== first) continue;
       let n = 1;
-      while (n < length && words[at + n] === key[n]) n++;
+      while (n < length && words[at + n] === keys[from + n]) n++;
       if (n === length) return at;
     }
   }
 
-  has(key: Int32Array): boolean {
-    return this.#words[this.#find(key)] !== 0;
+  has(keys: Int32Array, from = 0, hash = this.hashOf(keys, from)): boolean {
+    return this.#words[this.#find(keys, from, hash)] !== 0;
   }
 
-  add(key: Int32Array): void {
-    const at = this.#find(key);
+  add(keys: Int32Array, from = 0, hash = this.hashOf(keys, from)): void {
+    const at = this.#find(keys, from, hash);
     if (this.#words[at] !== 0) return;
-    this.#words[at] = key[0]! + 1;
-    for (let n = 1; n < this.#length; n++) this.#words[at + n] = key[n]!;
+    this.#words[at] = keys[from]! + 1;
+    for (let n = 1; n < this.#length; n++) this.#words[at + n] = keys[from + n]!;
     if (++this.#size > this.#mask * 0.5) this.#grow();
   }
 
@@ -62,12 +73,10 @@ export class KeySet {
     }
     this.#words = new Int32Array(old.length * 2);
     this.#mask = this.#mask * 2 + 1;
-    const key = new Int32Array(length);
     for (let at = 0; at < old.length; at += length) {
       if (old[at] === 0) continue;
-      key[0] = old[at]! - 1;
-      for (let n = 1; n < length; n++) key[n] = old[at + n]!;
-      this.add(key);
+      old[at]!--;
+      this.add(old, at);
     }
   }
 }

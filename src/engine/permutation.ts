@@ -62,7 +62,7 @@ export class NameTable {
 
   /** The name of a member of a permuted set. */
   nameOf(id: Id): number {
-    const set = this.sets.findIndex((one) => one.has(id));
+    const set = this.sets.findIndex(({ name }) => name === id.set);
     return this.starts[set]! + indexOfId(id);
   }
 

@@ -2,15 +2,19 @@
  * Evaluates the properties on a batch of breadth-first search: on states that are new or outside the constraints, and on all
  * steps. It asks only those that read something which the step has changed (the skip rule of engine/checks.ts). One for each worker.
  */
-import { type CheckGroup, CheckGroups, type Remembered } from "../engine/check-groups.ts";
+import { type CheckGroup, CheckGroups } from "../engine/check-groups.ts";
 import type { Check, Checks } from "../engine/checks.ts";
 import type { Findings } from "../engine/findings.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 import { isTemporal, TEMPORAL_KINDS } from "../spec/definitions.ts";
+import { KnownAnswers } from "./known-answers.ts";
 import { RecentAnswers } from "./recent-answers.ts";
 
 /** In place of an action: the question is about the state that a step leads to. */
 const OF_STATE = -1;
+
+/** Groups are looked up when so many wait for it, and at the end of a batch. */
+const WAITING_MAX = 32;
 
 export class BatchChecks {
   readonly #space: StateSpace;
@@ -25,9 +29,12 @@ export class BatchChecks {
   #stepBits = 0;
   /** By word and bit of a state: the location that the bit belongs to. */
   #locationAt = new Int32Array(0);
-  /** The keys of a group, and of one of its checks. */
-  readonly #key: Int32Array;
-  readonly #innerKey: Int32Array;
+  /** The look-ups that wait, with their groups and successors. */
+  readonly #waiting: KnownAnswers;
+  readonly #waitingGroups: CheckGroup[] = [];
+  readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
+  /** The look-ups of the checks in one group. */
+  readonly #ofMembers: KnownAnswers;
   /** Counts the successors, so that each asks a group once. */
   #round = 0;
   /** The successor whose step is loaded, or -1. */
@@ -40,8 +47,8 @@ export class BatchChecks {
     this.#stateGroups = new CheckGroups(checks, false);
     this.#stepGroups = new CheckGroups(checks, true);
     this.#recent = new RecentAnswers(space);
-    this.#key = new Int32Array(2 * checks.locationCount);
-    this.#innerKey = new Int32Array(2 * checks.locationCount);
+    this.#waiting = new KnownAnswers(space, WAITING_MAX);
+    this.#ofMembers = new KnownAnswers(space, checks.all.length);
   }
 
   /** Called after a barrier. */
@@ -64,7 +71,10 @@ export class BatchChecks {
   run(): void {
     this.#loaded = -1;
     this.#checkStates();
-    if (this.#stepBits !== 0) this.#checkSteps();
+    this.#askWaiting(this.#stateGroups);
+    if (this.#stepBits === 0) return;
+    this.#checkSteps();
+    this.#askWaiting(this.#stepGroups);
   }
 
   #checkStates(): void {
@@ -88,9 +98,11 @@ export class BatchChecks {
     const space = this.#space;
     const bits = this.#stepBits;
     const always = bits & this.#checks.irreflexiveBits;
-    for (let k = 0; k < space.count; k++) {
+    const { count, concerned: concernedBy } = space;
+    for (let k = 0; k < count; k++) {
+      const concerned = concernedBy[k]! & bits;
+      if ((concerned | always) === 0) continue;
       const action = space.actionOf(k);
-      const concerned = space.concerned[k]! & bits;
       if (concerned !== 0) this.#askGroups(k, this.#stepGroups, concerned, action);
       if (always === 0) continue;
       const { from, to } = this.#load(k);
@@ -106,7 +118,7 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Asks each group that sees a difference in some part which step `k` has changed. */
+  /** Has each group asked that sees a difference in some part which step `k` has changed. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;
@@ -133,55 +145,56 @@ export class BatchChecks {
             if (group.seen === round || (group.bits & concerned) === 0 || group.except?.has(action)) continue;
             group.seen = round;
             const { packed } = group;
-            if (packed !== null && this.#recent.has(packed, k, action !== OF_STATE)) continue;
-            if (!this.#isKnown(group, k, action, this.#key)) this.#askMembers(group, groups, k, action);
-            else if (packed !== null) this.#recent.confirm(packed);
+            if (packed === null || !this.#recent.holds(packed, k, action !== OF_STATE, false))
+              this.#ask(group, groups, k);
           }
         }
       }
     }
   }
 
-  /** Writes the key of successor `k`, and returns whether all members are known to hold for it. */
-  #isKnown(
-    { locations, views, isClosed, known }: Remembered,
-    k: number,
-    action: number,
-    key: Int32Array,
-  ): boolean {
-    const { parentValues, parentOf, words, values, table } = this.#space;
-    const { wordCount, valueCount, wordOf, shiftOf, maskOf } = table;
-    const count = locations.length;
-    const first = action === OF_STATE ? 0 : count;
-    for (let n = 0; n < first; n++) {
-      const at = locations[n]!;
-      key[n] = views[n]!.of(
-        (parentValues[parentOf[k]! * valueCount + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!,
-      );
-    }
-    const isCanonical = action === OF_STATE && isClosed;
-    const seen = isCanonical ? values : words;
-    const base = k * (isCanonical ? valueCount : wordCount);
-    for (let n = 0; n < count; n++) {
-      const at = locations[n]!;
-      key[first + n] = views[n]!.of((seen[base + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!);
-    }
-    return known.has(key);
+  #ask(group: CheckGroup, groups: CheckGroups, k: number): void {
+    const waiting = this.#waiting;
+    this.#waitingGroups[waiting.count] = group;
+    this.#waitingSuccessors[waiting.count] = k;
+    waiting.add(group, k, groups === this.#stepGroups);
+    if (waiting.count === WAITING_MAX) this.#askWaiting(groups);
   }
 
-  /** Evaluates the checks of a group that the step concerns; the others answer as before it. Remembers if all hold. */
-  #askMembers(group: CheckGroup, groups: CheckGroups, k: number, action: number): void {
-    const concerned = this.#space.concerned[k]!;
-    let isFine = true;
-    for (const { check, instances, remembered } of group.checks) {
-      if (!check.active || (check.bit & concerned) === 0) continue;
-      if (remembered !== null && this.#isKnown(remembered, k, action, this.#innerKey)) continue;
-      const { from, to } = this.#load(k);
-      if (!this.#findings.checkInstances(check, instances, action === OF_STATE ? to : from, to))
-        isFine = false;
-      else if (groups.isCurrent) remembered?.known.add(this.#innerKey);
+  #askWaiting(groups: CheckGroups): void {
+    const waiting = this.#waiting;
+    waiting.readAhead();
+    for (let n = 0; n < waiting.count; n++) {
+      const group = this.#waitingGroups[n]!;
+      const k = this.#waitingSuccessors[n]!;
+      if (!waiting.isKnown(n)) {
+        if (!this.#askMembers(group, groups, k) || !groups.isCurrent) continue;
+        waiting.confirm(n);
+      }
+      if (group.packed !== null) this.#recent.holds(group.packed, k, groups === this.#stepGroups, true);
     }
-    if (isFine && groups.isCurrent) group.known.add(this.#key);
+    waiting.count = 0;
+  }
+
+  /** Evaluates the checks of a group that the step concerns; the others answer as before it. Returns whether all hold. */
+  #askMembers({ checks }: CheckGroup, groups: CheckGroups, k: number): boolean {
+    const concerned = this.#space.concerned[k]!;
+    const isOfStep = groups === this.#stepGroups;
+    const known = this.#ofMembers;
+    known.count = 0;
+    for (const { check, remembered } of checks)
+      if ((check.bit & concerned) !== 0 && remembered !== null) known.add(remembered, k, isOfStep);
+    known.readAhead();
+    let isFine = true;
+    let n = -1;
+    for (const { check, instances, remembered } of checks) {
+      if ((check.bit & concerned) === 0 || (remembered !== null && known.isKnown(++n)) || !check.active)
+        continue;
+      const { from, to } = this.#load(k);
+      if (!this.#findings.checkInstances(check, instances, isOfStep ? from : to, to)) isFine = false;
+      else if (remembered !== null && groups.isCurrent) known.confirm(n);
+    }
+    return isFine;
   }
 }
 

@@ -5,7 +5,7 @@
 import type { CheckGroup } from "../engine/check-groups.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 
-const SLOT_BITS = 14;
+const SLOT_BITS = 12;
 
 /** A slot holds the tag of a group, and the bits that it reads of so many words. */
 const WORDS = 3;
@@ -19,8 +19,6 @@ export class RecentAnswers {
   readonly #slots = new Int32Array(SLOT_WORDS << SLOT_BITS);
   /** The last tag that was given. A group gets a new one when the layout may have changed, and finds no older entry. */
   #tag = 0;
-  /** The slot of the last look-up that found nothing. */
-  #missed = 0;
 
   constructor(space: StateSpace) {
     this.#space = space;
@@ -49,8 +47,8 @@ export class RecentAnswers {
     return packed;
   }
 
-  /** Whether a group holds for successor `k` of the batch, or for the step to it. */
-  has(packed: Int32Array, k: number, isOfStep: boolean): boolean {
+  /** Whether a group holds for successor `k` of the batch, or for the step to it. `isConfirmed`: it does, and that is kept. */
+  holds(packed: Int32Array, k: number, isOfStep: boolean, isConfirmed: boolean): boolean {
     const { words, parentValues, parentOf, table } = this.#space;
     const slots = this.#slots;
     const base = k * table.wordCount;
@@ -64,17 +62,12 @@ export class RecentAnswers {
     const mixed =
       Math.imul(a ^ (a >>> 15), 0x85ebca6b) ^ Math.imul(b ^ (b >>> 15), 0xc2b2ae35) ^ c ^ (c >>> 15);
     const at = (Math.imul(mixed + tag, 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
-    if (slots[at] === tag && slots[at + 1] === a && slots[at + 2] === b && slots[at + 3] === c) return true;
-    slots[at] = 0;
+    if (!isConfirmed)
+      return slots[at] === tag && slots[at + 1] === a && slots[at + 2] === b && slots[at + 3] === c;
+    slots[at] = tag;
     slots[at + 1] = a;
     slots[at + 2] = b;
     slots[at + 3] = c;
-    this.#missed = at;
-    return false;
-  }
-
-  /** Notes that the group holds for what `has` was last asked in vain. */
-  confirm(packed: Int32Array): void {
-    this.#slots[this.#missed] = packed[0]!;
+    return true;
   }
 }

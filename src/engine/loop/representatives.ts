@@ -50,6 +50,8 @@ export function createRepresentatives(
     sources: fixedWords(permutations.length * locationCount),
     /** The successors that wait for their renaming. */
     waiting: fixedWords(batch.capacity),
+    /** By position in the list of fresh successors: where its slot among the recent states begins. One more word takes what was read ahead. */
+    places: fixedWords(batch.capacity + 1),
     unpacked: fixedWords(locationCount),
     representative: fixedWords(locationCount),
     /** A slot holds a generation, and the words of the last state whose hash leads there. Only the present generation counts. */
@@ -69,19 +71,32 @@ export function createRepresentatives(
     slots.generation++;
   }
 
-  /** Enters a state in the table of recent ones. Returns 0 if it was there, else 1: a branch on that could not be predicted. */
-  function enter(of: Int32Array, base: number): number {
+  /** Finds the slots of the first `count` fresh successors, and reads them all, so that their cache misses overlap. */
+  function findSlots(of: Int32Array, stride: number, count: number): void {
+    const { fresh } = batch;
+    const { recent, places } = own;
+    const { wordCount, shift } = slots;
+    for (let f = 0; f < count; f++) {
+      let hash = 0;
+      for (let at = Math.imul(fresh[f]!, stride), end = at + wordCount; at < end; at++)
+        hash = Math.imul(hash ^ (hash >>> 15) ^ of[at]!, 0x9e3779b1);
+      places[f] = Math.imul(hash >>> shift, wordCount + 1);
+    }
+    let ahead = 0;
+    for (let f = 0; f < count; f++) ahead ^= recent[places[f]!]!;
+    places[count] = ahead;
+  }
+
+  /** Enters a state in its slot. Returns 0 if it was there, else 1: a branch on that could not be predicted. */
+  function enter(of: Int32Array, base: number, slot: number): number {
     const { recent } = own;
     const { wordCount, generation } = slots;
-    let hash = 0;
-    for (let w = 0; w < wordCount; w++) hash = Math.imul(hash ^ (hash >>> 15) ^ of[base + w]!, 0x9e3779b1);
-    const at = (hash >>> slots.shift) * (wordCount + 1) + 1;
-    let difference = recent[at - 1]! ^ generation;
-    recent[at - 1] = generation;
+    let difference = recent[slot]! ^ generation;
+    recent[slot] = generation;
     for (let w = 0; w < wordCount; w++) {
       const word = of[base + w]!;
-      difference |= recent[at + w]! ^ word;
-      recent[at + w] = word;
+      difference |= recent[slot + 1 + w]! ^ word;
+      recent[slot + 1 + w] = word;
     }
     return (0 - difference) >>> 31;
   }
@@ -116,10 +131,15 @@ export function createRepresentatives(
   function listFresh(skipsRecent: boolean): number {
     const { words, outside, fresh } = batch;
     const { wordCount } = table;
+    const { places } = own;
+    const end = batch.count;
+    for (let k = 0; k < end; k++) fresh[k] = k;
+    if (!skipsRecent) return end;
+    findSlots(words, wordCount, end);
     let count = 0;
-    for (let k = 0, end = batch.count; k < end; k++) {
+    for (let k = 0; k < end; k++) {
       fresh[count] = k;
-      count += skipsRecent === false || outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount));
+      count += outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount), places[k]!);
     }
     return count;
   }
@@ -128,13 +148,17 @@ export function createRepresentatives(
   function keepFresh(count: number): number {
     const { values, ranks, outside, fresh } = batch;
     const { valueCount } = table;
+    const { places } = own;
+    findSlots(values, valueCount, count);
     let kept = 0;
     for (let f = 0; f < count; f++) {
       const k = fresh[f]!;
       fresh[kept] = k;
       // A successor that is its own representative has entered it just now.
       kept +=
-        ranks[k] === 0 || outside[k] === 1 || !isRenamed(k) ? 1 : enter(values, Math.imul(k, valueCount));
+        ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
+          ? 1
+          : enter(values, Math.imul(k, valueCount), places[f]!);
     }
     return kept;
   }

@@ -31,7 +31,7 @@ export class NamePattern {
   addBound(bound: Readonly<Record<string, unknown>>): void {
     const { names } = this.#parts;
     Object.values(bound).forEach((value, at) => {
-      if (!isId(value) || !names.sets.some((set) => set.has(value))) return;
+      if (!isId(value) || !names.sets.some(({ name }) => name === value.set)) return;
       const name = names.nameOf(value as Id);
       this.#sums[name] = (this.#sums[name]! + avalanche(at + 1)) | 0;
     });
