@@ -11,6 +11,7 @@
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, CapacityError } from "../../engine/part-store.ts";
+import { swapsOf } from "../../engine/renamings.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { PropertyDefinition } from "../../spec/definitions.ts";
 import type { Model } from "../../spec/model.ts";
@@ -130,7 +131,7 @@ export class SecondOpinion {
     const calls = CALLS + distinct / STATES_PER_CALL;
     const chosenMax = CHOSEN + distinct / STORED_PER_CHOSEN;
     const share = shareOf(widths, Math.min(chosenMax, calls / (STEPS_MAX * this.#callsPerState)));
-    if (this.#isComplete && distinct <= this.#wholeMax && this.#renamedCount() <= this.#wholeMax) {
+    if (this.#isComplete && distinct <= this.#wholeMax) {
       const whole = this.#searchWhole(distinct);
       if (whole !== "given up") return whole;
     }
@@ -174,21 +175,29 @@ export class SecondOpinion {
   }
 
   /**
-   * Counts the stored states under some renamings, so that a search of too many is not begun. If the initial states are not
-   * symmetric, fewer may be reachable.
+   * Whether the stored states are too many under some renamings, so that a search of all is not begun. That says nothing
+   * unless the initial states are symmetric: else a renamed state need not be reachable.
    */
-  #renamedCount(): number {
+  #hasTooManyRenamed(initial: readonly Int32Array[]): boolean {
     const { parts, space, model } = this.#engine;
+    const { canonicalizer, table } = space;
+    const begun = new Set(initial.map((ids) => ids.join()));
+    const renamings = Array.from({ length: Math.min(parts.names.order, RENAMINGS_COUNTED) }, (_, rank) =>
+      parts.names.permutationOf(rank),
+    );
+    const isSymmetric = swapsOf(model, parts.names, true).every((swap) =>
+      initial.every((ids) => begun.has(canonicalizer.permute(ids, swap).join())),
+    );
+    if (!isSymmetric) return false;
     const ids = new Int32Array(model.locationCount);
     const seen = new Set<string>();
     const countMax = this.#wholeMax;
-    for (let state = 0; state < space.table.roots.idCount && seen.size <= countMax; state++) {
-      if (!space.table.has(state)) continue;
-      space.table.load(state, ids);
-      for (let rank = 0; rank < Math.min(parts.names.order, RENAMINGS_COUNTED); rank++)
-        seen.add(space.canonicalizer.permute(ids, parts.names.permutationOf(rank)).join());
+    for (let state = 0; state < table.roots.idCount && seen.size <= countMax; state++) {
+      if (!table.has(state)) continue;
+      table.load(state, ids);
+      for (const renaming of renamings) seen.add(canonicalizer.permute(ids, renaming).join());
     }
-    return seen.size;
+    return seen.size > countMax;
   }
 
   readonly #isAsked = ({ name }: PropertyDefinition): boolean =>
@@ -302,11 +311,12 @@ export class SecondOpinion {
 
   /** Searches all states from the initial ones. Gives up if they are many under all names and with ignored messages. */
   #searchWhole(distinct: number): Disagreement | "given up" | null {
-    this.#asksAll = true;
     // The steps of m.startAfter are named as in a trace, which has no ignored messages.
     const { model } = this.#stepper;
     const starting = new Stepper(model, { isPlain: true, keepsIgnored: model.givenSteps.length === 0 });
     const begun = starting.initialStates().map((from) => this.#idsOf(from, [], null));
+    if (this.#hasTooManyRenamed(begun)) return "given up";
+    this.#asksAll = true;
     const left = begun.filter((ids) => this.#isInside(ids));
     const seen = new Set(left.map((ids) => ids.join()));
     const stored = new Set(left.map((ids) => this.#find(ids)));
