@@ -85,6 +85,8 @@ export class ActionGroups {
   readonly #noteWords: number;
   /** By location: the last of those that its part belongs to. */
   readonly #ownerAt: readonly unknown[];
+  /** By instance: the values of its parameters; none for a delivery. */
+  readonly #boundTo: readonly (readonly unknown[])[];
   readonly #readsAt: number;
   /** The notes as of the last regrouping. */
   readonly #publishedAt: number;
@@ -110,6 +112,9 @@ export class ActionGroups {
     this.#locationCount = model.locationCount;
     this.#noteWords = noteWords(model);
     this.#ownerAt = Array.from(parts.kindAt, (kind, at) => model.kinds[kind]!.ownerIds(at).at(-1));
+    this.#boundTo = instances.map(({ action, bound }) =>
+      action.receive === null ? Object.values(bound) : [],
+    );
     this.#readsAt = tablesAt;
     this.#publishedAt = tablesAt + instances.length * this.#noteWords;
   }
@@ -259,8 +264,10 @@ export class ActionGroups {
       const at = this.#partRead(read);
       if ((tables[base + (at >>> 5)]! & (1 << (at & 31))) === 0)
         Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
-      if (at < this.#locationCount && this.#model.dialect === null)
-        Atomics.or(tables, this.#readsAt + this.#fieldsAt(instance, at), this.#fieldBit(read));
+      if (at >= this.#locationCount || this.#model.dialect !== null) continue;
+      const fields = this.#readsAt + this.#fieldsAt(instance, at);
+      const bit = this.#fieldBit(read);
+      if ((tables[fields]! & bit) === 0) Atomics.or(tables, fields, bit);
     }
   }
 
@@ -354,7 +361,7 @@ export class ActionGroups {
   #fieldsAt(instance: Instance, location: number): number {
     const kind = this.#parts.kindAt[location]!;
     const owner = this.#ownerAt[location];
-    const bound = instance.action.receive === null ? Object.values(instance.bound).indexOf(owner) : -1;
+    const bound = this.#boundTo[instance.ordinal]!.indexOf(owner);
     const place = bound < 0 ? PLACES - 1 : Math.min(bound, PLACES - 2);
     return (instance.ordinal + 1) * this.#noteWords - 1 - PLACES * (kind + 1) + place;
   }

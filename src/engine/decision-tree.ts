@@ -45,6 +45,10 @@ export class DecisionTree {
   #next = 0;
   #end = 0;
 
+  static rootWords(rootCount: number): number {
+    return (rootCount + 1) * NODE_WORDS;
+  }
+
   constructor(memory: SharedMemory, rootCount: number) {
     this.words = memory.tree;
     this.#header = headerOf(memory, "tree");
@@ -54,8 +58,8 @@ export class DecisionTree {
 
   /** Forgets everything. Serial. */
   reset(): void {
-    this.words.fill(0, 0, (this.#rootCount + 1) * NODE_WORDS);
-    this.#header[HEADER.top] = (this.#rootCount + 1) * NODE_WORDS;
+    this.words.fill(0, 0, DecisionTree.rootWords(this.#rootCount));
+    this.#header[HEADER.top] = DecisionTree.rootWords(this.#rootCount);
     this.#header[HEADER.version]!++;
     this.#edges.reset(2 ** 14);
     // This worker may go on in the serial section, and the words that it had taken from the region are not its own any

@@ -57,13 +57,18 @@ export class Engine {
     );
   }
 
+  /** Words of `memory.tree` up to and with `spareRoot`. */
+  static rootWords(model: Model): number {
+    return DecisionTree.rootWords(spareRootOf(model));
+  }
+
   constructor(model: Model, memory: SharedMemory, options: EngineOptions, worker: number) {
     this.model = model;
     this.memory = memory;
     this.parts = new PartStore(model, new NameTable(model.idSets, options.symmetry), memory);
     const instanceCount = instancesOf(model.actions).length;
     const checkCount = Checks.instanceCount(model);
-    this.spareRoot = instanceCount + checkCount + IgnoredMessages.ruleCount(model) + 1;
+    this.spareRoot = spareRootOf(model);
     this.tree = new DecisionTree(memory, this.spareRoot);
     this.checks = new Checks(
       model,
@@ -145,4 +150,10 @@ export class Engine {
     this.transitions.onBrokenRule = (action, error) => brokenRules.note(2 * action, error);
     this.checks.onBrokenRule = ({ ordinal }, error) => brokenRules.note(2 * (length + ordinal), error);
   }
+}
+
+function spareRootOf(model: Model): number {
+  return (
+    instancesOf(model.actions).length + Checks.instanceCount(model) + IgnoredMessages.ruleCount(model) + 1
+  );
 }

@@ -124,6 +124,7 @@ export function memoryNeeds(model: Model, workers = 0): MemoryNeeds {
     statsPerWorker: 2 * model.actions.length,
     partKinds: PartStore.kindCount(model),
     tableWords: Engine.tableWords(model) + AuditPlan.tableWords(Audit.functionCount(model)),
+    rootWords: Engine.rootWords(model),
     nodeWords: Nodes.words(model),
   };
 }
@@ -705,8 +706,8 @@ export class WorkerProgram {
     this.#transitions.regroup();
     if (control[CONTROL.layoutOverflow] === 1) this.#relayout();
     const { roots, inner } = this.#table;
-    // A little ahead only: an index that fills up in the middle of a level is grown there, at a pause.
-    const plans = [roots, inner].map((table) => table.planGrowth(Math.ceil(table.idCount * 0.05)));
+    // No index grows ahead of need: one that fills up in the middle of a level is grown there, at a pause.
+    const plans = [roots, inner].map((table) => table.planGrowth());
     plans.forEach(({ mustReindex }, n) => {
       if (mustReindex) control[CONTROL.reindex]! |= 1 << n;
     });

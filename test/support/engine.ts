@@ -59,6 +59,7 @@ function smallMemory(isOnDisk: boolean): SharedMemory {
     statsPerWorker: 0,
     partKinds: KINDS_MAX,
     tableWords: 1,
+    rootWords: 0,
     nodeWords: NODE_WORDS_MAX,
     fileWords: isOnDisk ? StateFiles.words(LOCATIONS_MAX) : 0,
     groupWords: isOnDisk ? PARTITIONS + 1 : 0,

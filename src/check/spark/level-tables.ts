@@ -31,6 +31,7 @@ export function reserveTables(model: Model, bytesMax: number): SharedMemory {
     statsPerWorker: 2 * model.actions.length,
     partKinds: PartStore.kindCount(model),
     tableWords: Engine.tableWords(model),
+    rootWords: Engine.rootWords(model),
     nodeWords: 0,
     fileWords: 0,
     groupWords: 0,

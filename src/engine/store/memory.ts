@@ -195,6 +195,8 @@ export interface MemoryNeeds {
   readonly statsPerWorker: number;
   readonly partKinds: number;
   readonly tableWords: number;
+  /** Words of the roots of the decision trees, which are never forgotten. */
+  readonly rootWords: number;
   /** Words of `nodes` for each state. */
   readonly nodeWords: number;
   /** Words about the files of a search on disk, and words where it groups states; 0 if all states stay in memory. */
@@ -216,7 +218,7 @@ const SHARES = {
 export function reserveMemory(
   bytesMax: number,
   workers: number,
-  { statsPerWorker, partKinds, tableWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
+  { statsPerWorker, partKinds, tableWords, rootWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
 ): SharedMemory {
   const shares = SHARES[fileWords === 0 ? "inMemory" : "onDisk"];
   const part = (share: number, cap: number): number => Math.max(2 ** 22, Math.min(cap, bytesMax * share));
@@ -237,7 +239,8 @@ export function reserveMemory(
     partChunks: words(partKinds * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
     effectIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    tree: words(part(shares.others, 2 * GIB)),
+    // The region counts as full before it is, so the roots must stay a small share of it.
+    tree: words(part(shares.others, 2 * GIB) + 2 * rootWords * 4),
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
     renames: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),

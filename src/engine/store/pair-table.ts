@@ -255,11 +255,11 @@ export class PairTable {
   }
 
   /**
-   * Serial: as `grow`, but leaves the larger index to the workers: until each of them has cleared its share of
+   * Serial: as `grow(0)`, but leaves the larger index to the workers: until each of them has cleared its share of
    * it, and after a barrier indexed its share of the pairs, and met again, nothing can be looked up.
    */
-  planGrowth(more: number): { readonly fits: boolean; readonly mustReindex: boolean } {
-    const slots = this.#slotsFor(more);
+  planGrowth(): { readonly fits: boolean; readonly mustReindex: boolean } {
+    const slots = this.#slotsFor(0);
     const mustReindex = slots > this.slotCount;
     this.#header[HEADER.slots] = slots;
     return { fits: this.idCount <= slots * LOAD_MAX, mustReindex };

@@ -115,8 +115,9 @@ describe("room", () => {
   test("growth that is planned alone leaves the index to be made in shares", () => {
     const { table } = fresh(16);
     for (let at = 0; at < 10; at++) insert(table, at, 0);
-    expect(table.planGrowth(0)).toEqual({ fits: true, mustReindex: false });
-    expect(table.planGrowth(100)).toEqual({ fits: true, mustReindex: true });
+    expect(table.planGrowth()).toEqual({ fits: true, mustReindex: false });
+    expect(table.reserve(100)).toBe(false);
+    expect(table.planGrowth()).toEqual({ fits: true, mustReindex: true });
     table.refresh();
     for (const share of [0, 1, 2]) table.clearShare(share, 3);
     expect(find(table, 4, 0)).toBe(-1);
@@ -199,7 +200,8 @@ test("the table agrees with a Map, through growth and release, with several hand
           barrier(() => expect(table.grow(64)).toBe(true));
         } else if (what === "shares") {
           barrier(() => {
-            const { fits } = table.planGrowth(200);
+            if (table.reserve(200)) table.settle(200);
+            const { fits } = table.planGrowth();
             expect(fits).toBe(true);
             tables.forEach((each, share) => {
               each.clearShare(share, tables.length);
