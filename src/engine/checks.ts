@@ -11,11 +11,13 @@
  * A step property is also evaluated on (s, s) in new states, so that the reads of a step that changes
  * nothing are known in every state; only then may steps be skipped by the same rule.
  */
+
 import type { PropertyDefinition } from "../spec/definitions.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "./decision-tree.ts";
 import { productOf } from "./instances.ts";
+import { mapped } from "./mapped.ts";
 import { type Read, Recorder } from "./observe.ts";
 import type { PartStore } from "./part-store.ts";
 import { PartViews } from "./part-views.ts";
@@ -498,7 +500,10 @@ export class Checks {
     const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     // The reads of a plain run that was given up come first: they decide that it is.
-    return [answer, [...path, ...reads.map(numberOf), ...beyond.map((read) => BEYOND + numberOf(read))]];
+    return [
+      answer,
+      [...path, ...mapped(reads, numberOf), ...mapped(beyond, (read) => BEYOND + numberOf(read))],
+    ];
   }
 
   #runAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
@@ -509,7 +514,7 @@ export class Checks {
       this.#note(
         check,
         instance,
-        path.map((what) => this.#readOf(what)),
+        mapped(path, (what) => this.#readOf(what)),
       );
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);

@@ -7,6 +7,7 @@ import { callSite, type SourceLocation } from "../spec/call-site.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import { type Call, type Operation, State } from "../spec/state.ts";
+import { mapped } from "./mapped.ts";
 import type { ObservedSource } from "./observe.ts";
 import { isThrownAway, saysUndefined } from "./unused-states.ts";
 
@@ -83,7 +84,7 @@ export function storeAll<Stored>(
   again: (calls: Calls) => Made,
 ): Stored[] {
   try {
-    return outcomes.map((outcome) => store(outcome, source));
+    return mapped(outcomes, (outcome) => store(outcome, source));
   } catch (error) {
     if (!(error instanceof RuleError)) throw error;
     throw new RuleError(error.message, error.culprit, placeRefused(store, again) ?? error.place);

@@ -3,7 +3,9 @@
  * may receive. A node holds what is read next: a location, or a number beyond the locations for the head of a channel
  * or a field of a record (see Transitions.idAt). A path ends at the record of a run.
  */
+
 import type { DecisionTree } from "./decision-tree.ts";
+import { mapped } from "./mapped.ts";
 
 /**
  * Layout of a run's record: the number of outcomes, the bounds that it hit, whether it threw, the grouping (plus 1)
@@ -73,7 +75,7 @@ export class RunTree {
     tree.words.set(record, run);
     let root = this.#firstRoot + instance;
     if (message >= 0) root = tree.grow(root, message);
-    const reads = record.slice(RUN.reads, RUN.reads + record[RUN.readCount]!).map((at) => at + 1);
+    const reads = mapped(record.slice(RUN.reads, RUN.reads + record[RUN.readCount]!), (at) => at + 1);
     tree.remember(root, reads, (read) => idAt(read - 1), -run);
     this.record = tree.words;
     return run;

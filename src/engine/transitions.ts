@@ -46,6 +46,7 @@ import type { RunOutcome } from "./error-places.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 import { type Instance, instancesOf } from "./instances.ts";
 import { bitsAt, bitsCount, type Layout, layoutFor, placesOf, placesWords } from "./layout.ts";
+import { mapped } from "./mapped.ts";
 import { type ObservedParts, type ObservedSource, type PartAt, type Read, Recorder } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import { ASSIGN, NOT_POSSIBLE, type PartStore } from "./part-store.ts";
@@ -584,13 +585,13 @@ export class Transitions {
 
   #runAnew(instance: Instance, message: number, ids: Int32Array): number {
     const run = this.observe(instance, message, ids);
-    const steps = run.outcomes.map((outcome) => outcome.steps);
+    const steps = mapped(run.outcomes, (outcome) => outcome.steps);
     const limits = run.boundsHit | this.#spentBy(run);
     this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
     const beyond = this.onRun?.(instance, message, ids, run) ?? [];
     const reads = [
-      ...(this.plain === null ? run.reads : wholeReads(run.reads)).map((read) => this.#numberOf(read, ids)),
-      ...beyond.map((read) => BEYOND + this.#numberOf(read, ids)),
+      ...mapped(this.plain === null ? run.reads : wholeReads(run.reads), (read) => this.#numberOf(read, ids)),
+      ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
     if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]!);

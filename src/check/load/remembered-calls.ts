@@ -48,10 +48,19 @@ function remembers(node: Node, scope: Scope, parent: Node | null, isOwn: IsOwn):
     for (const one of node.params) addNames(one as Node, false, inner.names);
     if (node.body !== null) addDeclared(node.body as Node, inner.names);
     if (node.generator === true) return true;
-    return partsOf(node).some((part) => remembers(part, inner, node, isOwn));
+    return somePartRemembers(node, inner, isOwn);
   }
   if (scope.outer !== null && changesOutside(node, scope, parent)) return true;
-  return partsOf(node).some((part) => remembers(part, scope, node, isOwn));
+  return somePartRemembers(node, scope, isOwn);
+}
+
+function somePartRemembers(node: Node, scope: Scope, isOwn: IsOwn): boolean {
+  return partsOf(node).some((part) => !isLeaf(part) && remembers(part, scope, node, isOwn));
+}
+
+/** Half of all nodes are names and literals, which neither declare nor change anything. */
+function isLeaf({ type }: Node): boolean {
+  return type === "Identifier" || type === "Literal";
 }
 
 function changesOutside(node: Node, scope: Scope, parent: Node | null): boolean {
@@ -167,8 +176,14 @@ function targetsOf(pattern: Node): Node[] {
 
 type FunctionNode = NodeOf<"FunctionDeclaration" | "FunctionExpression" | "ArrowFunctionExpression">;
 
+const FUNCTIONS: ReadonlySet<string> = new Set([
+  "FunctionDeclaration",
+  "FunctionExpression",
+  "ArrowFunctionExpression",
+]);
+
 function isFunction(node: Node): node is FunctionNode {
-  return ["FunctionDeclaration", "FunctionExpression", "ArrowFunctionExpression"].includes(node.type);
+  return FUNCTIONS.has(node.type);
 }
 
 function addNames(pattern: Node, isInPlace: boolean, names: Map<string, boolean>): void {
@@ -188,5 +203,5 @@ function addDeclared(node: Node, names: Map<string, boolean>): void {
     if (node.type === "FunctionDeclaration") return;
   }
   if (isFunction(node)) return;
-  for (const part of partsOf(node)) addDeclared(part, names);
+  for (const part of partsOf(node)) if (!isLeaf(part)) addDeclared(part, names);
 }

@@ -1,5 +1,7 @@
 /** A run of an action, or of the delivery of one message, as the audit sees it. */
+
 import { boundValue, type Instance } from "../../engine/instances.ts";
+import { mapped } from "../../engine/mapped.ts";
 import type { Read } from "../../engine/observe.ts";
 import { avalanche } from "../../engine/part-store.ts";
 import type { RenamedInstances, Renaming } from "../../engine/renamings.ts";
@@ -100,7 +102,7 @@ export class AuditedAction implements AuditedRun<Run> {
   #effectOf({ outcomes, boundsHit, error }: Run): string {
     const { parts } = this.#context;
     const ids = this.#ids;
-    const told = outcomes.map(({ steps, fault }) => {
+    const told = mapped(outcomes, ({ steps, fault }) => {
       const after = new Map<number, number>();
       const refused: number[] = [];
       for (let n = 0; n < steps.length; n += 2) {
@@ -163,7 +165,7 @@ export class AuditedAction implements AuditedRun<Run> {
    */
   #told(run: Run, ids: Int32Array, renaming: Renaming | null): string {
     const { boundsHit, error, bounded } = run;
-    const refused = bounded.map((argument) => this.#processUnder(argument, renaming)).sort();
+    const refused = mapped(bounded, (argument) => this.#processUnder(argument, renaming)).sort();
     return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([run], ids, renaming)}`;
   }
 
@@ -179,7 +181,8 @@ export class AuditedAction implements AuditedRun<Run> {
 
   #outcomesUnder(runs: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
     const told = runs.flatMap(({ outcomes, readsOrder }) =>
-      outcomes.map(
+      mapped(
+        outcomes,
         ({ steps, fault, argument }) =>
           `${fault} ${this.#processUnder(argument, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
       ),
@@ -197,14 +200,14 @@ export class AuditedAction implements AuditedRun<Run> {
       if (codes === undefined) byLocation.set(location, [steps[n + 1]!]);
       else codes.push(steps[n + 1]!);
     }
-    const told = [...byLocation].map(([location, codes]): readonly [number, string] => {
+    const told = mapped([...byLocation], ([location, codes]): readonly [number, string] => {
       const to = renaming === null ? location : renaming.locations[location]!;
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[location]!, id, renaming);
       // Such a run is remembered under the part that was here, so the parts that result are compared, not the
       // operations.
       if (recorded?.has(location) === true) return [to, this.#madeOf(ids[location]!, codes, part)];
-      const renamed = codes.map((code) => {
+      const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
         return renaming === null ? code : parts.renameOperation(code, renaming, renaming.locations);
       });
@@ -239,7 +242,7 @@ export class AuditedAction implements AuditedRun<Run> {
     if (role === "budget") return codes.sort((a, b) => a - b);
     if (role !== "mailbox") return codes;
     let cleared = 0;
-    const keys = codes.map((code) => {
+    const keys = mapped(codes, (code) => {
       const { code: name, operand } = parts.operationOf(code);
       if (isBucket)
         return { code, cleared, message: parts.member(parts.messageKindAt(location), operand, KEY_OF_ENTRY) };

@@ -3,9 +3,11 @@
  * under other names. There is a class for each kind of function: audited-action.ts, audited-answer.ts,
  * audited-append.ts, audited-ignoring.ts.
  */
+
 import type { Canonicalizer } from "../../engine/canonicalizer.ts";
 import type { Checks } from "../../engine/checks.ts";
 import type { IgnoredMessages } from "../../engine/ignored.ts";
+import { mapped } from "../../engine/mapped.ts";
 import { type Read, SHAPE } from "../../engine/observe.ts";
 import { avalanche, type PartStore } from "../../engine/part-store.ts";
 import type { Renaming } from "../../engine/renamings.ts";
@@ -122,13 +124,13 @@ export interface RenamedRun<Made> {
 export class Inputs {
   readonly #parts: PartStore;
   /** Location, side and position of a field (-1 for the whole part) of each read, and the part there. */
-  readonly #places: readonly (readonly [number, 0 | 1, number, number])[];
+  readonly #places: readonly Readonly<Record<"location" | "side" | "position" | "part", number>>[];
 
   constructor(parts: PartStore, reads: readonly Read[], states: readonly Int32Array[]) {
     this.#parts = parts;
-    this.#places = reads.map(({ side, location, field }) => {
+    this.#places = mapped(reads, ({ side, location, field }) => {
       const part = states[side]![location]!;
-      return [location, side, parts.positionOf(parts.kindAt[location]!, part, field), part];
+      return { location, side, position: parts.positionOf(parts.kindAt[location]!, part, field), part };
     });
   }
 
@@ -140,7 +142,7 @@ export class Inputs {
     const { kindAt } = this.#parts;
     let high = seed;
     let low = avalanche(seed ^ 0x9e3779b1);
-    for (const [from, side, ownPosition, own] of this.#places) {
+    for (const { location: from, side, position: ownPosition, part: own } of this.#places) {
       const location = renaming.locations[from]!;
       const kind = kindAt[from]!;
       const part = this.#parts.rename(kind, own, renaming);
