@@ -6,7 +6,6 @@ import { unknownRun } from "../report/failed-run.ts";
 import { type CheckReport, checkReport } from "../report/formats/json.ts";
 import type { Expected, RunInfo } from "../report/run-info.ts";
 import { warningsOf } from "../report/warnings.ts";
-import { lastStateFile } from "../search/checkpoint-file.ts";
 import type {
   CheckpointOptions,
   SearchFailure,
@@ -19,17 +18,14 @@ import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
 import { stoppedInTla } from "../search/tla-advice.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
-import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
-import { oneLine } from "./errors.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { isTla } from "./load/tla-files.ts";
-import { placed } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
+import { placed } from "./placed.ts";
 import type { CheckAsk } from "./prepare.ts";
-import { searchedSpec } from "./same-spec.ts";
 import { simulate } from "./simulate.ts";
 import { splitSearch } from "./split-search.ts";
 import { packageVersion } from "./version.ts";
@@ -65,7 +61,12 @@ export async function checkHere(
   const { checkpoint } = options.search;
   const bundling = bundleSpec(path, options.files);
   try {
-    const kept = checkpoint === undefined ? null : await keeping(path, bundling, options, checkpoint);
+    const kept =
+      checkpoint === undefined
+        ? null
+        : await bundling.then(async (bundled) =>
+            (await import("./keeping.ts")).keeping(path, bundled, options, checkpoint),
+          );
     const search = (given: CheckedOptions, told: SearchHooks) =>
       searched(file, bundling, given, { ...told, ...kept?.hooks }, searchWith);
     const { told, found } = await (options.seed === null
@@ -100,34 +101,6 @@ export async function checkHere(
 
 function withCheckpoint(options: CheckedOptions, checkpoint: CheckpointOptions): CheckedOptions {
   return { ...options, search: { ...options.search, checkpoint } };
-}
-
-/** Decides whether the search resumes from the checkpoint or begins anew. Throws a UserError if it may do neither. */
-async function keeping(
-  path: string,
-  bundling: Promise<Bundle>,
-  options: CheckedOptions,
-  checkpoint: CheckpointOptions,
-): Promise<{ readonly hooks: SearchHooks; readonly checkpoint: CheckpointOptions }> {
-  const { directory, resume, isDisk } = checkpoint;
-  // These are the files as they are now. If they change later, that is another spec.
-  const about = { ...(await searchedSpec(path, await bundling, options)), isDisk };
-  const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
-  const onBegunAnew = (why: string): void =>
-    say(`the checkpoint in ${directory} ${why}; the search begins anew with the same options`);
-  const why = resume ? whyAnew(directory, about) : null;
-  if (why !== null) onBegunAnew(why);
-  else if (!resume) expectNoCheckpoint(directory, about);
-  const hooks: SearchHooks = {
-    aboutCheckpoint: writtenIn(directory, about),
-    onBegunAnew,
-    onCheckpointFailed: (why, isOver) =>
-      say(
-        `${isOver ? "what was found since the last checkpoint is lost" : "no checkpoint was written, and the search goes on"}: ${oneLine(why)}`,
-      ),
-  };
-  if (why === null) return { hooks, checkpoint };
-  return { hooks, checkpoint: { ...checkpoint, resume: false, filesBefore: lastStateFile(directory) } };
 }
 
 /** `told`: what the first worker has reported of the spec; null if it never loaded it. Places are in the bundle. */

@@ -9,7 +9,7 @@ import { appliedView, type Remark, type View } from "../spec/dialect.ts";
 import { membersOf, nameOfId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { commandFor } from "./check-words.ts";
-import { type Bundle, sourcePlace } from "./load/bundle.ts";
+import { sourcePlace } from "./load/bundle.ts";
 import type { LoadedFile } from "./load/load-spec.ts";
 import { storedFiles } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -143,18 +143,5 @@ export function declaredBy(model: Model): Declared {
         owners,
       })),
     }),
-  };
-}
-
-/** Returns the declarations with places in the spec's source files. */
-export function placed(declared: Declared, bundle: Pick<Bundle, "locate">): Declared {
-  const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
-    ...one,
-    location: sourcePlace(one.location, bundle),
-  });
-  return {
-    ...declared,
-    actions: declared.actions.map(inSource),
-    properties: declared.properties.map(inSource),
   };
 }

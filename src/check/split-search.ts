@@ -5,8 +5,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { REMEMBERS_CALLS } from "../engine/module-text.ts";
-import { type Plans, SplitWanted } from "../engine/split/plan.ts";
-import { lastStateFile, readManifest } from "../search/checkpoint-file.ts";
+import type { Plans } from "../engine/split/plan.ts";
+import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
 import { ownParts } from "./load/module-mistakes.ts";
@@ -28,11 +28,14 @@ export async function splitSearch(
   const hooks = { ...given, startedAt: performance.now() };
   const { checkpoint } = options;
   if (checkpoint?.resume === true) {
+    const { readManifest } = await import("../search/checkpoint-file.ts");
     const plans = readManifest(checkpoint.directory)?.search?.model.plans;
     return plans === undefined ? search(spec, options, hooks) : searchBy(plans, spec, options, hooks);
   }
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
-  return found instanceof SplitWanted ? searchBy(found.plans, spec, anew(options, hooks), hooks) : found;
+  return found instanceof SplitWanted
+    ? searchBy(found.plans, spec, await anew(options, hooks), hooks)
+    : found;
 }
 
 async function searchBy(
@@ -44,13 +47,13 @@ async function searchBy(
   const { file } = ((await spec.ask) as CheckAsk).bundle;
   const text = readFileSync(file, "utf8");
   const reporting = await forSplitting(text);
-  if (reporting === null) return search(spec, anew(options, hooks), hooks);
+  if (reporting === null) return search(spec, await anew(options, hooks), hooks);
   writeFileSync(file, reporting);
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   writeFileSync(file, text);
-  if (found instanceof SplitWanted) return searchBy(found.plans, spec, anew(options, hooks), hooks);
+  if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
   if (found.failure?.kind !== "rule" && found.failure?.kind !== "internal") return found;
-  return { ...(await search(spec, anew(options, hooks), hooks)), whyWhole: found.failure };
+  return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
 }
 
 /** Returns a module that reports its comparisons, and says whether its functions remember calls; null if there is none. */
@@ -69,10 +72,11 @@ function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | Split
 }
 
 /** Returns the options of a search that begins where another may have left a checkpoint. */
-function anew(options: SearchOptions, { onBegunAnew }: SearchHooks): SearchOptions {
+async function anew(options: SearchOptions, { onBegunAnew }: SearchHooks): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint === undefined) return options;
   if (checkpoint.resume) onBegunAnew?.("has variables that must be split in another way");
+  const { lastStateFile } = await import("../search/checkpoint-file.ts");
   const filesBefore = lastStateFile(checkpoint.directory);
   return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
 }

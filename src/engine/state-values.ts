@@ -10,9 +10,10 @@ import { compareBytes } from "./codec.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "./observe.ts";
 import { CapacityError, type PartStore } from "./part-store.ts";
 import { fieldOfKey, KEY_OF_ENTRY, KEY_POSITION, SIZE, SIZE_POSITION } from "./split/key-reads.ts";
-import { type Plans, SplitWanted, UNSPLIT } from "./split/plan.ts";
+import { type Plans, UNSPLIT } from "./split/plan.ts";
 import { type Entry, Misfit, type PartReader, type Split, type Write } from "./split/split.ts";
 import { splittingOf } from "./split/split-model.ts";
+import { SplitWanted } from "./split/split-wanted.ts";
 
 export class StateValues {
   /** The model as the spec declares it. */

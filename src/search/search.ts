@@ -7,14 +7,13 @@ import { setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import type { Worker } from "node:worker_threads";
 import Pool from "worker-threads-pool";
-import { SplitWanted } from "../engine/split/plan.ts";
+import { SplitWanted } from "../engine/split/split-wanted.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import type { Violation } from "../walk/trace.ts";
-import { isResumable } from "./checkpoint.ts";
-import { readManifest } from "./checkpoint-file.ts";
-import { CheckpointWriter } from "./checkpoint-writer.ts";
+import type { CheckpointWriter } from "./checkpoint-writer.ts";
 import type {
+  CheckpointOptions,
   LoadedSpec,
   SearchFailure,
   SearchHooks,
@@ -99,7 +98,7 @@ class Search {
   #isOver = false;
   #end: (error?: unknown) => void = () => {};
   readonly #watch: Watch;
-  readonly #checkpoints: CheckpointWriter | null;
+  #checkpoints: CheckpointWriter | null = null;
 
   constructor(spec: LoadedSpec | UnloadedSpec, options: SearchOptions, hooks: SearchHooks) {
     this.#spec = spec;
@@ -131,27 +130,31 @@ class Search {
       options,
       hooks,
     );
-    const { checkpoint } = options;
-    if (checkpoint?.resume === true)
-      this.#watch.secondsBefore = readManifest(checkpoint.directory)?.seconds ?? 0;
-    this.#checkpoints =
-      checkpoint === undefined
-        ? null
-        : new CheckpointWriter(checkpoint, {
-            about: hooks.aboutCheckpoint ?? null,
-            onFailed: hooks.onCheckpointFailed ?? (() => {}),
-            seconds: () => this.#watch.seconds,
-          });
   }
 
-  async run(): Promise<SearchResult> {
+  run(): Promise<SearchResult> {
+    const { checkpoint } = this.#options;
+    return checkpoint === undefined ? this.#searched() : this.#searchedWith(checkpoint);
+  }
+
+  async #searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
+    // These load much of the engine, which this thread does not need otherwise.
+    const { isResumable } = await import("./checkpoint.ts");
+    const { readManifest } = await import("./checkpoint-file.ts");
+    const { CheckpointWriter } = await import("./checkpoint-writer.ts");
+    if (checkpoint.resume) this.#watch.secondsBefore = readManifest(checkpoint.directory)?.seconds ?? 0;
+    this.#checkpoints = new CheckpointWriter(checkpoint, {
+      about: this.#hooks.aboutCheckpoint ?? null,
+      onFailed: this.#hooks.onCheckpointFailed ?? (() => {}),
+      seconds: () => this.#watch.seconds,
+    });
     let result: SearchResult | null = null;
     try {
       result = await this.#searched();
       return result;
     } finally {
       // All that was stored is still there, whatever became of the workers.
-      await this.#checkpoints?.end(result !== null && isResumable(result, this.#options.keepGoing));
+      await this.#checkpoints.end(result !== null && isResumable(result, this.#options.keepGoing));
     }
   }
 

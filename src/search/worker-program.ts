@@ -18,7 +18,7 @@ import { remembersCalls } from "../engine/module-text.ts";
 import { CapacityError, PartStore } from "../engine/part-store.ts";
 import { supposing } from "../engine/run-spec.ts";
 import { refuseTooLarge } from "../engine/size.ts";
-import { SplitWanted } from "../engine/split/plan.ts";
+import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 import type { StateTable } from "../engine/state-table.ts";
 import { STOP } from "../engine/stop.ts";

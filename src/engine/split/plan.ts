@@ -28,16 +28,6 @@ export type Plans = Readonly<Record<number, Plan>>;
 
 export const UNSPLIT: Plan = { by: "nothing" };
 
-/** Ends a search that is to begin anew with these plans. */
-export class SplitWanted extends Error {
-  override readonly name = "SplitWanted";
-  readonly plans: Plans;
-  constructor(plans: Plans) {
-    super("the search is to begin anew with split variables");
-    this.plans = plans;
-  }
-}
-
 /** A collection has at most so many parts of one kind. */
 const PARTS_MAX = 100;
 
