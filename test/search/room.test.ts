@@ -87,3 +87,9 @@ test("decision trees that have room for little are forgotten over and over, and 
   const { storedBytes } = found;
   expect(found).toEqual({ ...explore(model, { deadlock: false }), storedBytes });
 });
+
+test("decision trees have room for the roots of 200,000 instances, however little memory there is", () => {
+  const model = modelOf((m) => m.invariant("True", { a: range(500), b: range(400) }, () => true));
+  // A property and its premise have a tree each, and a node has three words.
+  expect(0.9 * memoryFor(model).tree.length).toBeGreaterThan(200_000 * 2 * 3);
+});

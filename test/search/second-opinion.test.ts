@@ -32,6 +32,18 @@ describe("a search that says the same as the spec's functions", () => {
     expect([distinct, lookedAgain]).toEqual([10, 10]);
   });
 
+  test("also if they would be many under other names, which the initial state does not allow", () => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("node", 3);
+      const rank = m.perNode("rank", nodes, 0);
+      const clock = m.cell("clock", 0);
+      const [, second, third] = nodes;
+      m.initial((s) => s.set(rank, second!, 1).set(rank, third!, 2));
+      m.action("Tick", (s) => s.update(clock, (n) => (n + 1) % 600));
+    });
+    expect(explore(model, {})).toMatchObject({ distinct: 600, lookedAgain: 600 });
+  });
+
   test("or a share of them, which is the same each time", () => {
     const [first, second] = [1, 2].map(() =>
       explore(counting({ nodes: 8, limit: 9 }), { properties: [], symmetry: true }),
