@@ -1,8 +1,8 @@
 /** Searches in this thread that split variables as early as they can, and random models of Sets and Maps for them. */
 import { is, List, Map, Set } from "immutable";
-import {type Plans} from "../../src/engine/split/plan.ts";
-import {SplitWanted} from "../../src/engine/split/split-wanted.ts";
+import type { Plans } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
+import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import type { Id } from "../../src/spec/ids.ts";
 import { Record } from "../../src/spec/immutable.ts";

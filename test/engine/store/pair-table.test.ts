@@ -125,7 +125,7 @@ describe("room", () => {
     for (let at = 0; at < 10; at++) expect(find(table, at, 0)).toBe(at);
     const { table: small } = fresh(8, 256, 8);
     for (let at = 0; at < 20; at++) insert(small, at, 0);
-    expect(small.planGrowth(20)).toEqual({ fits: false, mustReindex: false });
+    expect(small.planGrowth()).toEqual({ fits: false, mustReindex: false });
   });
 
   test("no pair is written beyond the region", () => {
