@@ -42,6 +42,7 @@ interface Rule {
 
 /** A question whether a message is ignored, with its answer. */
 export interface Asked {
+  /** The message's own link. The audit signs the message for this link, and the search uses the same signatures. */
   readonly link: number;
   readonly message: number;
   /** The part of the receiver's variable. */
@@ -152,7 +153,7 @@ export class IgnoredMessages {
     if (part === EMPTY_LINK) return part;
     const rule = this.#ruleAt[link]!;
     return this.#parts.filtered(rule.network.ordinal, part, (message) =>
-      this.#isIgnored(rule, message, receiver),
+      this.isIgnored(link, message, receiver),
     );
   }
 
@@ -170,10 +171,7 @@ export class IgnoredMessages {
 
   /** Whether a message on a link is ignored by its receiver, whose variable has this part. */
   isIgnored(link: number, message: number, receiver: number): boolean {
-    return this.#isIgnored(this.#ruleAt[link]!, message, receiver);
-  }
-
-  #isIgnored(rule: Rule, message: number, receiver: number): boolean {
+    const rule = this.#ruleAt[link]!;
     const tree = this.#tree;
     let node = tree.next(rule.root, message);
     while (node !== 0) {
@@ -182,7 +180,7 @@ export class IgnoredMessages {
       if (what < 0) return what === ANSWER.ignored;
       node = tree.next(node, this.#found(rule, what, receiver));
     }
-    return this.#ask(rule, message, receiver);
+    return this.#ask(link, message, receiver);
   }
 
   /** Returns the id of what a node reads. A node holds the position of a field plus 2, or 1 for the whole part. */
@@ -191,13 +189,14 @@ export class IgnoredMessages {
     return read === 1 ? receiver : this.#parts.member(by.ordinal, receiver, read - 2);
   }
 
-  #ask(rule: Rule, message: number, receiver: number): boolean {
+  #ask(link: number, message: number, receiver: number): boolean {
+    const rule = this.#ruleAt[link]!;
     const parts = this.#parts;
-    const { by, network } = rule;
+    const { by } = rule;
     const recorder = new Recorder();
     const answer = this.#answerOf(rule, message, receiver, recorder);
     const { reads } = recorder;
-    const asked = { link: network.firstLocation, message, receiver, isIgnored: answer, reads };
+    const asked = { link, message, receiver, isIgnored: answer, reads };
     const beyond = this.onAsked?.(asked) ?? [];
     const whatOf = ({ field }: Read): number => parts.positionOf(by.ordinal, receiver, field) + 2;
     const path = [...reads.map(whatOf), ...beyond.map((read) => BEYOND + whatOf(read))];

@@ -513,3 +513,34 @@ test("what cannot be ignored is refused when it is declared", () => {
     "net: a sent-set remembers what was sent; nothing on it can be ignored",
   );
 });
+
+describe("a message of an initial state has one representative, though the audit sees it first", () => {
+  const passing = (kind: NetworkKind, size: number, isLive = false): Model =>
+    modelOf((m) => {
+      const nodes = m.scalarset("node", 3);
+      const term = m.perNode("term", nodes, 0);
+      const count = m.cell("count", 0);
+      const net = m.network<{ type: "T"; from: Node; to: Node; term: number }>("net", nodes, { kind });
+      const pass = (s: State, from: Node, to: Node) => s.send(net, { type: "T", from, to, term: 0 });
+      m.ignore(net, term, (own, token) => token.term < own);
+      m.initial((s, arrange) => {
+        const [from, to] = arrange(nodes);
+        return pass(s, from!, to!);
+      });
+      m.receive("Pass", net, "T", (s, { to }) =>
+        nodes.others(to).map((next) => pass(s, to, next).update(count, (n) => (n + 1) % size)),
+      );
+      if (!isLive) return;
+      m.fair("weak", "Pass");
+      m.infinitelyOften("Gets", { i: nodes }, (s, { i }) => !s.mailbox(net, i).isEmpty());
+    });
+
+  // All links between different nodes are alike, so only the counter tells states apart.
+  test.each(["bag", "set", "fifo"] as const)("on a %s", (kind) => {
+    expect([1, 50].map((size) => explore(passing(kind, size), {}).distinct)).toEqual([1, 50]);
+  });
+
+  test("so liveness finds that two nodes can keep the token from the third", () => {
+    expect(explore(passing("bag", 3, true), {}).violations).toHaveLength(1);
+  });
+});
