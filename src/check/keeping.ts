@@ -1,3 +1,4 @@
+/** Prepares a search that keeps a checkpoint. */
 import { lastStateFile } from "../search/checkpoint-file.ts";
 import type { CheckpointOptions, SearchHooks } from "../search/result.ts";
 import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";

@@ -1,3 +1,4 @@
+/** Checks options against the spec that they are given for. */
 import type { Spec } from "../spec/define-spec.ts";
 import { isTemporal } from "../spec/definitions.ts";
 import { appliedView } from "../spec/dialect.ts";

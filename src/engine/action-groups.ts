@@ -23,7 +23,7 @@ import type { NamedWords } from "./store/savepoint.ts";
 const TRIAL_LOOKUPS = 20_000;
 const HIT_RATE_MIN = 0.1;
 
-/** During a trial a group is looked at after so many misses. */
+/** `noteMiss` tests after so many misses whether the trial of a group is decided. */
 const MISSES_PER_LOOK = 1024;
 
 /** Where more look-ups than that find nothing, a group is keyed by the fields that it reads, if it reads no whole parts. */

@@ -325,7 +325,7 @@ export class Codec {
     }
     const end = this.#length;
     if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
-    // They are put in order behind what was written, and then take its place.
+    // This appends the count and the sorted members, and then moves both over the unsorted ones.
     this.#varint(encoded.length);
     for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]!);
     const bytes = this.#bytes;

@@ -2,11 +2,12 @@
  * Decision trees over what spec functions read, shared by all workers: for the runs of actions (run-tree.ts) and the
  * answers of properties (checks.ts).
  *
- * Which part a function reads next depends on what it has read before, so there is no flat key. A node says: 0 if
+ * Which part a function reads next depends on what it has read before, so there is no flat key. A node holds 0 if
  * nothing is known there yet, a positive number for what is read next, a negative one for the end of a path. The owner
  * of the tree knows what the numbers mean. An edge leads from a node and the number of what was found to the next node;
- * a node holds its first edge, as most have no other, and a memo holds the rest. This is sound because a function is deterministic in what it has observed (see observe.ts): the
- * path to a node determines its content, whichever worker writes it.
+ * a node holds its first edge, which saves a cache miss, and a memo holds the rest. The trees are sound because a function
+ * is deterministic in what it has observed (see observe.ts): the path to a node determines its content, whichever worker
+ * writes it.
  *
  * Threads: a worker writes what a word or an edge leads to before the word or the edge itself. Two workers may make
  * nodes for one path. Nodes that no edge leads to are lost, and what they hold is computed again. All of it may be
@@ -27,7 +28,7 @@ export const BEYOND = 2 ** 30;
  */
 const HEADER = { top: 0, version: 1, isCrowded: 2 } as const;
 
-/** Words of a node: what it says, the node behind its first edge, and the number on the edge that leads to it. */
+/** Words of a node: its content, the node behind its first edge, and the number on the edge that leads to it. */
 const NODE_WORDS = 3;
 const FIRST_CHILD = 1;
 const NUMBER = 2;

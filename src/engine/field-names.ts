@@ -1,6 +1,6 @@
 /** Sorts the names of a value object's fields, once for each order in which a spec writes them. */
 
-/** Lists of names that a thread keeps, and their beginnings. */
+/** A thread empties its trie of names when the trie has more nodes than this. */
 const NODES_MAX = 10_000;
 
 interface Node {

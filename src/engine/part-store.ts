@@ -782,7 +782,7 @@ export class PartStore {
   }
 
   /**
-   * Returns the id of the collection in #contentWords if it has the first slot for its hash, as most have; else -1. A plain
+   * Returns the id of the collection in #contentWords if it has the first slot for its hash; else -1. A plain
    * load suffices: a record is written before its slot, and is read through it.
    */
   #peek(stored: StoredKind, hash: number, length: number): number {

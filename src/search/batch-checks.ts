@@ -13,7 +13,7 @@ import { RecentAnswers } from "./recent-answers.ts";
 /** In place of an action: the question is about the state that a step leads to. */
 const OF_STATE = -1;
 
-/** Groups are looked up when so many wait for it, and at the end of a batch. */
+/** BatchChecks makes the queued look-ups when there are so many, and at the end of a batch. */
 const WAITING_MAX = 32;
 
 export class BatchChecks {
@@ -118,7 +118,7 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Has each group asked that sees a difference in some part which step `k` has changed. */
+  /** Queues a look-up for each group that sees a difference in some part which step `k` has changed. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;

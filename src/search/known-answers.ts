@@ -4,7 +4,7 @@ import type { KeySet } from "../engine/key-set.ts";
 import type { StateSpace } from "../engine/state-space.ts";
 
 export class KnownAnswers {
-  /** The number of look-ups that were added. Whoever has worked them off sets it to 0. */
+  /** The number of look-ups that were added. BatchChecks resets it to 0 before it adds the next ones. */
   count = 0;
   readonly #space: StateSpace;
   /** By look-up: the set, the key, and its hash. */

@@ -47,7 +47,10 @@ export class RecentAnswers {
     return packed;
   }
 
-  /** Whether a group holds for successor `k` of the batch, or for the step to it. `isConfirmed`: it does, and that is kept. */
+  /**
+   * Returns whether the cache knows that a group holds for successor `k`, or for the step to it. With `isConfirmed` it
+   * stores that answer first.
+   */
   holds(packed: Int32Array, k: number, isOfStep: boolean, isConfirmed: boolean): boolean {
     const { words, parentValues, parentOf, table } = this.#space;
     const slots = this.#slots;

@@ -1,10 +1,10 @@
 /** The words that a bundle and collections.ts agree on. They stand apart, so that bundling does not load Immutable.js. */
 
 /**
- * What the loader has a statement ask of its value: `log.push(1);` says nothing unless `log` changes, as an array does. Only
- * collections and records have this method. It is given what the statement was to change: an array may hold Lists, and
- * `lists.pop();` gives one.
+ * Names the method that refuses a result which a spec throws away, as in `log.push(1);` for a List. module-mistakes.ts appends
+ * a call of it to such statements. collections.ts gives it to Immutable.js values only. Its argument is the object that the
+ * statement changes, because `lists.pop();` changes an array and also returns a List.
  */
 export const THROWN_AWAY = "dscheck: thrown away";
-/** How the question begins, behind the statement's value; then comes what was to change, and a bracket. */
+/** The beginning of that call. module-mistakes.ts adds the argument and the closing bracket. */
 export const ASKED = `?.[Symbol.for(${JSON.stringify(THROWN_AWAY)})]?.(`;

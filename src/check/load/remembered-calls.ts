@@ -58,7 +58,7 @@ function somePartRemembers(node: Node, scope: Scope, isOwn: IsOwn): boolean {
   return partsOf(node).some((part) => !isLeaf(part) && remembers(part, scope, node, isOwn));
 }
 
-/** Half of all nodes are names and literals, which neither declare nor change anything. */
+/** Names and literals have no parts, and neither declare nor change anything. */
 function isLeaf({ type }: Node): boolean {
   return type === "Identifier" || type === "Literal";
 }

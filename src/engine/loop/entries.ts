@@ -111,7 +111,7 @@ export function createEntries(
     const effectsAt = ENTRY_KEY + group.key.length;
     findRecent(group.ordinal, count);
     let left = 0;
-    // Each state is written to both lists. The sign of its entry decides where it counts.
+    // The loop writes to both lists, to avoid a branch. An entry above 0 lengthens `found`, and -1 lengthens `chosen`.
     for (let c = 0; c < count; c++) {
       const n = chosen[c]!;
       const entry = entries[c]!;

@@ -239,7 +239,7 @@ export function reserveMemory(
     partChunks: words(partKinds * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
     effectIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    // The region counts as full before it is, so the roots must stay a small share of it.
+    // DecisionTree empties the region at 90 %, so the roots get twice their size.
     tree: words(part(shares.others, 2 * GIB) + 2 * rootWords * 4),
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
