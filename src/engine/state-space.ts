@@ -28,7 +28,7 @@ const NONE = -(2 ** 31);
 export interface Pass {
   /** Whether the pass stores successors and asks nothing of those that were stored before; it then gets no representative of some. */
   readonly skipsKnown?: true;
-  /** Whether steps that change nothing may be counted in `generated` alone, if one of a state is among the successors. */
+  /** Whether steps that change nothing may be left out of the batch; `generated` and `enabled` count them all the same. */
   readonly skipsIdle?: boolean;
   /**
    * Whether a state is expanded. All are, if it is left out. `isKnown`: it was wanted before, in a batch that was put off,

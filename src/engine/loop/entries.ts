@@ -107,10 +107,11 @@ export function createEntries(
 
   /** Takes the states whose entries are recent off the list, and returns how many stay. */
   function takeRecent(group: ActionGroup, count: number): number {
-    const { chosen, bases, entries, found, ends } = own;
+    const { effects, chosen, bases, entries, found, ends, readAhead } = own;
     const effectsAt = ENTRY_KEY + group.key.length;
     findRecent(group.ordinal, count);
     let left = 0;
+    let ahead = 0;
     // The loop writes to both lists, to avoid a branch. An entry above 0 lengthens `found`, and -1 lengthens `chosen`.
     for (let c = 0; c < count; c++) {
       const n = chosen[c]!;
@@ -122,7 +123,10 @@ export function createEntries(
       chosen[left] = n;
       bases[left] = bases[c]!;
       left += entry >>> 31;
+      // The next stage reads the entry; reading it here lets the cache misses overlap.
+      ahead ^= effects[entry & ~(entry >> 31)]!;
     }
+    readAhead[0] = ahead;
     group.lookups += count - left;
     return left;
   }

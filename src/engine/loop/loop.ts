@@ -79,7 +79,7 @@ export function createLoop(
       if (size === 0) return;
       block.load(first, size);
       entries.find(first, size);
-      for (let n = 0; n < size && !transitions.overflow; n++) successors.expand(first + n, n, events);
+      successors.expand(first, size, events);
     },
   };
 }

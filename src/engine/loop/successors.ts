@@ -30,6 +30,10 @@ import type { Results } from "./results.ts";
 /** In place of checks, which are 31 bits: there is no successor. */
 const DISABLED = -1;
 
+/** Bits for the effects of a state that are not in the batch: an action threw, or a step changes nothing. */
+const MET_ERROR = 1;
+const MET_IDLE = 2;
+
 /** The loop tells these to the pass that it runs for; see Pass. */
 export interface LoopEvents {
   readonly skipsIdle?: boolean;
@@ -40,8 +44,8 @@ export interface LoopEvents {
 }
 
 export interface Successors {
-  /** Expands state `n` of the block, whose slot in the batch is `slot`. Ends early if it sets `Transitions.overflow`. */
-  readonly expand: (slot: number, n: number, events: LoopEvents) => void;
+  /** Expands the `size` states of the block, which begins at a slot of the batch. Ends early if it sets `Transitions.overflow`. */
+  readonly expand: (firstSlot: number, size: number, events: LoopEvents) => void;
   /** Called when a batch begins. */
   readonly clear: () => void;
 }
@@ -73,59 +77,91 @@ export function createSuccessors(
     receiverAt: fixedCopy(ignored.receiverAt),
     /** By action: the slot, plus 1, of the last state in which it was enabled. */
     enabledAt: fixedWords(batch.enabled.length),
-    /** Of the state that is being expanded: the budgets that have refused an operation, as bits. */
+    /** Of the state that is being expanded: the budgets that have refused an operation in `operate`, as bits. */
     short: 0,
   };
 
-  function expand(slot: number, n: number, events: LoopEvents): void {
+  // This is one function, because a call for each effect would cost as much as applying it.
+  function expand(firstSlot: number, size: number, events: LoopEvents): void {
+    const { words, parentValues, sums, parentOf, flags: flagsOf, concerned: checksOf } = batch;
+    const { generated, enabled } = batch;
     const { found, stride, ends } = entries;
-    const { effects } = own;
-    const first = batch.count;
-    let short = 0;
-    let hasFailed = false;
-    let skipsIdle = 0;
-    own.short = 0;
-    for (let next = n * stride, end = ends[n]!; next < end; next += 2) {
-      if (found[next]! < 0 && !compute(next, n)) return;
-      let left = effects[found[next]! + ENTRY_EFFECTS]!;
-      short |= effects[found[next]! + ENTRY_BOUNDS_HIT]!;
-      if (!hasRoomFor(left)) return;
-      for (let at = found[next + 1]!; left > 0; left--) {
-        const effect = at;
-        const flags = effects[effect + EFFECT_FLAGS]!;
-        const counts = effects[effect + EFFECT_COUNTS]!;
-        const operations = effect + EFFECT_CHANGES + 2 * (counts & 0xffff);
-        at = operations + 2 * (counts >>> 16) + nameCount;
-        if (flags > ACTION_MASK) {
-          if ((flags & ONE_BUDGET_FLAG) !== 0 && isSpent(operations, n)) continue;
-          if ((flags & ERROR_FLAG) !== 0) {
-            hasFailed = true;
-            events.onError(slot, flags & ACTION_MASK);
-            continue;
+    const { sums: parentSums } = block;
+    const { effects, enabledAt } = own;
+    const { wordCount, valueCount } = table;
+    const skipsIdle = events.skipsIdle === true;
+    for (let n = 0; n < size; n++) {
+      const slot = firstSlot + n;
+      const from = Math.imul(slot, valueCount);
+      const first = batch.count;
+      let k = first;
+      let short = 0;
+      let met = 0;
+      own.short = 0;
+      for (let next = Math.imul(n, stride), end = ends[n]!; next < end; next += 2) {
+        if (found[next]! < 0 && !compute(next, n)) return;
+        let left = effects[found[next]! + ENTRY_EFFECTS]!;
+        short |= effects[found[next]! + ENTRY_BOUNDS_HIT]!;
+        if (k + left > capacity) return askForRoom(k + left);
+        for (let at = found[next + 1]!; left > 0; left--) {
+          const effect = at;
+          const flags = effects[effect + EFFECT_FLAGS]!;
+          const counts = effects[effect + EFFECT_COUNTS]!;
+          const flips = effect + EFFECT_CHANGES;
+          const operations = flips + 2 * (counts & 0xffff);
+          const deltas = operations + 2 * (counts >>> 16);
+          const action = flags & ACTION_MASK;
+          at = deltas + nameCount;
+          if (flags !== action) {
+            const refusal = (flags & ONE_BUDGET_FLAG) === 0 ? 0 : refusalOf(operations, n);
+            short |= refusal;
+            if (refusal !== 0) continue;
+            if ((flags & ERROR_FLAG) !== 0) {
+              met |= MET_ERROR;
+              events.onError(slot, action);
+              continue;
+            }
           }
-        } else if (counts === 0) {
-          if (skipsIdle === 1) {
-            count(flags, slot);
-            continue;
+          const base = Math.imul(k, wordCount);
+          let concerned = effects[effect + EFFECT_CHECKS]!;
+          // A fault stays in the batch even if it changes nothing, because `tellEnd` asks for faults.
+          let isLeftOut = skipsIdle && flags === action && operations === flips;
+          if (!isLeftOut || operations !== deltas) {
+            for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w]!;
+            for (let c = flips; c < operations; c += 2) words[base + effects[c]!]! ^= effects[c + 1]!;
+            for (let name = 0; name < nameCount; name++)
+              sums[k * nameCount + name] = (parentSums[n * nameCount + name]! + effects[deltas + name]!) | 0;
           }
-          // The first step that changes nothing stays in the batch, so that the state is known to have one.
-          skipsIdle = events.skipsIdle === true ? 1 : 0;
+          if (operations !== deltas) {
+            concerned |= operate(operations, deltas, base, k * nameCount);
+            if (concerned === DISABLED && transitions.overflow) return;
+            // A refused effect has operations, all of them on budgets.
+            if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
+            isLeftOut &&= isParent(base, from);
+          }
+          if (isLeftOut) met |= MET_IDLE;
+          else {
+            parentOf[k] = slot;
+            flagsOf[k] = flags;
+            checksOf[k++] = concerned;
+          }
+          generated[action]!++;
+          enabled[action]! += Number(enabledAt[action] !== slot + 1);
+          enabledAt[action] = slot + 1;
         }
-        if (apply(effect, slot, n)) count(flags & ACTION_MASK, slot);
-        else if (transitions.overflow) return;
       }
+      short |= own.short;
+      batch.count = k;
+      batch.boundsHit |= short;
+      if (met === 0) tellEnd(slot, n, first, short, events);
+      else if (met === MET_IDLE) tellIdle(slot, n, first, short, events);
     }
-    short |= own.short;
-    batch.boundsHit |= short;
-    if (!hasFailed) tellEnd(slot, n, first, short, events);
   }
 
-  /** If the batch has no room, it is put off until after a barrier; see StateSpace.refresh. */
-  function hasRoomFor(more: number): boolean {
-    if (batch.count + more <= capacity) return true;
-    batch.capacityWanted = 2 * (batch.count + more);
+  /** Has the batch put off until after a barrier; see StateSpace.refresh. */
+  function askForRoom(count: number): void {
+    batch.capacityWanted = 2 * count;
     transitions.overflow = true;
-    return false;
   }
 
   /** Has an entry made that was not found; it may stand in scratch memory, until the next one is made. False on overflow. */
@@ -140,51 +176,15 @@ export function createSuccessors(
     return true;
   }
 
-  /** Appends the successor that an effect gives. False if an operation is not possible, and on overflow. */
-  function apply(effect: number, slot: number, n: number): boolean {
-    const { words, parentValues, sums, parentOf, flags: flagsOf, concerned: checksOf, count: k } = batch;
-    const { sums: parentSums } = block;
-    const { effects } = own;
-    const { wordCount, valueCount } = table;
-    const flags = effects[effect + EFFECT_FLAGS]!;
-    const counts = effects[effect + EFFECT_COUNTS]!;
-    const operations = effect + EFFECT_CHANGES + 2 * (counts & 0xffff);
-    const deltas = operations + 2 * (counts >>> 16);
-    const base = Math.imul(k, wordCount);
-    const from = Math.imul(slot, valueCount);
-    for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w]!;
-    for (let c = effect + EFFECT_CHANGES; c < operations; c += 2)
-      words[base + effects[c]!]! ^= effects[c + 1]!;
-    for (let name = 0; name < nameCount; name++)
-      sums[k * nameCount + name] = (parentSums[n * nameCount + name]! + effects[deltas + name]!) | 0;
-    const concerned = operations === deltas ? 0 : operate(operations, deltas, base, k * nameCount);
-    // A refused effect has no operations but those on budgets.
-    if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) return false;
-    parentOf[k] = slot;
-    flagsOf[k] = flags;
-    checksOf[k] = effects[effect + EFFECT_CHECKS]! | concerned;
-    batch.count = k + 1;
-    return true;
-  }
-
-  function count(action: number, slot: number): void {
-    const { generated, enabled } = batch;
-    const { enabledAt } = own;
-    generated[action]!++;
-    enabled[action]! += Number(enabledAt[action] !== slot + 1);
-    enabledAt[action] = slot + 1;
-  }
-
-  /** Whether too little is left of the budget that an operation spends. That is often so, and then nothing is written. */
-  function isSpent(pending: number, n: number): boolean {
+  /** Returns the bit of the budget that an operation spends if too little is left, else 0. That is often so, and saves writing. */
+  function refusalOf(pending: number, n: number): number {
     const { effects, bitOfBudget } = own;
     const { ids } = block;
     const { words: resultWords } = results;
     const location = effects[pending]!;
     const at = resultOf(effects[pending + 1]!, location, ids[n * locationCount + location]!);
     const result = resultWords[at + OPERATION_RESULT]!;
-    if (result < NOT_POSSIBLE) own.short |= bitOfBudget[-2 - result]!;
-    return result < 0;
+    return result < NOT_POSSIBLE ? bitOfBudget[-2 - result]! : 0;
   }
 
   /** Applies operations to the successor whose words begin at `base`. Returns the checks that they concern, or DISABLED. */
@@ -264,7 +264,12 @@ export function createSuccessors(
     if (batch.count === first) events.onEnd(slot, idsOf[n]!, short);
     else if ((flagsOf[first]! & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
       events.onFaultsAlone(idsOf[n]!, short);
-    else if (short === 0 && events.onIdle !== undefined && isIdle(first, slot * table.valueCount))
+    else tellIdle(slot, n, first, short, events);
+  }
+
+  /** Tells the pass of a state whose steps all lead to the state itself, unless a bound or a budget refused another. */
+  function tellIdle(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
+    if (short === 0 && events.onIdle !== undefined && isIdle(first, slot * table.valueCount))
       events.onIdle(idsOf[n]!);
   }
 
@@ -277,11 +282,15 @@ export function createSuccessors(
 
   /** Whether all successors from `first` on are the state whose values begin at `from`; mostly the first is not. */
   function isIdle(first: number, from: number): boolean {
+    for (let k = first; k < batch.count; k++) if (!isParent(k * table.wordCount, from)) return false;
+    return true;
+  }
+
+  /** Whether the successor whose words begin at `base` is the state whose values begin at `from`. */
+  function isParent(base: number, from: number): boolean {
     const { words, parentValues } = batch;
     const { wordCount } = table;
-    for (let k = first; k < batch.count; k++)
-      for (let w = 0; w < wordCount; w++)
-        if (words[k * wordCount + w] !== parentValues[from + w]) return false;
+    for (let w = 0; w < wordCount; w++) if (words[base + w] !== parentValues[from + w]) return false;
     return true;
   }
 
