@@ -29,6 +29,8 @@ export class BatchChecks {
   #stepBits = 0;
   /** By word and bit of a state: the location that the bit belongs to. */
   #locationAt = new Int32Array(0);
+  /** The successors whose states are checked. */
+  #listed = new Int32Array(0);
   /** The look-ups that wait, with their groups and successors. */
   readonly #waiting: KnownAnswers;
   readonly #waitingGroups: CheckGroup[] = [];
@@ -80,8 +82,16 @@ export class BatchChecks {
   #checkStates(): void {
     const { count, concerned, isNew, outside } = this.#space;
     const bits = this.#stateBits;
+    if (this.#listed.length < count) this.#listed = new Int32Array(2 * count);
+    const listed = this.#listed;
+    let end = 0;
+    // Without a branch, which the processor could not predict.
     for (let k = 0; k < count; k++) {
-      if ((isNew[k]! | outside[k]!) === 0 || (concerned[k]! & bits) === 0) continue;
+      listed[end] = k;
+      end += (isNew[k]! | outside[k]!) & Number((concerned[k]! & bits) !== 0);
+    }
+    for (let n = 0; n < end; n++) {
+      const k = listed[n]!;
       this.#askGroups(k, this.#stateGroups, concerned[k]!, OF_STATE);
       if ((concerned[k]! & this.#otherBits) !== 0) this.#askOthers(k, concerned[k]!);
     }
