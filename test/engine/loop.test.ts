@@ -1,5 +1,5 @@
-/** The loop caches under the packed words of states. Those words change their meaning with the layout. */
-import { expect, test } from "vitest";
+/** The loop caches under the packed words of states, whose meaning changes with the layout, and leaves out idle steps. */
+import { describe, expect, test } from "vitest";
 import { CONTROL } from "../../src/engine/store/memory.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 
@@ -40,4 +40,66 @@ test("a word that comes again under another layout is signed anew", () => {
     m.action("Late", (s) => nodes.some((i) => s.get(count, i) === 65) && s.set(isLate, true));
   });
   expect(explore(model, {}).distinct).toBe((2 * (66 * 67 * 68)) / 6);
+});
+
+describe("steps that change nothing", () => {
+  const IDLE_STEPS = {
+    "returns the state": (s) => s,
+    "assigns what it has read": (s, { phase }) => s.set(phase, s.get(phase)),
+    "assigns without reading": (s, { other }) => s.set(other, 0),
+  };
+
+  /** Counts to 2, and has an idle step in each state; `more` declares other actions. */
+  const modelWith = (idle, more = () => {}) =>
+    modelOf((m) => {
+      const phase = m.cell("phase", 0);
+      const other = m.cell("other", 0);
+      m.action("Next", (s) => s.get(phase) < 2 && s.set(phase, s.get(phase) + 1));
+      m.action("Idle", (s) => [idle(s, { phase, other }), idle(s, { phase, other })]);
+      // The search counts idle states only if some action returns the state itself.
+      m.action("First", (s) => s.get(phase) === 0 && s);
+      more(m, phase);
+    });
+
+  test.each(Object.entries(IDLE_STEPS))("one that %s is counted, and is no deadlock", (_, idle) => {
+    const found = explore(modelWith(idle));
+    expect(found).toMatchObject({ violations: [], distinct: 3, generated: 1 + 2 + 6 + 1, idle: 1 });
+    expect(found.actions.Idle).toEqual({ enabled: 3, generated: 6 });
+  });
+
+  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a state does not wait for faults", (_, idle) => {
+    const found = explore(
+      modelWith(idle, (m, phase) => m.action("Reset", {}, (s) => s.set(phase, 0), { fault: true })),
+    );
+    expect(found).toMatchObject({ violations: [], distinct: 3, faultTerminal: 0, idle: 0 });
+  });
+
+  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a budget ends no path", (_, idle) => {
+    const found = explore(
+      modelWith(idle, (m) => {
+        const tries = m.budget("tries", 0);
+        m.action("Try", (s) => s.spend(tries));
+      }),
+    );
+    expect(found).toMatchObject({ violations: [], distinct: 3, boundTerminal: 0, idle: 0 });
+    expect(found.bounds).toMatchObject([{ name: "tries", hit: true }]);
+  });
+
+  test("a fault that changes nothing leaves a state waiting for faults", () => {
+    const model = modelOf((m) => {
+      const other = m.cell("other", 0);
+      m.action("Wipe", {}, (s) => s.set(other, 0), { fault: true });
+    });
+    expect(explore(model)).toMatchObject({ violations: [], distinct: 1, generated: 2, faultTerminal: 1 });
+  });
+
+  test("an assignment that changes nothing in one state is a step in the next", () => {
+    const model = modelOf((m) => {
+      const phase = m.cell("phase", 0);
+      m.action("Next", (s) => s.get(phase) < 2 && s.set(phase, s.get(phase) + 1));
+      m.action("Reset", (s) => s.set(phase, 0));
+      m.stepProperty("NeverFromTwo", (before, after) => before.get(phase) < 2 || after.get(phase) === 2);
+    });
+    expect(explore(model).violations).toMatchObject([{ property: "NeverFromTwo", trace: { length: 4 } }]);
+  });
 });
