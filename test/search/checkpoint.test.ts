@@ -4,6 +4,9 @@
  */
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
+import { StateSpace } from "../../src/engine/state-space.ts";
+import { STOP } from "../../src/engine/stop.ts";
+import { CONTROL } from "../../src/engine/store/memory.ts";
 import { BreadthFirst } from "../../src/search/breadth-first.ts";
 import type { StoredSearch } from "../../src/search/checkpoint.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
@@ -249,4 +252,28 @@ test("a search that is killed after its states got another layout goes on with t
     work.mockRestore();
   });
   expect(found).toMatchObject({ distinct: 5050, violations: [{ property: "Other" }] });
+});
+
+test("a search goes on from before a batch that was stored in part, though a time limit ended it first", () => {
+  const model = modelOf((m) => {
+    const [x, y] = [m.cell("x", 0), m.cell("y", 0)];
+    m.action("Right", (s) => s.update(x, (n) => (n + 1) % 10));
+    // No other way leads to the state after this step.
+    m.action("Up", (s) => s.get(x) === 5 && s.set(y, 1));
+  });
+  const found = resumedAfterKill(model, (search, { control }) => {
+    const { store } = StateSpace.prototype;
+    const storing = vi.spyOn(StateSpace.prototype, "store").mockImplementation(function (this: StateSpace) {
+      if (control[CONTROL.depth] !== 5) return store.call(this);
+      // The table has no room for the last successor of the batch.
+      this.outside[this.count - 1] = 1;
+      const stored = store.call(this);
+      this.table.roots.full = true;
+      control[CONTROL.interrupt] = STOP.seconds;
+      return stored;
+    });
+    search();
+    storing.mockRestore();
+  });
+  expect(found).toMatchObject({ distinct: 20, generated: 1 + 20 + 2, violations: [] });
 });

@@ -58,9 +58,12 @@ export function resumed(
 }
 
 /** The same from the last savepoint of a search that `kill` runs, and ends at any moment. */
-export function resumedAfterKill(model: Model, kill: (search: () => void) => void): Explored {
+export function resumedAfterKill(
+  model: Model,
+  kill: (search: () => void, memory: SharedMemory) => void,
+): Explored {
   const first = memoryFor(model);
-  kill(() => explore(model, { checkpoint: IN_MEMORY }, first));
+  kill(() => explore(model, { checkpoint: IN_MEMORY }, first), first);
   const checkpoint = { ...IN_MEMORY, resume: true };
   return explore(model, { checkpoint }, reusedMemory(model, 2), null, keptIn(model, {}, first));
 }
