@@ -60,14 +60,24 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
 }
 
 /** Throws a RuleError if a search with split variables may have found something else than one on whole values. Serial. */
-export function expectSameAsWhole({ values, findings, model }: Engine, keepGoing: boolean): void {
+export function expectSameAsWhole({ values, findings, checks, model }: Engine, keepGoing: boolean): void {
   values.expectDistinctKeys();
   // On whole values an action that throws for one member has no successors for the others.
-  const thrown = findings
-    .violations()
-    .find(({ kind, action }) => kind === "action-error" && model.actions[action]!.members !== undefined);
-  if (keepGoing && thrown !== undefined)
-    throw new RuleError(`action ${thrown.name} throws, and the search goes on`, thrown.name);
+  const violations = findings.violations();
+  const thrown = violations.find(
+    ({ kind, action }) => kind === "action-error" && model.actions[action]!.members !== undefined,
+  );
+  if (thrown === undefined) return;
+  if (keepGoing) throw new RuleError(`action ${thrown.name} throws, and the search goes on`, thrown.name);
+  const isLater = (steps: number | null): boolean => steps !== null && steps > thrown.length;
+  const decided =
+    violations.find(({ length }) => isLater(length)) ??
+    checks.all.find((check) => check.kind === "reachable" && isLater(findings.seenAt(check)));
+  if (decided !== undefined)
+    throw new RuleError(
+      `action ${thrown.name} throws for one member, and its steps for the others may have decided ${decided.name}`,
+      thrown.name,
+    );
 }
 
 /** Returns states of a level that differ in the parts of these kinds, until there are `enough`. */

@@ -22,6 +22,37 @@ describe("a search with split variables", () => {
     },
   );
 
+  describe("whose action throws for one member and has steps for others", () => {
+    const throwing = (declare: (m: Model, isTaken: (s: State) => boolean) => void) =>
+      modelOf((m) => {
+        const sent = m.cell("sent", Set<{ k: number }>());
+        const taken = m.cell("taken", false);
+        m.action("Send", { k: [0, 1, 2, 3] }, (s, { k }) => s.update(sent, (all) => all.add(value({ k }))));
+        m.action("Take", { x: sent }, (s, { x }) => {
+          if (s.get(sent).size < 4) return;
+          if (x.k === 3) throw new Error("three");
+          return s.set(taken, true);
+        });
+        declare(m, (s) => s.get(taken));
+      });
+
+    test.each([
+      ["an invariant", (m, isTaken) => m.invariant("P", (s) => !isTaken(s))],
+      ["a step property", (m, isTaken) => m.stepProperty("P", (a, b) => isTaken(a) === isTaken(b))],
+      ["a goal", (m, isTaken) => m.reachable("P", isTaken)],
+    ])("leaves it to whole values if these steps decide %s", (_, declare) => {
+      expect(explore(throwing(declare)).properties).toMatchObject([{ name: "P", verdict: "undecided" }]);
+      expect(() => exploreSplit(throwing(declare))).toThrow("may have decided P");
+    });
+
+    test("reports the error itself if they decide nothing", () => {
+      const model = throwing((m) => m.reachable("P", () => true));
+      const { violations, splitVariables } = exploreSplit(model);
+      expect(splitVariables).toEqual(["sent"]);
+      expect(violations).toEqual(explore(model).violations);
+    });
+  });
+
   test("runs an action once for each member, not for each value of the Set", () => {
     let runs = 0;
     const model = modelOf((m) => {
