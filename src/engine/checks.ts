@@ -107,6 +107,8 @@ export class Checks {
    * Given every run, for the audit; see Transitions.onRun. The states are the caller's: copy them to keep them.
    */
   onRun: ((run: CheckRun) => readonly Read[]) | null = null;
+  /** Given the reads of every observed run. */
+  onReads: ((check: Check, reads: readonly Read[]) => void) | null = null;
   /** Given what a check did that no spec may do; see Transitions.onBrokenRule. */
   onBrokenRule: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
@@ -497,6 +499,7 @@ export class Checks {
     const plain = this.plain?.answer(check.question, instance.bound, before, after, path) ?? null;
     if (plain !== null) return [plain, path];
     const { answer, reads } = this.observe(check, instance.bound, before, after);
+    this.onReads?.(check, reads);
     const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     // The reads of a plain run that was given up come first: they decide that it is.

@@ -15,6 +15,7 @@ import { initialBits } from "./layout.ts";
 import { PartStore } from "./part-store.ts";
 import { NameTable } from "./permutation.ts";
 import { RunTree } from "./run-tree.ts";
+import { WholeReads } from "./split/whole-reads.ts";
 import { StateSpace } from "./state-space.ts";
 import type { StateValues } from "./state-values.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
@@ -38,6 +39,7 @@ export class Engine {
   readonly ignored: IgnoredMessages;
   readonly transitions: Transitions;
   readonly findings: Findings;
+  readonly wholeReads: WholeReads;
   readonly space: StateSpace;
   /**
    * Where the findings begin in `memory.tables`; and the first word there, and the first root of the decision tree,
@@ -53,7 +55,8 @@ export class Engine {
       Checks.tableWords(model) +
       IgnoredMessages.ruleCount(model) +
       Transitions.tableWords(model) +
-      Findings.tableWords(model)
+      Findings.tableWords(model) +
+      WholeReads.tableWords(model.actions.length + Checks.count(model))
     );
   }
 
@@ -102,7 +105,18 @@ export class Engine {
     this.findingsAt = tables + Transitions.tableWords(model);
     this.spareTables = Engine.tableWords(model);
     this.findings = new Findings(model, this.checks, memory, this.findingsAt);
+    this.wholeReads = this.#countWholeReads(this.findingsAt + Findings.tableWords(model));
     this.space = new StateSpace(model, memory, this.parts, this.transitions, this.checks, this.ignored);
+  }
+
+  #countWholeReads(tablesAt: number): WholeReads {
+    const { model, checks } = this;
+    const names = [...model.actions, ...checks.all].map(({ name }) => name);
+    const reads = new WholeReads(model, this.parts, names, this.memory.tables.subarray(tablesAt));
+    if (!this.values.isSplit) return reads;
+    this.transitions.onReads = (action, read) => reads.note(action, read);
+    checks.onReads = ({ ordinal }, read) => reads.note(model.actions.length + ordinal, read);
+    return reads;
   }
 
   /** Empties all tables for a search that begins. `slots`: initial size of each index of states. Serial. */

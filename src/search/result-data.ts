@@ -2,6 +2,7 @@
 import type { Check } from "../engine/checks.ts";
 import type { Engine } from "../engine/engine.ts";
 import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/spec-warnings.ts";
+import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
 import { isTemporal } from "../spec/definitions.ts";
@@ -11,9 +12,12 @@ import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 import { CONSTRAINT_BIT } from "./temporal/fair-steps.ts";
 
-/** A cell or history makes a search slow if it has at least so many values, and one for so many states. */
+/** A variable makes a search slow if it has at least so many values, and one for so many states. */
 const SLOW_VALUES_MIN = 20_000;
 const STATES_PER_SLOW_VALUE = 10;
+
+/** The same for the runs of a function that go through all of a split collection, which cost more than a value. */
+const SLOW_RUNS_MIN = 5000;
 
 /** The data that the serial section sends to the thread that started the search. */
 export interface Outcomes {
@@ -50,6 +54,7 @@ export interface Outcomes {
   readonly whyNever: Readonly<Record<string, string>>;
   /** See SearchResult. */
   readonly slowVariables: readonly string[];
+  readonly wholeReaders: readonly WholeReader[];
   readonly splitVariables: readonly string[];
   readonly ties: { seen: number; tried: number };
   /** Whether the search left out states. */
@@ -98,7 +103,7 @@ export class ResultData {
   }
 
   outcomes(told: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "lookedAgain">): Outcomes {
-    const { model, memory, parts, transitions, checks, findings, space, values } = this.#engine;
+    const { model, memory, parts, transitions, checks, findings, space, values, wholeReads } = this.#engine;
     const { control, levels } = memory;
     const distinct = this.total(STATS.distinct);
     let depth = control[CONTROL.levelCount]! - 1;
@@ -136,12 +141,14 @@ export class ResultData {
       whyNever: model.dialect === null ? this.#whyNever() : {},
       slowVariables: model.kinds
         .filter(
-          ({ owners, ordinal }) =>
+          ({ rules, ordinal }) =>
             model.dialect === null &&
-            owners.length === 0 &&
+            // A new value of a link or a bucket costs an operation, and no run.
+            rules === null &&
             parts.countOf(ordinal) >= Math.max(SLOW_VALUES_MIN, distinct / STATES_PER_SLOW_VALUE),
         )
         .map(({ name }) => name),
+      wholeReaders: wholeReads.readers(Math.max(SLOW_RUNS_MIN, distinct / STATES_PER_SLOW_VALUE)),
       splitVariables: model.kinds
         .filter(({ firstLocation }) => values.isSplitAt(firstLocation))
         .map(({ name }) => name),

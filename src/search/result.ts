@@ -1,7 +1,9 @@
 /**
  * What a search is asked and what it answers, as plain data that crosses threads and can be printed.
  */
+
 import type { Plans } from "../engine/split/plan.ts";
+import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { PropertyKind } from "../spec/definitions.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
@@ -135,8 +137,10 @@ export interface SearchResult {
    * as not all states were in memory. Left out where the search did not come to its end.
    */
   readonly secondOpinion?: { readonly states: number } | null;
-  /** Cells and histories that have so many values that remembered runs are seldom found again. */
+  /** Variables that have so many values that remembered runs are seldom found again. */
   readonly slowVariables?: readonly string[];
+  /** Functions that go through all of a split variable in many states; left out if none. */
+  readonly wholeReaders?: readonly WholeReader[];
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
   /** What ended a search with split variables, so that this one was made on whole values. */

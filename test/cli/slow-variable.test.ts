@@ -6,16 +6,16 @@ import { ROOT, Scratch } from "./binary.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-/** Both specs have the same 150 × 150 states. */
-function reportOf(model: string): string {
+/** Most specs here have the same 150 × 150 states. */
+function reportOf(model: string, distinct = "22,500"): string {
   const file = scratch.write(
     "spec.ts",
-    `import { defineSpec } from "dscheck";
-    import { List } from "immutable";
+    `import { defineSpec, value } from "dscheck";
+    import { List, Range, Set } from "immutable";
     export default defineSpec({ name: "pair", parameters: {}, model(m) { const next = (n) => (n + 1) % 150; ${model} } });`,
   );
   const { stdout } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), file], { encoding: "utf8" });
-  expect(stdout).toContain("22,500 distinct");
+  expect(stdout).toContain(`${distinct} distinct`);
   return stdout;
 }
 
@@ -31,4 +31,26 @@ test("it names none where the same state has several variables", () => {
     reportOf(`const cells = [m.cell("a", 0), m.cell("b", 0)];
     m.action("Up", { i: [0, 1] }, (s, { i }) => s.update(cells[i], next));`),
   ).not.toContain("Faster");
+});
+
+test("it names such a variable of a node, too", () => {
+  expect(
+    reportOf(`const nodes = m.scalarset("node", 1);
+    const own = m.perNode("own", nodes, List([0, 0]));
+    m.action("Up", { i: nodes, k: [0, 1] }, (s, { i, k }) => s.update(own, i, (both) => both.update(k, next)));`),
+  ).toMatch(/^Faster +own has a new value/m);
+});
+
+test("it names the functions that go through all of a split Set, until they ask for one member", () => {
+  const subsets = (isSent: string): string => `const sent = m.cell("sent", Set());
+    const isSent = (s, n) => ${isSent};
+    m.action("Send", { n: Range(0, 13) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));
+    m.action("Look", (s) => isSent(s, 0) && s);
+    m.invariant("Bounded", (s) => !isSent(s, 13));`;
+  expect(reportOf(subsets("s.get(sent).some((one) => one.n === n)"), "8,192")).toMatch(
+    /^Faster +Look and Bounded go through all of sent,.*has\(\)/ms,
+  );
+  const repaired = reportOf(subsets("s.get(sent).has(value({ n }))"), "8,192");
+  expect(repaired).toMatch(/^Split +sent/m);
+  expect(repaired).not.toContain("Faster");
 });

@@ -3,6 +3,7 @@
  * run ends with: warnings, the verdict in words, how much was explored, and, unless all is well, the command
  * that shows the same again. "Holds" is all it ever claims, within the bounds it names.
  */
+
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { goesOn, isTemporal } from "../endless.ts";
@@ -11,6 +12,7 @@ import { logLine } from "../printable.ts";
 import { type Expected, isComplete, lostGround, onIt, type RunInfo, sawAll } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { warningsOf, warningText } from "../warnings.ts";
+import { fasterModel } from "./faster.ts";
 import { faultsInWords } from "./faults-text.ts";
 import { type TextOptions, thrower, violationLines } from "./trace-text.ts";
 
@@ -170,11 +172,8 @@ function lastLines(
   ]);
   if (result.splitVariables !== undefined)
     say("Split", [`${listed(result.splitVariables)}: read and stored by key`]);
-  if (result.whyWhole !== undefined && result.failure === null)
-    say("Faster", [
-      `Sets and Maps were searched as whole values, which is slow, because of this: ${result.whyWhole.message}`,
-    ]);
-  else if (result.slowVariables !== undefined) say("Faster", [fasterModel(result.slowVariables, options)]);
+  const faster = fasterModel(result, options.recipes);
+  if (faster.length > 0) say("Faster", faster);
   if (!good || expected?.met === false)
     lines.push(
       "",
@@ -192,10 +191,6 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
     return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
   const ignore = "Drop messages that can do nothing any more, with m.ignore, and see";
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
-}
-
-function fasterModel(slow: readonly string[], { recipes = "RECIPES.md" }: TextOptions): string {
-  return `${listed(slow)} ${slow.length === 1 ? "has" : "have"} a new value in at least one state of ten, and the spec runs again for each. Keep servers in m.perNode, messages in m.network, and unrelated values in cells of their own; see "Specs that are fast" in ${recipes}.`;
 }
 
 /** One sentence. A run that was cut off by a limit has no verdict and says so. */

@@ -1,0 +1,24 @@
+/** Says what made a search slow, and what to change in the spec. */
+import type { SearchResult } from "../../search/result.ts";
+import { listed } from "../layout.ts";
+
+/** Returns a paragraph for each cause. `recipes`: the path of that page of the manual. */
+export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): string[] {
+  const { whyWhole, failure, slowVariables = [], wholeReaders = [] } = result;
+  if (whyWhole !== undefined && failure === null)
+    return [
+      `Sets and Maps were searched as whole values, which is slow, because the search by key ended with this: ${whyWhole.message}`,
+    ];
+  const causes: string[] = [];
+  if (slowVariables.length > 0)
+    causes.push(
+      `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} a new value in at least one state of ten, and the spec runs again for each. Keep servers in m.perNode, messages in m.network, and unrelated values in variables of their own; see "Specs that are fast" in ${recipes}.`,
+    );
+  for (const variable of new Set(wholeReaders.map((reader) => reader.variable))) {
+    const names = wholeReaders.filter((reader) => reader.variable === variable).map(({ name }) => name);
+    causes.push(
+      `${listed(names)} ${names.length === 1 ? "goes" : "go"} through all of ${variable}, and ${names.length === 1 ? "runs" : "run"} again for each new value of it. Ask for one member with has() or get(), let an action range over the members, or keep what is looked for in a variable of its own.`,
+    );
+  }
+  return causes;
+}
