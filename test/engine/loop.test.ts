@@ -1,6 +1,7 @@
 /** The loop caches under the packed words of states, whose meaning changes with the layout, and leaves out idle steps. */
 import { describe, expect, test } from "vitest";
 import { CONTROL } from "../../src/engine/store/memory.ts";
+import type { Cell, Model, State } from "../../src/index.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 
 test("counts follow from arithmetic though the layout changes several times, under symmetry", () => {
@@ -43,14 +44,16 @@ test("a word that comes again under another layout is signed anew", () => {
 });
 
 describe("steps that change nothing", () => {
-  const IDLE_STEPS = {
+  type Counter = Cell<number>;
+  type Idle = (s: State, cells: { phase: Counter; other: Counter }) => State;
+  const IDLE_STEPS: Record<string, Idle> = {
     "returns the state": (s) => s,
     "assigns what it has read": (s, { phase }) => s.set(phase, s.get(phase)),
     "assigns without reading": (s, { other }) => s.set(other, 0),
   };
 
   /** Counts to 2, and has an idle step in each state; `more` declares other actions. */
-  const modelWith = (idle, more = () => {}) =>
+  const modelWith = (idle: Idle, more: (m: Model, phase: Counter) => void = () => {}) =>
     modelOf((m) => {
       const phase = m.cell("phase", 0);
       const other = m.cell("other", 0);

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model.ts";
-import type { State } from "../../src/spec/state.ts";
+import type { State, StateView } from "../../src/spec/state.ts";
 import { value } from "../../src/spec/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { exploreSplit, found, randomCollections } from "../support/split.ts";
@@ -23,7 +23,8 @@ describe("a search with split variables", () => {
   );
 
   describe("whose action throws for one member and has steps for others", () => {
-    const throwing = (declare: (m: Model, isTaken: (s: State) => boolean) => void) =>
+    type Declare = (m: Model, isTaken: (s: StateView) => boolean) => void;
+    const throwing = (declare: Declare) =>
       modelOf((m) => {
         const sent = m.cell("sent", Set<{ k: number }>());
         const taken = m.cell("taken", false);
@@ -36,7 +37,7 @@ describe("a search with split variables", () => {
         declare(m, (s) => s.get(taken));
       });
 
-    test.each([
+    test.each<[string, Declare]>([
       ["an invariant", (m, isTaken) => m.invariant("P", (s) => !isTaken(s))],
       ["a step property", (m, isTaken) => m.stepProperty("P", (a, b) => isTaken(a) === isTaken(b))],
       ["a goal", (m, isTaken) => m.reachable("P", isTaken)],
