@@ -18,6 +18,9 @@ import type { CheckAsk } from "./prepare.ts";
  */
 const VALUES_MIN = 80;
 
+/** Failures of a split search after which the search on whole values decides. A split model may be too large ("spec"). */
+const LEFT_TO_WHOLE: readonly string[] = ["rule", "spec", "internal"];
+
 export async function splitSearch(
   spec: UnloadedSpec,
   options: SearchOptions,
@@ -52,7 +55,7 @@ async function searchBy(
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   writeFileSync(file, text);
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
-  if (found.failure?.kind !== "rule" && found.failure?.kind !== "internal") return found;
+  if (found.failure === null || !LEFT_TO_WHOLE.includes(found.failure.kind)) return found;
   return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
 }
 

@@ -698,6 +698,12 @@ export class Transitions {
     // Read when the search is over.
     if (all.length === 0 && action.receive === null)
       Atomics.store(this.#memory.control, CONTROL.returnedSame, 1);
+    // A change of each member of a split collection is one change of the whole value, and that search decides.
+    if (operations.length > OPERATIONS_MAX && this.values.isSplit)
+      throw new RuleError(
+        `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
+        action.name,
+      );
     if (operations.length > OPERATIONS_MAX)
       throw new EvaluationError(
         "action",

@@ -1,8 +1,10 @@
 /**
  * `immutable` as a spec file sees it: the library itself, with a `Record` that registers every type when
- * it is made. The loader gives a spec this `Record` in place of the library's.
+ * it is made, and with the functions `update` and `updateIn` of equal-defaults.ts. The loader gives a spec these in place of
+ * the library's.
  */
-import { Record as OriginalRecord } from "immutable";
+import { Record as OriginalRecord, update as originalUpdate, updateIn as originalUpdateIn } from "immutable";
+import { watchingDefault } from "./equal-defaults.ts";
 import { registerRecordType } from "./record-types.ts";
 
 type Factory = (fields?: Record<string, unknown>) => Parameters<typeof registerRecordType>[0];
@@ -18,3 +20,6 @@ const RegisteringRecord: typeof OriginalRecord = new Proxy(OriginalRecord, {
 });
 
 export { RegisteringRecord as Record };
+
+export const update: typeof originalUpdate = watchingDefault("update", originalUpdate, 2);
+export const updateIn: typeof originalUpdateIn = watchingDefault("updateIn", originalUpdateIn, 2);

@@ -11,7 +11,7 @@ function specWith(more: string): string {
   return scratch.write(
     "spec.ts",
     `import { defineSpec, value } from "dscheck";
-    import { Range, Set } from "immutable";
+    import { Map, Range, Record, Set, update, updateIn } from "immutable";
     export default defineSpec({ name: "subsets", parameters: {}, model(m) {
       const sent = m.cell("sent", Set());
       const message = (n) => value({ n });
@@ -70,4 +70,28 @@ test("a default value that update() gets back stays out of the Map", () => {
     "--no-audit",
   );
   expect(report).toMatch(/VIOLATED.*Kept.*equal to the default/);
+});
+
+test.each([
+  ["a record that holds it", 'Map().update(1, Box({ of: all }), (box) => box.set("of", same))'],
+  ["the function update()", "update(Map(), 1, all, () => same)"],
+  ["the function updateIn()", "updateIn(Map(), [1], all, () => same)"],
+])("so does one that comes back through %s", (_, updated) => {
+  const report = run(
+    specWith(`const Box = Record({ of: null }, "Box");
+    const keeps = (all, same = all.delete(12)) => ${updated}.has(1);
+    m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
+    "--no-audit",
+  );
+  expect(report).toMatch(/VIOLATED.*Kept.*equal to the default/);
+});
+
+test("a step that adds more members than an effect has room for is made on whole values", () => {
+  const report = run(
+    specWith(`const more = Range(11, 33000).map(message);
+    m.action("Flood", (s) => s.get(sent).size === 11 && s.update(sent, (all) => all.union(more)));
+    m.invariant("Few", (s) => s.get(sent).size < 33000);`),
+    "--no-audit",
+  );
+  expect(report).toMatch(/VIOLATED.*Few.*changes more than 32767 members/);
 });

@@ -4,7 +4,7 @@
  * `dscheck` and `immutable` are not bundled: the module refers to this package and to the one immutable
  * that the engine uses, so that a spec's values are the engine's values, whatever the spec's own directory
  * has installed. Their names are listed in the bundle, so that a misspelt import is found while bundling,
- * with its line. `Record` is the one that registers its types (src/spec/immutable.ts).
+ * with its line. `Record`, `update` and `updateIn` are those of src/spec/immutable.ts.
  *
  * The module is a file in a directory of its own under the system's temporary directory; it is removed
  * when the owner disposes of it, and at the latest when the process exits.
@@ -33,12 +33,12 @@ const LOADERS = { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" } as cons
 // The directory of this package, from src/check/load as from dist/check/load. Threads import the built package.
 const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
-const RECORD_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
+const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
 // The copy that the engine uses; see src/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 /** The places of dscheck and Immutable.js in a bundle. They depend on the machine, and have no effect on a result. */
-export const OWN_URLS: readonly string[] = [ENTRY_URL, RECORD_URL, IMMUTABLE_URL];
+export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL];
 
 /** Modules of Node.js with which a spec can read what is not in its bundle. `module` has createRequire(). */
 const READING = /^(node:)?(fs|child_process|dgram|http|http2|https|module|net|sqlite|tls)(\/|$)/;
@@ -385,11 +385,11 @@ function entryIs(path: string): Plugin {
 function ownPackages(): Plugin {
   const modules: Readonly<Record<string, string>> = {
     dscheck: reExport(ENTRY_URL, []),
-    immutable: `${reExport(IMMUTABLE_URL, ["Record"])}
+    immutable: `${reExport(IMMUTABLE_URL, ["Record", "update", "updateIn"])}
 import * as original from ${JSON.stringify(IMMUTABLE_URL)};
-import { Record } from ${JSON.stringify(RECORD_URL)};
-export { Record };
-export default /* @__PURE__ */ Object.freeze({ ...original, Record });`,
+import { Record, update, updateIn } from ${JSON.stringify(WRAPPED_URL)};
+export { Record, update, updateIn };
+export default /* @__PURE__ */ Object.freeze({ ...original, Record, update, updateIn });`,
   };
   return {
     name: "own-packages",

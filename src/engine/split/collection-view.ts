@@ -181,10 +181,6 @@ function contentOf(value: unknown): Content | undefined {
   return value instanceof Collection ? (value as Partial<View>)[CONTENT] : undefined;
 }
 
-export function isCollectionView(value: unknown): boolean {
-  return contentOf(value) !== undefined;
-}
-
 /** Returns the collection of which a value is a view without changes, or null. */
 export function unchanged(value: unknown): SplitCollection | null {
   const content = contentOf(value);

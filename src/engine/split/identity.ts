@@ -3,11 +3,10 @@
  * has x, and of a view it would not. check/load/comparisons.ts has a spec's module report its comparisons here.
  */
 import { Map as ImmutableMap, isImmutable, List, Record } from "immutable";
+import { refuseEqualDefaults, watchingDefault } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isId } from "../../spec/ids.ts";
 import { isValueObject } from "../../spec/value.ts";
-import { viewOf } from "../record-view.ts";
-import { isCollectionView } from "./collection-view.ts";
 
 /** The name of the global symbol under which a module finds the function that it reports to. */
 export const COMPARED = "dscheck.compared";
@@ -22,23 +21,10 @@ export function refuseIdentity(): void {
     if (!isId(a) && !isId(b) && isCompound(a) && isCompound(b))
       throw new RuleError("compares two collections or records with === in place of is()");
   });
+  refuseEqualDefaults();
   for (const { prototype } of [ImmutableMap, List, Record])
-    for (const name of ["update", "updateIn"]) watchDefault(prototype, name);
-}
-
-/** `update(key, otherwise, change)` leaves a missing key missing if `change` returns the very object `otherwise`. */
-function watchDefault(prototype: object, name: string): void {
-  const original = Reflect.get(prototype, name) as (...given: unknown[]) => unknown;
-  const isView = (value: unknown): boolean => isCollectionView(value) || viewOf(value) !== undefined;
-  function value(this: unknown, ...given: unknown[]): unknown {
-    const [key, otherwise, change] = given;
-    if (typeof change !== "function" || !isImmutable(otherwise)) return original.apply(this, given);
-    return original.call(this, key, otherwise, (old: unknown) => {
-      const made: unknown = change(old);
-      if (old === otherwise && made !== old && (isView(old) || isView(made)) && otherwise.equals(made))
-        throw new RuleError(`gives ${name}() a function that returns a value equal to the default`);
-      return made;
-    });
-  }
-  Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    for (const name of ["update", "updateIn"]) {
+      const value = watchingDefault(name, Reflect.get(prototype, name), 1);
+      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    }
 }

@@ -17,7 +17,7 @@ export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): strin
   for (const variable of new Set(wholeReaders.map((reader) => reader.variable))) {
     const names = wholeReaders.filter((reader) => reader.variable === variable).map(({ name }) => name);
     causes.push(
-      `${listed(names)} ${names.length === 1 ? "goes" : "go"} through all of ${variable}, and ${names.length === 1 ? "runs" : "run"} again for each new value of it. Ask for one member with has() or get(), let an action range over the members, or keep what is looked for in a variable of its own.`,
+      `${listed(names)} ${names.length === 1 ? "goes" : "go"} through all of ${variable}, and ${names.length === 1 ? "runs" : "run"} again for each new value of it. Ask for one member with has() or get(), give an action the range { x: ${variable} } and test x in the action, assert where a member is added, or keep what is looked for in a variable of its own.`,
     );
   }
   return causes;
