@@ -7,6 +7,7 @@ import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
 import { isTemporal } from "../spec/definitions.ts";
 import { appliedView } from "../spec/dialect.ts";
+import type { PartKind } from "../spec/part-kind.ts";
 import type { AuditedShare } from "./audit/audit-plan.ts";
 import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
@@ -54,6 +55,7 @@ export interface Outcomes {
   readonly whyNever: Readonly<Record<string, string>>;
   /** See SearchResult. */
   readonly slowVariables: readonly string[];
+  readonly crowdedVariables: readonly string[];
   readonly wholeReaders: readonly WholeReader[];
   readonly splitVariables: readonly string[];
   readonly ties: { seen: number; tried: number };
@@ -139,15 +141,9 @@ export class ResultData {
               (action) => transitions.refused.everMissedMessage(action),
             ),
       whyNever: model.dialect === null ? this.#whyNever() : {},
-      slowVariables: model.kinds
-        .filter(
-          ({ rules, ordinal }) =>
-            model.dialect === null &&
-            // A new value of a link or a bucket costs an operation, and no run.
-            rules === null &&
-            parts.countOf(ordinal) >= Math.max(SLOW_VALUES_MIN, distinct / STATES_PER_SLOW_VALUE),
-        )
-        .map(({ name }) => name),
+      // A new value of a link costs an operation, and no run.
+      slowVariables: this.#withManyValues(({ rules }) => rules === null),
+      crowdedVariables: this.#withManyValues(({ isBucket, owners }) => isBucket && owners.length === 0),
       wholeReaders: wholeReads.readers(Math.max(SLOW_RUNS_MIN, distinct / STATES_PER_SLOW_VALUE)),
       splitVariables: model.kinds
         .filter(({ firstLocation }) => values.isSplitAt(firstLocation))
@@ -157,6 +153,15 @@ export class ResultData {
       unshown:
         control[CONTROL.unshown] === 0 ? [] : [...new Set(model.ignores.map(({ network }) => network.name))],
     };
+  }
+
+  /** Returns the names of those variables that have so many values that they make the search slow. */
+  #withManyValues(isAsked: (kind: PartKind) => boolean): string[] {
+    const { model, parts } = this.#engine;
+    if (model.dialect !== null) return [];
+    const least = Math.max(SLOW_VALUES_MIN, this.total(STATS.distinct) / STATES_PER_SLOW_VALUE);
+    const slow = model.kinds.filter((kind) => isAsked(kind) && parts.countOf(kind.ordinal) >= least);
+    return [...new Set(slow.map(({ name }) => name))];
   }
 
   /** Returns why the search ended before it was complete; see STOP. An interrupt may also have ended a marking pass. */

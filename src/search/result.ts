@@ -139,6 +139,8 @@ export interface SearchResult {
   readonly secondOpinion?: { readonly states: number } | null;
   /** Variables that have so many values that remembered runs are seldom found again. */
   readonly slowVariables?: readonly string[];
+  /** Split variables with a bucket that has so many values, as their members do not name nodes. */
+  readonly crowdedVariables?: readonly string[];
   /** Functions that go through all of a split variable in many states; left out if none. */
   readonly wholeReaders?: readonly WholeReader[];
   /** The variables that were split; left out if none. */

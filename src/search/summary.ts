@@ -59,6 +59,7 @@ export function resultOf(
     specWarnings: outcomes?.specWarnings ?? [],
     ...(outcomes === null ? {} : { whyNever: outcomes.whyNever }),
     ...(outcomes?.slowVariables.length ? { slowVariables: outcomes.slowVariables } : {}),
+    ...(outcomes?.crowdedVariables.length ? { crowdedVariables: outcomes.crowdedVariables } : {}),
     ...(outcomes?.wholeReaders.length ? { wholeReaders: outcomes.wholeReaders } : {}),
     ...(outcomes?.splitVariables.length ? { splitVariables: outcomes.splitVariables } : {}),
     seconds,

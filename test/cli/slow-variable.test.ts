@@ -54,3 +54,13 @@ test("it names the functions that go through all of a split Set, until they ask 
   expect(repaired).toMatch(/^Split +sent/m);
   expect(repaired).not.toContain("Faster");
 });
+
+test("it names a split Set whose members name no nodes", () => {
+  expect(
+    reportOf(
+      `const sent = m.cell("sent", Set());
+    m.action("Send", { n: Range(0, 15) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));`,
+      "32,768",
+    ),
+  ).toMatch(/^Faster +Many members of sent are stored together.*from\s+and\s+to/ms);
+});

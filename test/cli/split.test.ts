@@ -63,6 +63,16 @@ test("a filter that counts its calls is given all members", () => {
   expect(report).toMatch(/VIOLATED.*Never.*Split sent:/);
 });
 
+test("a comment in a range leaves it a range over one member at a time", () => {
+  const report = run(
+    specWith(`m.action("Look", {}, { x: (s) =>
+      // The even ones.
+      s.get(sent).filter(
+        /* By n. */ (x) => x.n % 2 === 0) }, (s) => s);`),
+  );
+  expect(report).toMatch(/ of \d\d? remembered runs.*2,048 distinct/);
+});
+
 test("a default value that update() gets back stays out of the Map", () => {
   const report = run(
     specWith(`const keeps = (all) => Set().toMap().update(1, all, (same) => same.delete(12)).has(1);

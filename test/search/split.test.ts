@@ -1,5 +1,6 @@
 import { List, Map, Set, Stack } from "immutable";
 import { describe, expect, test } from "vitest";
+import { finenessOf, planFor } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model.ts";
@@ -51,6 +52,43 @@ describe("a search with split variables", () => {
       const { violations, splitVariables } = exploreSplit(model);
       expect(splitVariables).toEqual(["sent"]);
       expect(violations).toEqual(explore(model).violations);
+    });
+  });
+
+  describe("whose messages name nodes", () => {
+    /** Each node passes on the message that it gets. The last name occurs only after the plan is made. */
+    const relay = (
+      namesOf: (m: Model) => readonly unknown[],
+      write: (from: unknown, to: unknown) => object,
+    ) =>
+      modelOf((m) => {
+        const names = namesOf(m);
+        const all = names.flatMap((from) => names.map((to) => value(write(from, to))));
+        const messages = m.cell("messages", Set(all.slice(0, 2)));
+        m.action("Pass", { x: messages }, (s, { x }) => {
+          const next = all[all.findIndex((one) => one.equals(x)) + 1];
+          return next !== undefined && s.update(messages, (set) => set.delete(x).add(next));
+        });
+        m.action("Again", (s) => s.get(messages).size < 3 && s.update(messages, (set) => set.add(all[0]!)));
+        m.invariant("Some", (s) => !all.slice(-3).every((one) => s.get(messages).has(one)));
+      });
+
+    test.each<[string, Parameters<typeof relay>]>([
+      ["by numbers", [() => [1, 2, 3], (from, to) => ({ from, to })]],
+      ["by numbers and texts that look alike", [() => [1, "1", null], (src, dst) => ({ src, dst })]],
+      [
+        "by ids in a header",
+        [(m) => [...m.orderedIds("n", 3)], (from, to) => ({ head: value({ from, to }) })],
+      ],
+    ])("%s has buckets for them, and finds what whole values do", (_, given) => {
+      const model = relay(...given);
+      const options = { keepGoing: true, deadlock: false };
+      const whole = explore(model, options);
+      // All Sets of one to three of the nine messages, but for the first message alone.
+      expect(whole.distinct).toBe(8 + 36 + 84);
+      expect(found(exploreSplit(model, options))).toEqual(found(whole));
+      const plan = planFor([model.kinds[0]!.initial([])], model.idSets);
+      expect(finenessOf(plan)).toBeGreaterThan(1);
     });
   });
 

@@ -1,5 +1,5 @@
 /**
- * Chooses the bucket of a member by the ids in it, as a network chooses the link of a message. Under other names a member
+ * Chooses the bucket of a member by the ids or the names of nodes in it, as a network chooses the link of a message. Under other names a member
  * is in the bucket of the renamed ids, which symmetry reduction relies on. Any such choice is exact; this one keeps what a
  * node receives together.
  */
@@ -11,26 +11,63 @@ import { isValueObject } from "../../spec/value.ts";
 const RECEIVER = /^m?(?:to|dest|destination|dst|receiver|recipient|target)$/i;
 const SENDER = /^m?(?:from|source|src|sender)$/i;
 
+const OTHER_RANK = 2;
+
 function rankOf(field: string): number {
-  return RECEIVER.test(field) ? 0 : SENDER.test(field) ? 1 : 2;
+  return RECEIVER.test(field) ? 0 : SENDER.test(field) ? 1 : OTHER_RANK;
 }
 
-/** Returns the ids among the fields or items of a key: the receiver, the sender, then the others by their field. */
+/** A number or a text by which a spec names a node, in place of an id. No renaming changes it. */
+export type Name = string | number;
+
+export function isName(value: unknown): value is Name {
+  return typeof value === "string" || Number.isSafeInteger(value);
+}
+
+/** The buckets of a collection. */
+export interface Buckets {
+  /** Members are in the first kind for whose owners they have ids. The last kind has no owners. */
+  readonly kinds: readonly PartKind[];
+  /** The names of nodes, and a kind without owners for each pair of them: receiver by receiver. These come before `kinds`. */
+  readonly names: readonly Name[];
+  readonly named: readonly PartKind[];
+}
+
+/** Returns the fields of a record or value object: the receiver, the sender, then the others by name. */
+function fieldsOf(key: unknown): [string, unknown][] {
+  const fields = isRecord(key) ? key.toObject() : isValueObject(key) ? key : {};
+  return Object.entries(fields).sort(([a], [b]) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1));
+}
+
+/** Returns the ids among the items or fields of a key; if no field is one, those in the fields of its fields, such as a header. */
 export function idsIn(key: unknown): Id[] {
   if (isId(key)) return [key];
   if (isCollection(key) && isIndexed(key)) return key.toArray().filter(isId);
-  const fields = isRecord(key) ? key.toObject() : isValueObject(key) ? key : {};
-  return Object.entries(fields)
-    .filter((field): field is [string, Id] => isId(field[1]))
-    .sort(([a], [b]) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1))
-    .map(([, id]) => id);
+  const values = fieldsOf(key).map(([, value]) => value);
+  if (values.some(isId)) return values.filter(isId);
+  return values.flatMap((value) => fieldsOf(value).map(([, inner]) => inner)).filter(isId);
 }
 
-/** Returns the bucket of a key, of the first kind for whose owners it has ids. The last kind has no owners. */
+/** Returns the names of a message's receiver and sender, or null. If it has only one of them, that stands for both. */
+export function namesIn(key: unknown): readonly [Name, Name] | null {
+  const [first, second] = fieldsOf(key)
+    .filter(([field]) => rankOf(field) < OTHER_RANK)
+    .map(([, value]) => value)
+    .filter(isName);
+  return first === undefined ? null : [first, second ?? first];
+}
+
+/** Returns the bucket of a key. */
 export function bucketOf(
-  kinds: readonly PartKind[],
+  { kinds, names, named }: Buckets,
   key: unknown,
 ): { readonly kind: PartKind; readonly location: number } {
+  const [to = -1, from = -1] =
+    names.length === 0 ? [] : (namesIn(key) ?? []).map((name) => names.indexOf(name));
+  if (to >= 0 && from >= 0) {
+    const kind = named[to * names.length + from]!;
+    return { kind, location: kind.firstLocation };
+  }
   const ids = idsIn(key);
   for (const kind of kinds) {
     const left = [...ids];

@@ -2,26 +2,28 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { PartKind } from "../../spec/part-kind.ts";
 import { value as valueObject } from "../../spec/value.ts";
-import { bucketOf } from "./buckets.ts";
+import { type Buckets, bucketOf } from "./buckets.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
 import { type Entry, isPlainMap, isPlainSet, Misfit, type PartReader, type Write } from "./split.ts";
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
-  /** See `bucketOf`. */
+  /** The kinds of all buckets. */
   readonly kinds: readonly PartKind[];
+  readonly #buckets: Buckets;
   readonly #locations: readonly number[];
   /** Many runs in one state go through the whole collection. */
   #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
-  constructor(isMap: boolean, kinds: readonly PartKind[]) {
+  constructor(isMap: boolean, buckets: Buckets) {
     this.isMap = isMap;
-    this.kinds = kinds;
-    this.#locations = kinds.flatMap(({ locations }) => locations);
+    this.#buckets = buckets;
+    this.kinds = [...buckets.named, ...buckets.kinds];
+    this.#locations = this.kinds.flatMap(({ locations }) => locations);
   }
 
   entry(reader: PartReader, key: unknown): Entry | null {
-    return reader.entry(bucketOf(this.kinds, key).location, key);
+    return reader.entry(bucketOf(this.#buckets, key).location, key);
   }
 
   size(reader: PartReader): number {
@@ -50,7 +52,7 @@ export class ByMember implements SplitCollection {
     if (changes === null) return this.#writeAll(collection, writes);
     for (const { key, entry } of changes)
       writes.push({
-        ...bucketOf(this.kinds, key),
+        ...bucketOf(this.#buckets, key),
         code: entry === null ? "drop" : "put",
         operand: valueObject(entry ?? { key, value: null }),
       });
@@ -62,7 +64,7 @@ export class ByMember implements SplitCollection {
     const buckets = new Map(this.#locations.map((location) => [location, [] as [Entry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
       buckets
-        .get(bucketOf(this.kinds, key).location)!
+        .get(bucketOf(this.#buckets, key).location)!
         .push([valueObject({ key, value: this.isMap ? value : null }), 1]);
     for (const kind of this.kinds)
       for (const location of kind.locations)

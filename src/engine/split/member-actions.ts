@@ -57,7 +57,10 @@ export function forEachMember(
 
 /** `(s, { i }) => s.get(world).messages.filter(f).keySeq()`, without blanks. */
 const BARE_CHAIN =
-  /^(?:[\w$]+|\([\w$,:{}]*\))=>[\w$.]+\([\w$.,"]*\)(?:\.[\w$]+)*(?:\.filter(?:Not)?\([\w$]+\)|\.keySeq\(\))+$/;
+  /^(?:[\w$]+|\([\w$,:{}]*\))=>\(?[\w$.]+\([\w$.,"]*\)(?:\.[\w$]+)*(?:\.filter(?:Not)?\([\w$]+\)|\.keySeq\(\))+\)?$/;
+
+/** esbuild prints each comment that it keeps on lines of its own, and may put the expression behind it in parentheses. */
+const COMMENT = /^ *(?:\/\/.*|\/\*(?:(?!\*\/)[\s\S])*\*\/)/gm;
 
 /**
  * Whether a range is a chain of filters and nothing else. It then has no variable of its own in which a filter could keep
@@ -65,7 +68,10 @@ const BARE_CHAIN =
  */
 function isBareChain(range: unknown, tests: readonly unknown[]): boolean {
   const arrows = tests.map(String).filter((test) => !test.startsWith("function"));
-  const text = arrows.reduce((left, test) => left.replace(test, "f"), String(range)).replaceAll(/\s/g, "");
+  const text = arrows
+    .reduce((left, test) => left.replace(test, "f"), String(range))
+    .replaceAll(COMMENT, "")
+    .replaceAll(/\s/g, "");
   return BARE_CHAIN.test(text) && text.match(/\.filter(?:Not)?\(/g)?.length === tests.length;
 }
 

@@ -7,7 +7,7 @@ import { type IdSet, isId } from "../../spec/ids.ts";
 import { recordTypeOf } from "../../spec/record-types.ts";
 import { isValueObject } from "../../spec/value.ts";
 import { fieldOf, SHAPE } from "../observe.ts";
-import { idsIn } from "./buckets.ts";
+import { idsIn, isName, type Name, namesIn } from "./buckets.ts";
 import { isPlainMap, isPlainSet } from "./split.ts";
 
 /** How a value is split. It is JSON, as threads and checkpoints share it. Id sets are named by their ordinals. */
@@ -15,7 +15,13 @@ export type Plan =
   | { readonly by: "nothing" }
   | { readonly by: "id"; readonly set: number }
   | { readonly by: "key"; readonly keys: readonly (string | number)[] }
-  | { readonly by: "member"; readonly isMap: boolean; readonly buckets: readonly (readonly number[])[] }
+  | {
+      readonly by: "member";
+      readonly isMap: boolean;
+      readonly buckets: readonly (readonly number[])[];
+      /** Where messages name nodes by numbers or texts: each pair of these has a bucket, too. */
+      readonly names?: readonly Name[];
+    }
   | {
       readonly by: "field";
       /** The name of the record type; null for value objects. */
@@ -30,6 +36,9 @@ export const UNSPLIT: Plan = { by: "nothing" };
 
 /** A collection has at most so many parts of one kind. */
 const PARTS_MAX = 100;
+
+/** Each pair of names has a kind of part for itself, and a kind costs more than a part. */
+const NAMES_MAX = 7;
 
 /** A Set of so few possible ids, numbers or texts has few values, and stays whole. One of more has one bucket. */
 const SIMPLE_MEMBERS_MAX = 8;
@@ -57,18 +66,19 @@ function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: read
   if (set !== undefined && set.size <= PARTS_MAX) return { by: "id", set: set.ordinal };
   const areFixed = keys.length <= PARTS_MAX && maps.every(({ size }) => size === keys.length);
   if (areFixed && keys.every(isName)) return { by: "key", keys: keys.sort() };
-  return { by: "member", isMap: true, buckets: bucketsFor(keys, sets) };
-}
-
-function isName(key: unknown): key is string | number {
-  return typeof key === "string" || Number.isSafeInteger(key);
+  return { by: "member", isMap: true, buckets: bucketsFor(keys, sets), ...namesFor(keys) };
 }
 
 function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet[]): Plan {
   const members = [...new Set(all.flatMap((set) => [...set]))];
   const areSimple = !members.some((member) => isRecord(member) || isValueObject(member) || isList(member));
   if (areSimple && members.length <= SIMPLE_MEMBERS_MAX) return UNSPLIT;
-  return { by: "member", isMap: false, buckets: areSimple ? [[]] : bucketsFor(members, sets) };
+  return {
+    by: "member",
+    isMap: false,
+    buckets: areSimple ? [[]] : bucketsFor(members, sets),
+    ...namesFor(members),
+  };
 }
 
 /** Returns the owners of buckets: the sets of the first two ids of each key, and no owners for all other keys. */
@@ -85,9 +95,17 @@ function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][
   return [...found.values()].sort((a, b) => b.length - a.length || (a.join() < b.join() ? -1 : 1));
 }
 
+/** Returns the names of the nodes that the keys are addressed with, unless there are none or too many. */
+function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
+  const names = [...new Set(keys.flatMap((key) => namesIn(key) ?? []))];
+  // By their JSON, as 1 and "1" are two names.
+  names.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+  return names.length === 0 || names.length > NAMES_MAX ? {} : { names };
+}
+
 /** Returns a number that is greater for a plan that splits more. */
 export function finenessOf(plan: Plan): number {
   if (plan.by === "field") return plan.fields.reduce((sum, [, field]) => sum + finenessOf(field), 0);
-  if (plan.by === "member") return plan.buckets.length;
+  if (plan.by === "member") return plan.buckets.length + (plan.names?.length ?? 0) ** 2;
   return plan.by === "nothing" ? 0 : 1;
 }

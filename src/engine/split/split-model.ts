@@ -88,7 +88,9 @@ class AddedParts {
       }
       case "member": {
         const kinds = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
-        return new ByMember(plan.isMap, kinds);
+        const { names = [] } = plan;
+        const named = names.flatMap(() => names.map(() => this.#add(of, name, [], true)));
+        return new ByMember(plan.isMap, { kinds, names, named });
       }
       case "field": {
         const fields = new Map(

@@ -4,7 +4,7 @@ import { listed } from "../layout.ts";
 
 /** Returns a paragraph for each cause. `recipes`: the path of that page of the manual. */
 export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): string[] {
-  const { whyWhole, failure, slowVariables = [], wholeReaders = [] } = result;
+  const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole !== undefined && failure === null)
     return [
       `Sets and Maps were searched as whole values, which is slow, because the search by key ended with this: ${whyWhole.message}`,
@@ -13,6 +13,10 @@ export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): strin
   if (slowVariables.length > 0)
     causes.push(
       `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} a new value in at least one state of ten, and the spec runs again for each. Keep servers in m.perNode, messages in m.network, and unrelated values in variables of their own; see "Specs that are fast" in ${recipes}.`,
+    );
+  if (crowdedVariables.length > 0)
+    causes.push(
+      `Many members of ${listed(crowdedVariables)} are stored together, and that is new in at least one state of ten. Give them fields from and to that hold ids, or keep each kind of member in a cell of its own.`,
     );
   for (const variable of new Set(wholeReaders.map((reader) => reader.variable))) {
     const names = wholeReaders.filter((reader) => reader.variable === variable).map(({ name }) => name);
