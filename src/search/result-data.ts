@@ -2,6 +2,7 @@
 import type { Check } from "../engine/checks.ts";
 import type { Engine } from "../engine/engine.ts";
 import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/spec-warnings.ts";
+import { storedValuesOf } from "../engine/split/stored-values.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
@@ -19,6 +20,9 @@ const STATES_PER_SLOW_VALUE = 10;
 
 /** The same for the runs of a function that go through all of a split collection, which cost more than a value. */
 const SLOW_RUNS_MIN = 5000;
+
+/** The values of a split variable are collected from all states, which takes too long for more than these. */
+const JOINED_STATES_MAX = 100_000;
 
 /** The data that the serial section sends to the thread that started the search. */
 export interface Outcomes {
@@ -135,8 +139,7 @@ export class ResultData {
           ? []
           : specWarningsIn(
               values.declared,
-              (kind) =>
-                values.isSplitAt(kind.firstLocation) ? null : parts.valuesOf(kind.ordinal, VALUES_MAX),
+              (kind) => this.#valuesOf(kind, told.isOnDisk),
               (kind) => transitions.groups.isRead(kind),
               (action) => transitions.refused.everMissedMessage(action),
             ),
@@ -153,6 +156,15 @@ export class ResultData {
       unshown:
         control[CONTROL.unshown] === 0 ? [] : [...new Set(model.ignores.map(({ network }) => network.name))],
     };
+  }
+
+  /** Returns the values that a declared variable has had, or null if they are too many to look at. */
+  #valuesOf(kind: PartKind, isOnDisk: boolean): unknown[] | null {
+    const { model, parts, values, space } = this.#engine;
+    if (!values.isSplitAt(kind.firstLocation)) return parts.valuesOf(kind.ordinal, VALUES_MAX);
+    if (isOnDisk || this.total(STATS.distinct) > JOINED_STATES_MAX) return null;
+    const own = model.kinds.filter(({ partOf }) => partOf === kind);
+    return storedValuesOf({ table: space.table, values }, kind, own, VALUES_MAX);
   }
 
   /** Returns the names of those variables that have so many values that they make the search slow. */

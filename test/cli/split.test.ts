@@ -31,7 +31,8 @@ function run(...words: string[]): string {
 test("a comparison by identity has the search repeated on whole values, which find the violation", () => {
   const report = run(
     specWith(
-      `m.invariant("Lacks", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) !== s.get(sent));`,
+      `m.invariant("Lacks", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) !== s.get(sent));
+      m.final("Any", () => true);`,
     ),
   );
   expect(report).toMatch(/VIOLATED.*Lacks/);

@@ -92,6 +92,18 @@ describe("a search with split variables", () => {
     });
   });
 
+  test("warns of a misspelt field as the search on whole values does", () => {
+    const model = modelOf((m) => {
+      const sent = m.cell("sent", Set<object>());
+      m.action("Send", { term: [1, 2] }, (s, { term }) => s.update(sent, (all) => all.add(value({ term }))));
+      m.action("Late", (s) => s.get(sent).size === 2 && s.update(sent, (all) => all.add(value({ trem: 3 }))));
+    });
+    const { splitVariables, specWarnings } = exploreSplit(model);
+    expect(splitVariables).toEqual(["sent"]);
+    expect(specWarnings).toMatchObject([{ message: "sent[]: some have a field term, others trem" }]);
+    expect(specWarnings).toEqual(explore(model).specWarnings);
+  });
+
   test("runs an action once for each member, not for each value of the Set", () => {
     let runs = 0;
     const model = modelOf((m) => {
