@@ -28,6 +28,7 @@ export const FORMATS = {
  * 2: see "Corrected verdicts" of 0.2.0 in CHANGELOG.md.
  * 3: a checkpoint of engine 2 may name another layout than its states have, or hold states that a move to disk had overwritten.
  * 4: engine 3 chose other representatives, and its audit could miss a delivery that is not symmetric.
- * 5: engine 4 could store two representatives of a state if a spec with `m.ignore` began with messages.
+ * 5: engine 4 could store two representatives of a state if a spec with `m.ignore` began with messages, put members of split
+ *    variables in other buckets, and could add a key in `update()` where Immutable.js does not.
  */
 export const ENGINE = 5;

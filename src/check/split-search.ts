@@ -65,7 +65,8 @@ async function forSplitting(text: string): Promise<string | null> {
   const { reportingComparisons } = await import("./load/comparisons.ts");
   const { hasMemory } = await import("./load/remembered-calls.ts");
   const reporting = reportingComparisons(text);
-  return reporting !== null && hasMemory(text, ownParts(text))
+  // The syntax does not tell a change of a mutable collection from that of an immutable one.
+  return reporting !== null && (text.includes(".asMutable(") || hasMemory(text, ownParts(text)))
     ? `${reporting}\n// ${REMEMBERS_CALLS}`
     : reporting;
 }

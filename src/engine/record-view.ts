@@ -7,13 +7,14 @@
  * withMutations, ...) is done to the record itself, and is a read of all of it. What follows from the record's type
  * alone is no read.
  */
-import { Record as ImmutableRecord, Seq } from "immutable";
+import { Record as ImmutableRecord, isCollection, isRecord, Seq } from "immutable";
 import { callSite } from "../spec/call-site.ts";
 import { didYouMean, isProbe } from "../spec/did-you-mean.ts";
+import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
 import { RuleError } from "../spec/errors.ts";
 import { INSPECT } from "../spec/printing.ts";
 import { isFieldOfAny, type RecordType } from "../spec/record-types.ts";
-import { isPlainObject } from "../spec/value.ts";
+import { isPlainObject, isValueObject } from "../spec/value.ts";
 import { saysUndefined } from "./unused-states.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
@@ -230,6 +231,18 @@ export class RecordView implements ProxyHandler<object> {
     return record.merge(this.changed as unknown as Iterable<[string, unknown]>);
   }
 }
+
+/** Whether a value is a view of a record, or holds one. */
+function holdsView(value: unknown): boolean {
+  if (viewOf(value) !== undefined) return true;
+  if (isValueObject(value)) return Object.values(value).some(holdsView);
+  if (isRecord(value)) return value.toSeq().some(holdsView);
+  return (
+    isCollection(value) && value.some((item, key) => holdsView(item) || (key !== item && holdsView(key)))
+  );
+}
+
+refuseEqualDefaults(holdsView);
 
 function entriesOf(fields: object): [string, unknown][] {
   return isPlainObject(fields)

@@ -1,17 +1,23 @@
 /**
  * `update(key, otherwise, change)` of Immutable.js leaves a missing key missing if `change` returns the very object
- * `otherwise`, and adds it if `change` returns an equal one. A search that gives a spec other objects than the library would
- * make can have the second case refused.
+ * `otherwise`, and adds it if `change` returns an equal one. The engine gives a spec views, which make a new object where the
+ * library would return the old one. So it has the second case refused wherever a view may have caused it.
  */
-import { is, isImmutable } from "immutable";
+import { Map as ImmutableMap, is, isImmutable, List, Record } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./value.ts";
 
-let isRefused = false;
+/** Each tells whether a result of `change` may be the default itself where no views are used. */
+const doubts: ((made: unknown) => boolean)[] = [];
 
-/** Refuses it in this thread from now on, in the functions that `watchingDefault` has made. */
-export function refuseEqualDefaults(): void {
-  isRefused = true;
+/** Refuses, in this thread and from now on, results that equal the default and that `isInDoubt` holds for. */
+export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
+  if (doubts.push(isInDoubt) > 1) return;
+  for (const { prototype } of [ImmutableMap, List, Record])
+    for (const name of ["update", "updateIn"]) {
+      const value = watchingDefault(name, Reflect.get(prototype, name), 1);
+      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    }
 }
 
 /** Wraps `update` or `updateIn`, as a method or as a function. `at`: the position of the default among the arguments. */
@@ -23,11 +29,13 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
   return function (this: unknown, ...given: unknown[]): unknown {
     const otherwise = given[at];
     const change = given[at + 1];
-    if (isRefused && typeof change === "function" && (isImmutable(otherwise) || isValueObject(otherwise)))
+    if (typeof change === "function" && (isImmutable(otherwise) || isValueObject(otherwise)))
       given[at + 1] = (old: unknown): unknown => {
         const made: unknown = change(old);
-        if (old === otherwise && made !== old && is(otherwise, made))
-          throw new RuleError(`gives ${name}() a function that returns a value equal to the default`);
+        if (old === otherwise && made !== old && doubts.some((doubt) => doubt(made)) && is(otherwise, made))
+          throw new RuleError(
+            `gives ${name}() a function that returns a value equal to the default, which adds the key or not by the identity of objects; use set(key, change(get(key, otherwise)))`,
+          );
         return made;
       };
     return Reflect.apply(original, this, given);

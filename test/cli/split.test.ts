@@ -64,6 +64,18 @@ test("a filter that counts its calls is given all members", () => {
   expect(report).toMatch(/VIOLATED.*Never.*Split sent:/);
 });
 
+test("so is one that keeps members in a mutable Set", () => {
+  const report = run(
+    specWith(`const seen = Set().asMutable();
+    const fresh = (s) => seen.clear() && s.get(sent);
+    const isSeen = m.cell("isSeen", false);
+    m.action("Look", {}, { x: (s) => fresh(s).filter((x) => seen.add(x).size === 9) }, (s) => s.set(isSeen, true));
+    m.invariant("Unseen", (s) => !s.get(isSeen));`),
+    "--no-audit",
+  );
+  expect(report).toMatch(/VIOLATED.*Unseen/);
+});
+
 test("a comment in a range leaves it a range over one member at a time", () => {
   const report = run(
     specWith(`m.action("Look", {}, { x: (s) =>

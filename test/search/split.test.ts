@@ -104,6 +104,18 @@ describe("a search with split variables", () => {
     expect(specWarnings).toEqual(explore(model).specWarnings);
   });
 
+  test("leaves an action whole that would have too many instances for the buckets", () => {
+    const isByMember = (length: number): boolean => {
+      const model = modelOf((m) => {
+        m.orderedIds("nodes", 9);
+        const all = m.cell("all", Set<number>());
+        m.action("Take", { k: Array.from({ length }, (_, k) => k) }, { x: (s) => s.get(all) }, (s) => s);
+      });
+      return splitModel(model, BY_MEMBER).actions[0]!.members !== undefined;
+    };
+    expect([2000, 2001].map(isByMember)).toEqual([true, false]);
+  });
+
   test("runs an action once for each member, not for each value of the Set", () => {
     let runs = 0;
     const model = modelOf((m) => {

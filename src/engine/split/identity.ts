@@ -2,8 +2,8 @@
  * Refuses, in a split search, to compare two collections or records by identity. `set.add(x) === set` tells whether a Set
  * has x, and of a view it would not. check/load/comparisons.ts has a spec's module report its comparisons here.
  */
-import { Map as ImmutableMap, isImmutable, List, Record } from "immutable";
-import { refuseEqualDefaults, watchingDefault } from "../../spec/equal-defaults.ts";
+import { isImmutable } from "immutable";
+import { refuseEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isId } from "../../spec/ids.ts";
 import { isValueObject } from "../../spec/value.ts";
@@ -21,10 +21,5 @@ export function refuseIdentity(): void {
     if (!isId(a) && !isId(b) && isCompound(a) && isCompound(b))
       throw new RuleError("compares two collections or records with === in place of is()");
   });
-  refuseEqualDefaults();
-  for (const { prototype } of [ImmutableMap, List, Record])
-    for (const name of ["update", "updateIn"]) {
-      const value = watchingDefault(name, Reflect.get(prototype, name), 1);
-      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
-    }
+  refuseEqualDefaults(() => true);
 }

@@ -14,6 +14,9 @@ import { unchanged } from "./collection-view.ts";
 import { type Selection, selecting, selectionIn } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
+/** An action that would have more instances, one for each bucket and binding, goes through the whole collection. */
+const INSTANCES_MAX = 20_000;
+
 /**
  * Returns the action with `members` if its one computed range selects from a collection; else the action itself.
  * `remembersCalls`: a function that filters may know of the members that it was called with before.
@@ -36,6 +39,8 @@ export function forEachMember(
     return !remembersCalls && isBareChain(values, tests) ? selected.of : null;
   });
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
+  const buckets = of.kinds.reduce((count, { locationCount }) => count + locationCount, 0);
+  if (buckets * (1 + others.length) > INSTANCES_MAX) return action;
   return {
     ...action,
     members: {
