@@ -18,9 +18,6 @@ import type { CheckAsk } from "./prepare.ts";
  */
 const VALUES_MIN = 80;
 
-/** Failures of a split search after which the search on whole values decides. A split model may be too large ("spec"). */
-const LEFT_TO_WHOLE: readonly string[] = ["rule", "spec", "internal"];
-
 export async function splitSearch(
   spec: UnloadedSpec,
   options: SearchOptions,
@@ -55,7 +52,8 @@ async function searchBy(
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   writeFileSync(file, text);
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
-  if (found.failure === null || !LEFT_TO_WHOLE.includes(found.failure.kind)) return found;
+  // Any other failure may come of splitting: the model may be too large, or make steps that the spec does not have.
+  if (found.failure === null || found.failure.kind === "system") return found;
   return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
 }
 

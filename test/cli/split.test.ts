@@ -118,3 +118,16 @@ test("a step that adds more members than an effect has room for is made on whole
   );
   expect(report).toMatch(/VIOLATED.*Few.*changes more than 32767 members/);
 });
+
+test("a history does not fail the search in a step for one member, where the action throws for another", () => {
+  const report = run(
+    specWith(`const log = m.history("log", 0, () => { throw new Error("in the history"); });
+    m.action("Take", { x: sent }, (s, { x }) => {
+      if (s.get(sent).size < 6 || !s.get(sent).has(message(9))) return;
+      if (x.n === 9) throw new Error("in the action");
+      return s.record(log, x.n);
+    });`),
+    "--no-audit",
+  );
+  expect(report).toMatch(/Verdict FAILED.*Take.*in the action/);
+});
