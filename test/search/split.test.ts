@@ -1,4 +1,4 @@
-import { List, Map, Set, Stack } from "immutable";
+import { List, Map, Range, Set, Stack } from "immutable";
 import { describe, expect, test } from "vitest";
 import { finenessOf, planFor } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
@@ -114,6 +114,20 @@ describe("a search with split variables", () => {
       return splitModel(model, BY_MEMBER).actions[0]!.members !== undefined;
     };
     expect([2000, 2001].map(isByMember)).toEqual([true, false]);
+  });
+
+  test.each<[string, () => Iterable<number>]>([
+    ["an iterator, which Immutable.js uses up", () => Set([2, 3]).values()],
+    ["an endless range", () => Range(2, Number.POSITIVE_INFINITY)],
+    ["an array", () => [2, 3]],
+  ])("subtracts as the library does: %s", (_, given) => {
+    const model = modelOf((m) => {
+      m.orderedIds("nodes", 2);
+      const all = m.cell("all", Set([1, 2, 3]));
+      m.action("Drop", (s) => s.update(all, (set) => set.subtract(given())));
+    });
+    const { distinct } = explore(splitModel(model, BY_MEMBER), { audit: false, secondOpinion: false });
+    expect(distinct).toBe(Set([1, 2, 3]).subtract(given()).size === 3 ? 1 : 2);
   });
 
   test("runs an action once for each member, not for each value of the Set", () => {

@@ -6,8 +6,17 @@
  * knows its changes. All other methods are the library's own. They reach the content through the fields `_root` and `_map`,
  * and these build the whole collection, which is a read of all of it.
  */
-import { Collection, Map as ImmutableMap, Set as ImmutableSet, is, isKeyed, isSet } from "immutable";
+import {
+  Collection,
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  is,
+  isCollection,
+  isKeyed,
+  isSet,
+} from "immutable";
 import { INSPECT } from "../../spec/printing.ts";
+import { Unordered } from "../../spec/unordered.ts";
 import { SELECTING_METHODS, selection } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
@@ -90,6 +99,12 @@ type Method = (content: Content, given: readonly unknown[]) => unknown;
 const areObjects = (given: readonly unknown[]): boolean =>
   given.every((one) => typeof one === "object" && one !== null);
 
+/** The library's `subtract` goes through its argument once for each member: that uses up an iterator, and stops in an endless Seq. */
+const isListed = (given: unknown): boolean =>
+  Array.isArray(given) ||
+  given instanceof Unordered ||
+  (isCollection(given) && Number.isFinite((given as AnySet).size));
+
 const remove: Method = (content, [key]) => content.with([removed(key)]);
 
 const union: Method = (content, given) =>
@@ -104,7 +119,7 @@ const SET_METHODS: Readonly<Record<string, Method>> = {
   merge: union,
   concat: union,
   subtract: (content, given) =>
-    areObjects(given) ? content.with(given.flatMap(membersOf).map(removed)) : undefined,
+    given.every(isListed) ? content.with(given.flatMap(membersOf).map(removed)) : undefined,
 };
 
 const MAP_METHODS: Readonly<Record<string, Method>> = {
