@@ -111,7 +111,8 @@ test("ids may be as large as there are any", () => {
     },
     true,
   );
-  const { storedBytes, ties, ...expected } = explore(model, { deadlock: false });
+  // The ids that were skipped count as values, which makes a variable look slow.
+  const { storedBytes, ties, slowVariables, ...expected } = explore(model, { deadlock: false });
   expect(expected.violations.map(({ property }) => property)).toEqual(["Two"]);
   expect(far).toMatchObject(expected);
 });

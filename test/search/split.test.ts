@@ -104,6 +104,15 @@ describe("a search with split variables", () => {
     expect(specWarnings).toEqual(explore(model).specWarnings);
   });
 
+  test("gives buckets for names to as many collections as there is room for", () => {
+    const model = modelOf((m) => {
+      for (let n = 0; n < 30; n++) m.cell(`sent${n}`, Set());
+    });
+    const plan = { by: "member", isMap: false, buckets: [[]], names: [1, 2, 3, 4, 5, 6, 7] } as const;
+    const plans = Object.fromEntries(model.kinds.map(({ ordinal }) => [ordinal, plan]));
+    expect(splitModel(model, plans).kinds.length).toBe(30 + 30 + 49);
+  });
+
   test("leaves an action whole that would have too many instances for the buckets", () => {
     const isByMember = (length: number): boolean => {
       const model = modelOf((m) => {

@@ -14,6 +14,7 @@ import {
   isCollection,
   isKeyed,
   isSet,
+  Range,
 } from "immutable";
 import { INSPECT } from "../../spec/printing.ts";
 import { Unordered } from "../../spec/unordered.ts";
@@ -99,11 +100,11 @@ type Method = (content: Content, given: readonly unknown[]) => unknown;
 const areObjects = (given: readonly unknown[]): boolean =>
   given.every((one) => typeof one === "object" && one !== null);
 
-/** The library's `subtract` goes through its argument once for each member: that uses up an iterator, and stops in an endless Seq. */
+/** The library's `subtract` asks its argument for each member. That uses up an iterator, and a Range takes "1" for 1. */
 const isListed = (given: unknown): boolean =>
   Array.isArray(given) ||
   given instanceof Unordered ||
-  (isCollection(given) && Number.isFinite((given as AnySet).size));
+  (isCollection(given) && Number.isFinite((given as AnySet).size) && !(given instanceof Range));
 
 const remove: Method = (content, [key]) => content.with([removed(key)]);
 

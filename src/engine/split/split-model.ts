@@ -24,6 +24,9 @@ export interface Splitting {
   readonly splits: ReadonlyMap<number, Split>;
 }
 
+/** Each kind takes memory and time, so a collection gets no buckets for names where the model would have more kinds. */
+const KINDS_MAX = 128;
+
 const splittings = new WeakMap<Model, Splitting>();
 
 /** Returns how a model is split; of a declared one, that nothing is. */
@@ -88,7 +91,8 @@ class AddedParts {
       }
       case "member": {
         const kinds = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
-        const { names = [] } = plan;
+        const hasRoom = this.kinds.length + (plan.names?.length ?? 0) ** 2 <= KINDS_MAX;
+        const names = hasRoom ? (plan.names ?? []) : [];
         const named = names.flatMap(() => names.map(() => this.#add(of, name, [], true)));
         return new ByMember(plan.isMap, { kinds, names, named });
       }
