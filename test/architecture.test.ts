@@ -55,6 +55,7 @@ type Layer =
   | "spec"
   | "store"
   | "engine"
+  | "guard"
   | "walk"
   | "conform"
   | "tla"
@@ -71,7 +72,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(spec|tla|engine|walk|conform|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(spec|tla|engine|guard|walk|conform|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -87,6 +88,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   tla: ["src/tla/", "src/spec/", "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
+  guard: ["src/guard/", "src/spec/", "acorn", "eslint-scope"],
   walk: ["src/walk/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/walk/", "src/engine/", "src/spec/", "immutable"],
   search: [
@@ -136,6 +138,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   check: [
     FORMATS,
     "src/check/",
+    "src/guard/",
     "src/tla/",
     "src/search/",
     "src/walk/",
@@ -346,6 +349,7 @@ describe("layers", () => {
       "esbuild",
       "yaml",
       "acorn",
+      "eslint-scope",
       "@sveltejs/acorn-typescript",
     ].map((name) => [name, importersOf((target) => target === name || target.startsWith(`${name}/`))]);
     expect(Object.fromEntries(packages)).toEqual({
@@ -356,7 +360,8 @@ describe("layers", () => {
       "worker-threads-pool": ["src/search/search.ts"],
       esbuild: ["src/check/load/bundle.ts"],
       yaml: ["src/cli/replay/scenario-file.ts"],
-      acorn: ["src/check/load/syntax.ts", "src/check/load/typescript-syntax.ts"],
+      acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts"],
+      "eslint-scope": ["src/guard/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
     });
   });

@@ -15,6 +15,8 @@ import { extname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { BuildFailure, Location, Message, Metafile, Plugin } from "esbuild";
 import { REMEMBERS_CALLS, readModulesBy } from "../../engine/module-text.ts";
+import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
+import type { SourceFile } from "../../guard/lint/parsed-module.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { optionalNamesTold } from "../../spec/optional.ts";
@@ -22,7 +24,7 @@ import type { Place } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
-import { mistakeIn, ownParts, withResultsAsked } from "./module-mistakes.ts";
+import { mistakeIn, ownParts } from "./module-mistakes.ts";
 import { statOf } from "./stat.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 
@@ -158,7 +160,15 @@ export async function bundle(path: string, texts: Texts = new Map()): Promise<Bu
   };
   try {
     const file = join(directory, "spec.mjs");
-    const made = openBundle({ file, ...(await build(path, file, texts)) }, dispose);
+    // The parser loads while esbuild works.
+    const [metafile, { lint }] = await Promise.all([
+      build(path, file, texts),
+      import("../../guard/lint/lint.ts"),
+    ]);
+    const made = openBundle(
+      { file, inputs: filesOf(metafile), readers: readersOf(metafile), links: linksOf(metafile) },
+      dispose,
+    );
     const text = readFileSync(file, "utf8");
     // The compiler writes this character for what is not UTF-8. In comments, which are not in the bundle, it does no
     // harm.
@@ -172,7 +182,14 @@ export async function bundle(path: string, texts: Texts = new Map()): Promise<Bu
       );
     const sources = own.map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
     const marks = (await remembersCalls(text)) ? `\n// ${REMEMBERS_CALLS}` : "";
-    writeFileSync(file, `${withResultsAsked(text)}\n${optionalNamesTold(sources)}${marks}`);
+    const linted = lint(text, sourceFilesOf(metafile));
+    if ("mistake" in linted) {
+      const place = sourcePlace({ file, ...linted.position }, made)!;
+      throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
+    }
+    writeFileSync(file, `${linted.text}\n${optionalNamesTold(sources)}${marks}`);
+    const map: EditedMap = { ...readMap(file), x_shifts: linted.shifts };
+    writeFileSync(`${file}.map`, JSON.stringify(map));
     bundles.set(directory, made);
     return made;
   } catch (error) {
@@ -211,8 +228,8 @@ export function openBundle({ file, inputs, readers, links }: BundleFile, dispose
   return { file, inputs, readers, links, url: pathToFileURL(file).href, dispose, ...locator(file) };
 }
 
-/** Writes the module and its source map. Returns the source files that are in it. */
-async function build(path: string, outfile: string, texts: Texts): Promise<Omit<BundleFile, "file">> {
+/** Writes the module and its source map. */
+async function build(path: string, outfile: string, texts: Texts): Promise<Metafile> {
   const { build } = esbuild();
   try {
     const { metafile } = await build({
@@ -235,7 +252,7 @@ async function build(path: string, outfile: string, texts: Texts): Promise<Omit<
       },
       plugins: [entryIs(path), ownPackages(), ...(texts.size === 0 ? [] : [otherTexts(texts)])],
     });
-    return { inputs: filesOf(metafile), readers: readersOf(metafile), links: linksOf(metafile) };
+    return metafile;
   } catch (error) {
     throw describeFailure(path, error);
   }
@@ -295,6 +312,13 @@ function filesOf({ inputs }: Metafile): string[] {
     .filter((name) => !/^[\w-]{2,}:/.test(name))
     .map((name) => resolve(name))
     .sort();
+}
+
+function sourceFilesOf({ inputs }: Metafile): SourceFile[] {
+  return Object.keys(inputs).map((name) => {
+    const path = /^[\w-]{2,}:/.test(name) ? null : resolve(name);
+    return { name, path, isOwn: path !== null && !name.split("/").includes("node_modules") };
+  });
 }
 
 function readersOf({ inputs }: Metafile): string[] {
@@ -469,18 +493,31 @@ function describeFailure(path: string, error: unknown): UserError {
   );
 }
 
+/** The source map of the module as esbuild printed it, and how the lint rules have moved its columns since. */
+type EditedMap = SourceMapPayload & { readonly x_shifts?: Shifts };
+
+function readMap(file: string): EditedMap {
+  return JSON.parse(readFileSync(`${file}.map`, "utf8")) as EditedMap;
+}
+
 /**
  * Returns functions that find places in sources for places in the bundle. The source map is read when it is first
  * needed.
  */
 function locator(file: string): Pick<Bundle, "locate" | "locateError" | "rewrite"> {
   let map: SourceMap | null = null;
+  let shifts: Shifts = {};
   const names = [pathToFileURL(file).href, file].map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
   const places = new RegExp(`(?:${names.join("|")}):(\\d+):(\\d+)`, "g");
   const locate = (location: SourceLocation): SourceLocation => {
     if (location.file !== file) return location;
-    map ??= new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8")) as SourceMapPayload);
-    const entry = map.findEntry(location.line - 1, location.column - 1);
+    if (map === null) {
+      const payload = readMap(file);
+      map = new SourceMap(payload);
+      shifts = payload.x_shifts ?? {};
+    }
+    const { line, column } = beforeEdits(shifts, location);
+    const entry = map.findEntry(line - 1, column - 1);
     if (!("originalSource" in entry)) return location;
     // A relative URL, in which all but letters and digits may be percent-encoded.
     const source = new URL(entry.originalSource, pathToFileURL(file));

@@ -4,7 +4,7 @@
  * two columns.
  */
 import { COMPARED } from "../../engine/split/identity.ts";
-import { type Node, parseJavaScript, partsOf } from "./syntax.ts";
+import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
 
 const OBJECT_IS = "Object.is";
 

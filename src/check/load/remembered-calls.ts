@@ -7,8 +7,9 @@
  * value changes in place or a new one is made (`log.push(entry)` of an Immutable.js List). In that case the function
  * counts as one that remembers. That costs the time of an audit, and changes no verdict.
  */
+
+import { type Node, type NodeOf, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
 import type { IsOwn } from "./module-mistakes.ts";
-import { type Node, type NodeOf, parseJavaScript, partsOf } from "./syntax.ts";
 
 /** Methods that change a value in place, unless it is one of Immutable.js. */
 const CHANGES_ITEMS: ReadonlySet<string> = new Set([

@@ -1,7 +1,7 @@
 /** Parses TypeScript. The plugin takes long to load, and a check does not need it. */
 import { tsPlugin } from "@sveltejs/acorn-typescript";
 import { Parser } from "acorn";
-import type { Node } from "./syntax.ts";
+import type { Node } from "../../guard/lint/syntax.ts";
 
 const TypeScriptParser = Parser.extend(tsPlugin());
 

@@ -7,9 +7,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
 import { ownParts } from "../../check/load/module-mistakes.ts";
-import { type Node, parseJavaScript, partsOf } from "../../check/load/syntax.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
+import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 

@@ -8,7 +8,7 @@
  * out alike.
  */
 
-import { type Node, parseJavaScript, partsOf } from "../../check/load/syntax.ts";
+import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import type { Model } from "../../spec/model.ts";
 

@@ -1,13 +1,21 @@
 /** The syntax of a module, with the place of every expression. */
-import { type AnyNode, Parser } from "acorn";
+import { type AnyNode, type Comment, Parser } from "acorn";
+
+export type { Comment };
 
 /** Nodes for types have types of their own, which begin with TS. */
 export type Node = AnyNode;
 export type NodeOf<Type extends Node["type"]> = Extract<Node, { readonly type: Type }>;
 
-/** Parses JavaScript, as bundles have it. */
-export function parseJavaScript(source: string): Node {
-  return Parser.parse(source, { sourceType: "module", ecmaVersion: "latest" });
+/** Parses JavaScript, as bundles have it, and adds its comments to `comments`. */
+export function parseJavaScript(source: string, comments: Comment[] = []): NodeOf<"Program"> {
+  // The scope analysis reads ranges.
+  return Parser.parse(source, {
+    sourceType: "module",
+    ecmaVersion: "latest",
+    ranges: true,
+    onComment: comments,
+  });
 }
 
 /** Returns the parts of a node in the order of the text, without types. */

@@ -1,0 +1,145 @@
+/** The one syntax tree of a bundle, with the scopes, parents and source files of its nodes. */
+import { type AnalyzeOptions, analyze, type Reference, type Scope, type Variable } from "eslint-scope";
+import { Edits, type Span } from "./edits.ts";
+import { type Comment, type Node, type NodeOf, parseJavaScript, partsOf } from "./syntax.ts";
+
+export type { Reference, Scope, Variable };
+
+/** A source file of a bundle. */
+export interface SourceFile {
+  /** The name in the comment that esbuild writes above the code of the file. */
+  readonly name: string;
+  /** Absolute; null for a module that the loader made up, such as the one that stands for `dscheck`. */
+  readonly path: string | null;
+  /** Whether the file belongs to the spec and not to a package. */
+  readonly isOwn: boolean;
+}
+
+/** Rules stop the loading of a spec with this. */
+export interface Mistake {
+  readonly message: string;
+  /** The offset in the original text. */
+  readonly at: number;
+}
+
+/** Both libraries use ESTree, but each declares its own types for it. */
+type ScopeNode = Parameters<typeof analyze>[0];
+
+const SCOPES: AnalyzeOptions = {
+  ecmaVersion: 2026,
+  sourceType: "module",
+  fallback: "iteration",
+  // A module is strict, so eval() cannot declare a variable outside of itself.
+  ignoreEval: true,
+};
+
+export class ParsedModule {
+  /** The module as esbuild printed it. All offsets refer to this text. */
+  readonly text: string;
+  readonly program: NodeOf<"Program">;
+  /** Every node, each before its parts. */
+  readonly nodes: Node[] = [];
+  readonly comments: Comment[] = [];
+  readonly scopes: readonly Scope[];
+  readonly edits: Edits;
+  readonly mistakes: Mistake[] = [];
+  readonly #parents = new Map<Node, Node | null>();
+  readonly #references = new Map<object, Reference>();
+  readonly #declared = new Map<object, Variable>();
+  readonly #files: { readonly start: number; readonly file: SourceFile }[];
+
+  /** Throws acorn's SyntaxError for code that Node.js would refuse too. */
+  constructor(text: string, files: readonly SourceFile[]) {
+    this.text = text;
+    this.edits = new Edits(text);
+    this.program = parseJavaScript(text, this.comments);
+    this.#add(this.program, null);
+    this.scopes = analyze(this.program as ScopeNode, SCOPES).scopes;
+    for (const scope of this.scopes) {
+      for (const reference of scope.references) this.#references.set(reference.identifier, reference);
+      for (const variable of scope.variables)
+        for (const identifier of variable.identifiers)
+          if (!this.#declared.has(identifier)) this.#declared.set(identifier, variable);
+    }
+    const named = new Map(files.map((file) => [` ${file.name}`, file]));
+    this.#files = this.comments
+      // esbuild keeps some comments of the source, but only inside of statements.
+      .filter(({ value, start }) => named.has(value) && text[start - 1] === "\n")
+      .map(({ value, start }) => ({ start, file: named.get(value)! }));
+  }
+
+  #add(node: Node, parent: Node | null): void {
+    // Both names of `import { a }` are one node.
+    if (this.#parents.has(node)) return;
+    this.#parents.set(node, parent);
+    this.nodes.push(node);
+    if (node.type !== "Identifier") for (const part of partsOf(node)) this.#add(part, node);
+  }
+
+  /** Returns null for the program. */
+  parentOf(node: Node): Node | null {
+    return this.#parents.get(node) ?? null;
+  }
+
+  /** Returns the original text of a node. */
+  textOf({ start, end }: Span): string {
+    return this.text.slice(start, end);
+  }
+
+  /** Returns the file that a node comes from; null for the helpers that esbuild puts first. */
+  fileOf({ start }: Span): SourceFile | null {
+    return this.#files.findLast((file) => file.start <= start)?.file ?? null;
+  }
+
+  /** Whether a node is in the spec's own code, and not in a package or in a helper of esbuild. */
+  isOwn(node: Span): boolean {
+    return this.fileOf(node)?.isOwn ?? false;
+  }
+
+  /** Returns how an identifier uses a variable; null for other nodes, and for names of properties and labels. */
+  referenceOf(node: Node): Reference | null {
+    return this.#references.get(node) ?? null;
+  }
+
+  /** Returns the variable that an identifier uses or declares; null for globals and for other nodes. */
+  variableOf(node: Node): Variable | null {
+    return this.#references.get(node)?.resolved ?? this.#declared.get(node) ?? null;
+  }
+
+  /** Returns "Set" for the global `Set` and for `globalThis.Set`, and so on; null for everything else. */
+  globalNameOf(node: Node): string | null {
+    if (node.type === "Identifier") return this.#references.get(node)?.resolved === null ? node.name : null;
+    if (node.type !== "MemberExpression") return null;
+    const object = this.globalNameOf(node.object);
+    return object === "globalThis" || object === "global" ? propertyName(node) : null;
+  }
+
+  /** Returns what an identifier imports: a name, "default" or "*". Returns null if it is no import. */
+  importOf(node: Node): { readonly from: string; readonly name: string } | null {
+    const definition = this.variableOf(node)?.defs[0];
+    if (definition?.type !== "ImportBinding") return null;
+    const specifier = definition.node as Node;
+    const from = String(definition.parent.source.value);
+    if (specifier.type === "ImportSpecifier") return { from, name: keyName(specifier.imported, false)! };
+    return { from, name: specifier.type === "ImportDefaultSpecifier" ? "default" : "*" };
+  }
+
+  /** Refuses the spec. Of several mistakes, the first in the text is reported. */
+  refuse({ start }: Span, message: string): void {
+    this.mistakes.push({ at: start, message });
+  }
+}
+
+/** Returns "b" for `a.b` and `a["b"]`; null if the name is computed, or the node is no member expression. */
+export function propertyName(node: Node): string | null {
+  return node.type === "MemberExpression" ? keyName(node.property, node.computed) : null;
+}
+
+/** Returns the name that the key of a property or member stands for; null if it is computed. */
+export function keyName(key: Node, isComputed: boolean): string | null {
+  if (key.type === "Literal") return String(key.value);
+  if (key.type === "TemplateLiteral" && key.expressions.length === 0)
+    return key.quasis[0]!.value.cooked ?? null;
+  if (key.type === "PrivateIdentifier") return `#${key.name}`;
+  return key.type === "Identifier" && !isComputed ? key.name : null;
+}
