@@ -94,6 +94,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   search: [
     FORMATS,
     "src/search/",
+    "src/guard/",
     "src/walk/",
     "src/engine/",
     "src/spec/",
@@ -185,6 +186,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/cli/",
   "src/check/",
   "src/explore/server.ts",
+  "src/guard/environment-reads.ts",
   "src/report/formats/html.ts",
   "src/search/checkpoint-file.ts",
   "src/search/checkpoint-writer.ts",

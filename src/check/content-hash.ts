@@ -8,7 +8,9 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
 import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
+import { readPrinted } from "./load/printed.ts";
 import { packageVersion } from "./version.ts";
 
 export function hashOf(content: string | Uint8Array): string {
@@ -20,7 +22,7 @@ export function hashOf(content: string | Uint8Array): string {
  * All other text counts as it is: a string that a spec compares may look like a URL or like a comment.
  */
 export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<string> {
-  const code = await withoutBlanks(readFileSync(file, "utf8"));
+  const code = await withoutBlanks(readPrinted(file).text);
   const urls = OWN_URLS.map((url) => url.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
   // Every second piece is one of the URLs, and its number stands for it. So two bundles have one hash only if all other
   // text is equal.
@@ -30,15 +32,44 @@ export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<stri
 
 /**
  * Returns the environment variables that a spec may ask for, with hashes of their values: those whose names are words
- * of its code. Returns none if the code never names `process`.
+ * of its code. Returns none if the code never names `process`. This is only a guess, by which results for different
+ * values are stored side by side; `variablesRead` decides whether a result is valid.
  */
 export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: string, hash: string][] {
-  const words = new Set(readFileSync(file, "utf8").match(/[A-Za-z_]\w*/g));
+  const words = new Set(readPrinted(file).text.match(/[A-Za-z_]\w*/g));
   if (!words.has("process")) return [];
   return Object.entries(process.env)
     .filter(([name]) => words.has(name) && name !== LAST_COMMAND)
     .map(([name, value]): [string, string] => [name, hashOf(value ?? "")])
     .sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/** Environment variables by name, with hashes of their values. */
+export type VariablesRead = readonly (readonly [name: string, hash: string])[];
+
+/** Returns the environment variables that the workers have read since a spec was bundled. */
+export function variablesRead({ file }: Pick<BundleFile, "file">): VariablesRead {
+  return environmentReads(file).map((name) => [name, variableHash(name)]);
+}
+
+/** Returns "the environment variable X" for the variable that has another value now; null if none has. */
+export function changedVariable(read: VariablesRead): string | null {
+  const [name] = read.findLast(([name, hash]) => variableHash(name) !== hash) ?? [];
+  if (name === undefined) return null;
+  return name === ALL_NAMES ? "the list of environment variables" : `the environment variable ${name}`;
+}
+
+function variableHash(name: string): string {
+  // dscheck sets GLIBC_TUNABLES for the process that searches.
+  const isIgnored = (one: string): boolean => one === LAST_COMMAND || one === "GLIBC_TUNABLES";
+  if (name !== ALL_NAMES) return hashOf(JSON.stringify(isIgnored(name) ? null : (process.env[name] ?? null)));
+  return hashOf(
+    JSON.stringify(
+      Object.keys(process.env)
+        .filter((one) => !isIgnored(one))
+        .sort(),
+    ),
+  );
 }
 
 /** Shells put the path of the command there. In code the name stands for something unused. */

@@ -18,6 +18,7 @@ import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
 import { stoppedInTla } from "../search/tla-advice.ts";
 import type { Violation } from "../walk/trace.ts";
 import { commandFor } from "./check-words.ts";
+import { type VariablesRead, variablesRead } from "./content-hash.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
@@ -36,6 +37,7 @@ export interface FinishedRun {
   readonly expected: Expected | null;
   readonly fullStates: boolean;
   readonly report: CheckReport;
+  readonly variablesRead?: VariablesRead;
   /** The text that a report of an error of dscheck itself needs; else null. */
   readonly internalError: string | null;
 }
@@ -92,6 +94,7 @@ export async function checkHere(
       expected,
       fullStates: options.fullStates,
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
+      variablesRead: variablesRead(bundled),
       report: checkReport(run, result, ending, options.fullStates),
     };
   } finally {

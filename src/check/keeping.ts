@@ -1,7 +1,8 @@
 /** Prepares a search that keeps a checkpoint. */
 import { lastStateFile } from "../search/checkpoint-file.ts";
 import type { CheckpointOptions, SearchHooks } from "../search/result.ts";
-import { expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
+import { checkpointIn, expectNoCheckpoint, whyAnew, writtenIn } from "./checkpoints.ts";
+import { variablesRead } from "./content-hash.ts";
 import { oneLine } from "./errors.ts";
 import type { Bundle } from "./load/bundle.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -23,8 +24,15 @@ export async function keeping(
   const why = resume ? whyAnew(directory, about) : null;
   if (why !== null) onBegunAnew(why);
   else if (!resume) expectNoCheckpoint(directory, about);
+  const readBefore = resume && why === null ? (checkpointIn(directory).about.variablesRead ?? []) : [];
   const hooks: SearchHooks = {
-    aboutCheckpoint: writtenIn(directory, about),
+    aboutCheckpoint: {
+      ...writtenIn(directory, about),
+      // An action may read a variable late in the search, so each checkpoint asks again.
+      get variablesRead() {
+        return [...new Map([...readBefore, ...variablesRead(bundled)])];
+      },
+    },
     onBegunAnew,
     onCheckpointFailed: (why, isOver) =>
       say(

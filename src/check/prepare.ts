@@ -2,6 +2,7 @@
  * Prepares the first worker of a check: loads the spec, and checks the options against it. All that can be checked
  * without the spec's functions has been checked before.
  */
+import { watchEnvironment } from "../guard/environment-reads.ts";
 import type { Prepared } from "../search/worker-thread.ts";
 import { errorData } from "./error-data.ts";
 import { type BundleFile, openBundle } from "./load/bundle.ts";
@@ -20,6 +21,7 @@ export interface CheckAsk {
 /** Returns the RunInfo of the check, or an ErrorData that says why there is nothing to search. */
 export async function prepare({ file, bundle, options }: CheckAsk): Promise<Prepared> {
   try {
+    watchEnvironment(bundle.file);
     const bundled = openBundle(bundle, () => {});
     const loaded = await openSpec(file, bundled);
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));

@@ -8,8 +8,16 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../formats.ts";
 import { wordsFor } from "./check-words.ts";
-import { codeHash, environmentHashes, hashOf, toolHash } from "./content-hash.ts";
-import { type BundleFile, displayPath, isOpen } from "./load/bundle.ts";
+import {
+  changedVariable,
+  codeHash,
+  environmentHashes,
+  hashOf,
+  toolHash,
+  type VariablesRead,
+  variablesRead,
+} from "./content-hash.ts";
+import { type BundleFile, displayPath } from "./load/bundle.ts";
 import { isTla, storedFiles } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
 import { shellCommand } from "./shell.ts";
@@ -33,6 +41,8 @@ export interface SearchedSpec {
   readonly settings: string;
   /** Environment variables that the spec may ask for, with hashes of their values. */
   readonly environment: readonly (readonly [name: string, hash: string])[];
+  /** The environment variables that the search has read. */
+  readonly variablesRead?: VariablesRead;
   /**
    * Source files that import modules which read files or the network. What they read is in no hash, and may have
    * changed.
@@ -62,6 +72,7 @@ export async function searchedSpec(
     files: bundled.inputs.map((file) => [nameFrom(directory, file), hashOf(contentOf(file))]),
     settings: hashOf(JSON.stringify([linksOf(directory, bundled), compilerSettings(bundled)])),
     environment: environmentHashes(bundled),
+    variablesRead: variablesRead(bundled),
     readers: bundled.readers.map((file) => nameFrom(directory, file)),
     words,
   };
@@ -130,6 +141,8 @@ export function differenceFrom(
   const variable = [...names].find((name) => before.get(name) !== after.get(name));
   if (variable !== undefined)
     return [`was written with another value of the environment variable ${variable}`, "set it as it was"];
+  const read = changedVariable(about.variablesRead ?? []);
+  if (read !== null) return [`was written with another value of ${read}`, "set it as it was"];
   const reader = readerOf(now);
   if (reader !== null) return [`is of a spec ${reader}`, IMPORT_DATA];
   if (about.words.join("\n") !== now.words.join("\n"))
@@ -161,8 +174,5 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   const [first] = readers;
   if (first === undefined) return null;
   const place = join(dirname(path), first);
-  const how = isOpen(readFileSync(place, "utf8"))
-    ? "imports by a name that is put together, or goes through all environment variables"
-    : "imports a module of Node.js for that";
-  return `that may read files, which may change unseen (${displayPath(place)} ${how})`;
+  return `that may read files, which may change unseen (${displayPath(place)} imports a module of Node.js for that, or one by a computed name)`;
 }

@@ -4,12 +4,10 @@
  * and the result says why.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { REMEMBERS_CALLS } from "../engine/module-text.ts";
 import type { Plans } from "../engine/split/plan.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
-import { ownParts } from "./load/module-mistakes.ts";
 import type { CheckAsk } from "./prepare.ts";
 
 /**
@@ -57,16 +55,11 @@ async function searchBy(
   return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
 }
 
-/** Returns a module that reports its comparisons, and says whether its functions remember calls; null if there is none. */
+/** Returns a module that reports its comparisons; null if there is none. */
 async function forSplitting(text: string): Promise<string | null> {
   // The parser takes a while to load.
   const { reportingComparisons } = await import("./load/comparisons.ts");
-  const { hasMemory } = await import("./load/remembered-calls.ts");
-  const reporting = reportingComparisons(text);
-  // The syntax does not tell a change of a mutable collection from that of an immutable one.
-  return reporting !== null && (text.includes(".asMutable(") || hasMemory(text, ownParts(text)))
-    ? `${reporting}\n// ${REMEMBERS_CALLS}`
-    : reporting;
+  return reportingComparisons(text);
 }
 
 function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {

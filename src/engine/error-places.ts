@@ -6,10 +6,10 @@
 import { callSite, type SourceLocation } from "../spec/call-site.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
+import { isThrownAway, saysUndefined } from "../spec/source-facts.ts";
 import { type Call, type Operation, State } from "../spec/state.ts";
 import { mapped } from "./mapped.ts";
 import type { ObservedSource } from "./observe.ts";
-import { isThrownAway, saysUndefined } from "./unused-states.ts";
 
 export type Calls = Map<Operation, Call>;
 

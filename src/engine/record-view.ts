@@ -14,8 +14,8 @@ import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
 import { RuleError } from "../spec/errors.ts";
 import { INSPECT } from "../spec/printing.ts";
 import { isFieldOfAny, type RecordType } from "../spec/record-types.ts";
+import { saysUndefined } from "../spec/source-facts.ts";
 import { isPlainObject, isValueObject } from "../spec/value.ts";
-import { saysUndefined } from "./unused-states.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 

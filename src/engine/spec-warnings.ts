@@ -13,10 +13,9 @@ import { isNear } from "../spec/did-you-mean.ts";
 import { isId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import type { PartKind } from "../spec/part-kind.ts";
+import { placeOfWord } from "../spec/source-facts.ts";
 import { isValueObject } from "../spec/value.ts";
 import { productOf } from "./instances.ts";
-import { changedVariables } from "./module-state.ts";
-import { placeOfWord } from "./module-text.ts";
 import { partsOf, Recorder } from "./observe.ts";
 import { ask, initialPart, supposing } from "./run-spec.ts";
 
@@ -54,24 +53,12 @@ export function specWarningsIn(
     ...specWarnings,
     ...missedFields(model, (kind) => valuesIn.get(kind)!),
     ...model.actions.filter(missesMessage).map(mailboxSlip),
-    ...outsideSlips(model),
   ];
 }
 
 function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
   const message = `Action ${name} looks into the mailbox from which it takes its message, and depends on that one not being there: a message that is handled has left ${receive!.network.name}`;
   return { kind: "mailbox", name, message, location };
-}
-
-/** Variables of the module that functions change: a part of the state that the model does not have. */
-function outsideSlips({ actions, kinds }: Model): SpecWarning[] {
-  const inModule = actions.find(({ location }) => location !== null)?.location ?? kinds[0]?.place ?? null;
-  return changedVariables(inModule).map(({ name, location }) => ({
-    kind: "outside",
-    name,
-    message: `${name} is a variable of the module that functions change. No state has it, so what depends on it is not checked; declare it in the model, or compute it anew`,
-    location,
-  }));
 }
 
 /**

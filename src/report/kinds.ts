@@ -17,6 +17,8 @@ export interface ReportInput {
   readonly fullStates: boolean;
   /** Whether counts by action were asked for, where they are not told anyway. */
   readonly coverage?: boolean;
+  /** The environment variables that the search read, with hashes of their values. */
+  readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
   /** The JSON document. */
   readonly report: CheckReport;
   /** In CI, where a check that holds must have covered its spec; elsewhere warnings are no more than that. */

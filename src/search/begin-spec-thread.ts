@@ -1,5 +1,6 @@
 /** What holds in every thread that runs functions of a spec, whatever it runs them for. */
 import { type FunctionKind, watchCalls } from "../engine/run-spec.ts";
+import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
 import { refuseMisuse } from "../spec/collections.ts";
 import { SpecError } from "../spec/errors.ts";
 import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
@@ -8,7 +9,17 @@ import { specConsole } from "./spec-console.ts";
 /** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   tellCalls(calls, thread);
-  watchCalls({ begins: (kind, name) => callBegins(knownWords(kind, name)), ends: callEnds });
+  watchCalls({
+    begins(kind, name) {
+      callBegins(knownWords(kind, name));
+      evaluationBegins();
+    },
+    ends() {
+      evaluationEnds();
+      callEnds();
+    },
+  });
+  watchOuterChanges();
   refuseMisuse();
   // What a spec prints must not get between the lines of a report.
   globalThis.console = specConsole();

@@ -10,6 +10,7 @@ import Pool from "worker-threads-pool";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
+import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
 import type { Violation } from "../walk/trace.ts";
 import type { CheckpointWriter } from "./checkpoint-writer.ts";
 import type {
@@ -88,6 +89,8 @@ class Search {
   readonly #told = new Set<number>();
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   #outcomes: Outcomes | null = null;
+  /** From all workers, so a variable may be listed more than once. */
+  readonly #changes: OuterChange[] = [];
   /** Ordered by length, kind and name. */
   readonly #violations: Violation[] = [];
   #failure: SearchFailure | null = null;
@@ -168,7 +171,10 @@ class Search {
           control: this.#control,
           memory: this.#loaded?.memory ?? null,
           actions: this.#loaded?.actions ?? [],
-          outcomes: this.#outcomes,
+          outcomes: this.#outcomes && {
+            ...this.#outcomes,
+            specWarnings: [...this.#outcomes.specWarnings, ...distinctChanges(this.#changes)],
+          },
           violations: this.#violations,
           failure: this.#failure,
           givenUp: this.#givenUp,
@@ -270,6 +276,7 @@ class Search {
         this.#outcomes = message.outcomes;
         return;
       case "told":
+        this.#changes.push(...message.changes);
         // Until all have, one may still tell of a broken rule.
         if (this.#told.add(message.worker).size >= this.#taking) this.#watch.explaining = this.#told;
         return;

@@ -14,8 +14,8 @@ import { Engine } from "../engine/engine.ts";
 import type { Finding, Findings } from "../engine/findings.ts";
 import type { IgnoredMessages } from "../engine/ignored.ts";
 import { growBits } from "../engine/layout.ts";
-import { remembersCalls } from "../engine/module-text.ts";
 import { CapacityError, PartStore } from "../engine/part-store.ts";
+import { remembersCalls } from "../engine/recorded-calls.ts";
 import { supposing } from "../engine/run-spec.ts";
 import { refuseTooLarge } from "../engine/size.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
@@ -270,7 +270,8 @@ export class WorkerProgram {
     const plan = new AuditPlan({ tree: this.#tree, root: engine.spareRoot }, memory, engine.spareTables, {
       functionCount: Audit.functionCount(model),
       isCounted: (of) => of < model.actions.length,
-      isFull: options.audit === "full" || model.picksByOrder || remembersCalls(model),
+      isFull:
+        options.audit === "full" || model.picksByOrder || remembersCalls(model, options.plans !== undefined),
     });
     this.#audit = new Audit(this.#auditContext(), renamings, plan, this.#brokenRules);
     this.#auditPlan = plan;

@@ -3,9 +3,7 @@
  * reserves the memory that all share, because only who has loaded the spec knows what it needs.
  */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
-import { readModulesBy } from "../engine/module-text.ts";
 import { CapacityError } from "../engine/part-store.ts";
 import { refuseIdentity } from "../engine/split/identity.ts";
 import type { Plans } from "../engine/split/plan.ts";
@@ -13,10 +11,13 @@ import { splitModel } from "../engine/split/split-model.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { Full } from "../engine/stop.ts";
 import { buffersOf, type MemoryBuffers, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
+import { watchEnvironment } from "../guard/environment-reads.ts";
+import { type OuterChange, outerChanges } from "../guard/outer-changes.ts";
 import { COPY } from "../spec/call-site.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { Model } from "../spec/model.ts";
 import { copyingTypes } from "../spec/record-types.ts";
+import { bundlePath } from "../spec/source-facts.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import { beginSpecThread } from "./begin-spec-thread.ts";
 import type { Outline } from "./checkpoint.ts";
@@ -40,7 +41,7 @@ export type WorkerMessage =
   | { readonly type: "outcomes"; readonly outcomes: Outcomes }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
   /** This worker has told all that the verdict rests on; causes may follow. */
-  | { readonly type: "told"; readonly worker: number }
+  | { readonly type: "told"; readonly worker: number; readonly changes: readonly OuterChange[] }
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
   /** The first rule that one worker saw broken; the first of all workers is told. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
@@ -85,9 +86,8 @@ let model: Model | null = null;
 /** Of the first worker: the model once more, from a copy of the module. */
 let copy: Model | null = null;
 
-readModulesBy((file) => readFileSync(file, "utf8"));
-
 async function load(spec: LoadedSpec): Promise<Model> {
+  watchEnvironment(bundlePath(spec.moduleUrl));
   const { default: loaded } = await whileTold(
     "the top level of the spec",
     () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
@@ -164,7 +164,7 @@ try {
     if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", outline: program.outline });
     if (options.plans !== undefined) refuseIdentity();
     program.run();
-    tell({ type: "told", worker });
+    tell({ type: "told", worker, changes: outerChanges() });
     program.tellCauses();
     // A promise that the spec left rejected, or a timer that is due, ends the thread now, so that this does not depend
     // on who is first.

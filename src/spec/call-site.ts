@@ -53,6 +53,6 @@ export function callSite(error?: Error): SourceLocation | null {
 }
 
 /** Stacks name modules by URL, in which letters may be percent-encoded, and other files by path. */
-function pathOf(place: string): string {
+export function pathOf(place: string): string {
   return place.startsWith("file://") ? decodeURIComponent(place.slice("file://".length)) : place;
 }

@@ -4,7 +4,6 @@ import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { isStandardFault } from "./faults/index.ts";
 import { Model } from "./model.ts";
-import { isOptional } from "./optional.ts";
 import {
   checkParameter,
   faultBudget,
@@ -13,6 +12,7 @@ import {
   type ParameterValues,
   readParameter,
 } from "./parameters.ts";
+import { isOptional } from "./source-facts.ts";
 
 /** The budget of a fault that is not among the parameters of a spec; see faults/index.ts. */
 const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });

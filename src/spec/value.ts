@@ -9,7 +9,7 @@ import { hash, is, type ValueObject } from "immutable";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { RuleError } from "./errors.ts";
 import { areIdsNamed } from "./ids.ts";
-import { isOptional } from "./optional.ts";
+import { isOptional } from "./source-facts.ts";
 
 const PROTOTYPE: ValueObject = Object.freeze(
   Object.create(null, {

@@ -245,6 +245,19 @@ describe("the command", () => {
     expect(dscheck(["resume", "kept"], scratch.directory, { OTHER: "2" }).code).toBe(0);
   });
 
+  test("refuses to continue when a variable differs that an invariant read by a computed name", () => {
+    scratch.write(
+      "spec.ts",
+      COUNTER.replace("< 2_000", '< Number(process.env["MY_" + "most".toUpperCase()] ?? 1_000_001)'),
+    );
+    const given = ["spec.ts", "--checkpoint", "kept", "--max-states", "100", "--set", "limit=2500"];
+    expect(dscheck(given, scratch.directory).code).toBe(152);
+    const changed = dscheck(["resume", "kept"], scratch.directory, { MY_MOST: "5" });
+    expect(changed.code).toBe(151);
+    expect(changed.stderr).toContain("another value of the environment variable MY_MOST");
+    expect(dscheck(["resume", "kept"], scratch.directory, { OTHER: "2" }).code).toBe(0);
+  });
+
   test("refuses to keep the search of a spec that may read files, which may change unseen", () => {
     scratch.write(
       "spec.ts",
@@ -258,7 +271,7 @@ describe("the command", () => {
     const refused = run("spec.ts", "--checkpoint", "kept", ...more);
     expect(refused.code).toBe(151);
     expect(refused.stderr).toBe(
-      'dscheck: --checkpoint cannot keep a search of a spec that may read files, which may change unseen (spec.ts imports a module of Node.js for that); import the data instead (import data from "./data.json")\n',
+      'dscheck: --checkpoint cannot keep a search of a spec that may read files, which may change unseen (spec.ts imports a module of Node.js for that, or one by a computed name); import the data instead (import data from "./data.json")\n',
     );
     expect(existsSync(kept)).toBe(false);
     // A search that only needs the disk may begin, and cannot be gone on with.

@@ -137,6 +137,28 @@ describe("the cache of results", () => {
     expect(cached()).toEqual([true, true]);
   });
 
+  const READS = [
+    'export const LIMIT = Number(process.env["MY_" + NAME] ?? 2);',
+    'const { ["MY_" + NAME]: limit = 2 } = globalThis.process.env;\nexport const LIMIT = Number(limit);',
+    'import { env } from "node:process";\nexport const LIMIT = "MY_" + NAME in env ? 1 : 2;',
+    'export const LIMIT = Object.keys(process.env).includes("MY_" + NAME) ? 1 : 2;',
+  ];
+  test.each(process.env.DSCHECK_FULL === "1" ? READS : READS.slice(0, 1))(
+    "sees a variable with a computed name: %s",
+    (code) => {
+      repository.write("specs/limits.ts", `const NAME = "limit".toUpperCase();\n${code}\n`);
+      const verdict = (environment: NodeJS.ProcessEnv): unknown[] => {
+        const { checks } = JSON.parse(repository.ci(["--format", "json"], environment).stdout) as {
+          checks: CheckDocument[];
+        };
+        return [checks[1]!.cached, checks[1]!.verdict];
+      };
+      expect(verdict({})).toEqual([false, "holds"]);
+      expect(verdict({})).toEqual([true, "holds"]);
+      expect(verdict({ MY_LIMIT: "1" })).toEqual([false, "violated"]);
+    },
+  );
+
   test("does not answer to another version of dscheck, or to another build of it", () => {
     const copy = join(scratch.directory, "copy");
     for (const name of ["bin", "dist", "package.json"])

@@ -14,17 +14,16 @@ import { createRequire, SourceMap, type SourceMapPayload } from "node:module";
 import { extname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { BuildFailure, Location, Message, Metafile, Plugin } from "esbuild";
-import { REMEMBERS_CALLS, readModulesBy } from "../../engine/module-text.ts";
 import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
 import type { SourceFile } from "../../guard/lint/parsed-module.ts";
+import type { Rule } from "../../guard/lint/rule.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { optionalNamesTold } from "../../spec/optional.ts";
 import type { Place } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
-import { mistakeIn, ownParts } from "./module-mistakes.ts";
+import { readPrinted, writePrinted } from "./printed.ts";
 import { statOf } from "./stat.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 
@@ -54,7 +53,7 @@ export interface BundleFile {
   readonly file: string;
   /** The source files in it; absolute, in order. */
   readonly inputs: readonly string[];
-  /** Source files outside of packages that import a module with which files or the network can be read. */
+  /** Source files outside of packages that import a module with which files or the network can be read, or one by a computed name. */
   readonly readers: readonly string[];
   /** The files that imports of source files lead to, without those in packages; all absolute. */
   readonly links: readonly Link[];
@@ -151,7 +150,12 @@ export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle>
 /** Texts that are used instead of those of files, by path. */
 type Texts = ReadonlyMap<string, string>;
 
-export async function bundle(path: string, texts: Texts = new Map()): Promise<Bundle> {
+/** `rules`: lint rules to apply besides the usual ones. */
+export async function bundle(
+  path: string,
+  texts: Texts = new Map(),
+  rules: readonly Rule[] = [],
+): Promise<Bundle> {
   const directory = temporaryDirectory("dscheck");
   bundles.set(directory, null);
   const dispose = (): void => {
@@ -161,35 +165,37 @@ export async function bundle(path: string, texts: Texts = new Map()): Promise<Bu
   try {
     const file = join(directory, "spec.mjs");
     // The parser loads while esbuild works.
-    const [metafile, { lint }] = await Promise.all([
+    const [metafile, { lint }, { optionalInTypes }] = await Promise.all([
       build(path, file, texts),
       import("../../guard/lint/lint.ts"),
+      import("./optional-types.ts"),
     ]);
-    const made = openBundle(
-      { file, inputs: filesOf(metafile), readers: readersOf(metafile), links: linksOf(metafile) },
-      dispose,
-    );
+    const inputs = filesOf(metafile);
     const text = readFileSync(file, "utf8");
     // The compiler writes this character for what is not UTF-8. In comments, which are not in the bundle, it does no
     // harm.
-    if (text.includes("\ufffd")) refuseEncoding(made.inputs);
-    refuseMistake(text, made);
-    const own = made.inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
+    if (text.includes("\ufffd")) refuseEncoding(inputs);
+    const own = inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))
       throw new UserError(
         EXIT.spec,
         `${displayPath(path)}: the compiler takes \\ for /; rename the file or folder that has it in its name`,
       );
-    const sources = own.map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
-    const marks = (await remembersCalls(text)) ? `\n// ${REMEMBERS_CALLS}` : "";
-    const linted = lint(text, sourceFilesOf(metafile));
+    const sources = own
+      .filter((input) => /\.[cm]?ts$/i.test(input))
+      .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
+    const linted = lint(text, sourceFilesOf(metafile), {
+      rules,
+      optionalNames: await optionalInTypes(sources),
+    });
     if ("mistake" in linted) {
-      const place = sourcePlace({ file, ...linted.position }, made)!;
+      const place = sourcePlace({ file, ...linted.position }, locator(file))!;
       throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
     }
-    writeFileSync(file, `${linted.text}\n${optionalNamesTold(sources)}${marks}`);
-    const map: EditedMap = { ...readMap(file), x_shifts: linted.shifts };
-    writeFileSync(`${file}.map`, JSON.stringify(map));
+    writeFileSync(file, linted.text);
+    writePrinted(file, { text, shifts: linted.shifts });
+    const readers = [...new Set([...readersOf(metafile), ...linted.computedImports])].sort();
+    const made = openBundle({ file, inputs, readers, links: linksOf(metafile) }, dispose);
     bundles.set(directory, made);
     return made;
   } catch (error) {
@@ -197,31 +203,6 @@ export async function bundle(path: string, texts: Texts = new Map()): Promise<Bu
     throw error;
   }
 }
-
-/**
- * Whether functions of a spec may remember in which order they were called. That matters only for interchangeable ids,
- * as only these have no order.
- */
-async function remembersCalls(text: string): Promise<boolean> {
-  if (!text.includes("scalarset")) return false;
-  // The parser takes a while to load.
-  const { hasMemory } = await import("./remembered-calls.ts");
-  return hasMemory(text, ownParts(text));
-}
-
-function refuseMistake(text: string, bundled: Bundle): void {
-  const mistake = mistakeIn(text);
-  if (mistake === null) return;
-  const before = text.slice(0, mistake.at).split("\n");
-  const place = sourcePlace(
-    { file: bundled.file, line: before.length, column: before.at(-1)!.length + 1 },
-    bundled,
-  )!;
-  throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${mistake.message}`, place);
-}
-
-// Specs also run in this thread, one step at a time, so it must be able to read their modules.
-readModulesBy((file) => readFileSync(file, "utf8"));
 
 /** Opens a bundle that was made before, perhaps by another thread. */
 export function openBundle({ file, inputs, readers, links }: BundleFile, dispose: () => void): Bundle {
@@ -324,23 +305,11 @@ function sourceFilesOf({ inputs }: Metafile): SourceFile[] {
 function readersOf({ inputs }: Metafile): string[] {
   return Object.entries(inputs)
     .filter(([name]) => !/^[\w-]{2,}:/.test(name) && !name.split("/").includes("node_modules"))
-    .filter(
-      ([name, { imports }]) =>
-        imports.some(({ path, external }) => external === true && READING.test(path)) ||
-        (existsSync(name) && isOpen(readFileSync(name, "utf8"))),
+    .filter(([, { imports }]) =>
+      imports.some(({ path, external }) => external === true && READING.test(path)),
     )
     .map(([name]) => resolve(name))
     .sort();
-}
-
-const COMMENT = /\/\*[\s\S]*?\*\/|(?<!:)\/\/.*/g;
-/** Finds imports by a name that is put together, and uses of environment variables other than by name. */
-const OPEN =
-  /\bimport\((?!\s*(["'`])[^"'`$]*\1\s*[,)])|(?<!\}\s*=\s*)\bprocess\s*\.\s*env\b(?!\s*(?:\?\.|\.)\s*[\w$]|\s*\[\s*["'])/;
-
-/** Whether a source file may read something that its text does not name. */
-export function isOpen(source: string): boolean {
-  return OPEN.test(source.replaceAll(COMMENT, ""));
 }
 
 function linksOf({ inputs }: Metafile): Link[] {
@@ -493,13 +462,6 @@ function describeFailure(path: string, error: unknown): UserError {
   );
 }
 
-/** The source map of the module as esbuild printed it, and how the lint rules have moved its columns since. */
-type EditedMap = SourceMapPayload & { readonly x_shifts?: Shifts };
-
-function readMap(file: string): EditedMap {
-  return JSON.parse(readFileSync(`${file}.map`, "utf8")) as EditedMap;
-}
-
 /**
  * Returns functions that find places in sources for places in the bundle. The source map is read when it is first
  * needed.
@@ -512,9 +474,8 @@ function locator(file: string): Pick<Bundle, "locate" | "locateError" | "rewrite
   const locate = (location: SourceLocation): SourceLocation => {
     if (location.file !== file) return location;
     if (map === null) {
-      const payload = readMap(file);
-      map = new SourceMap(payload);
-      shifts = payload.x_shifts ?? {};
+      map = new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8")) as SourceMapPayload);
+      shifts = readPrinted(file).shifts;
     }
     const { line, column } = beforeEdits(shifts, location);
     const entry = map.findEntry(line - 1, column - 1);

@@ -5,7 +5,6 @@
  */
 import { readFileSync, readSync, writeSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { readModulesBy } from "../../engine/module-text.ts";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { failureOf } from "../../search/failure-of.ts";
 import type { SearchOptions } from "../../search/result.ts";
@@ -92,7 +91,6 @@ let model: Model | null = null;
 let expander: Expander | null = null;
 
 async function begin(): Promise<void> {
-  readModulesBy((file) => readFileSync(file, "utf8"));
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
   model = spec.instantiate(job.parameters);

@@ -11,13 +11,15 @@
  * Limits of time and memory and the number of workers are not in it: a result is stored only if the search came to its
  * end, and then they have decided nothing.
  *
+ * An entry also lists the environment variables that the search read, and is used only if they have the same values.
+ *
  * An entry has a hash of itself. If that does not match, the entry is not used, and there is a warning.
  * A spec that may read files or the network has no key, as what it reads cannot be in one.
  */
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
+import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
 import { FORMATS } from "../../formats.ts";
@@ -97,7 +99,8 @@ export class ResultCache {
     }
     try {
       const entry = JSON.parse(text) as Entry;
-      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data))) return entry.data;
+      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data)))
+        return changedVariable(entry.data.variablesRead ?? []) === null ? entry.data : null;
     } catch {
       // The warning is below.
     }

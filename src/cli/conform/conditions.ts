@@ -4,12 +4,13 @@
  * A condition is the test of an `if` or of `? :`, or the left side of `&&`; `a || b` and `a && b` in a test are two. Each
  * is wrapped in a call that returns its value. No line of the bundle moves, so its source map stays right.
  */
-import { readFileSync, writeFileSync } from "node:fs";
 import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
-import { ownParts } from "../../check/load/module-mistakes.ts";
+import { readPrinted } from "../../check/load/printed.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
-import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
+import { afterEdits } from "../../guard/lint/edits.ts";
+import type { Rule } from "../../guard/lint/rule.ts";
+import { type Node, partsOf } from "../../guard/lint/syntax.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 
@@ -20,28 +21,25 @@ function __condition(from, to, refusal, value) { __conditionListener?.(from, to,
 export function __listenToConditions(listener) { __conditionListener = listener; }
 `;
 
-/** Rewrites the module of a bundle. Returns its text as it was. */
-export function tellConditions({ file }: Bundle): string {
-  const text = readFileSync(file, "utf8");
-  const isOwn = ownParts(text);
-  const insertions: [at: number, text: string][] = [];
+/** The lint rule that wraps the conditions. */
+export const reportConditions: Rule = (module) => {
   /** `refusal`: of a test, the value that leads to no outcome, or null; undefined for other nodes. */
   const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
-    const isTold = refusal !== undefined && !isJoint && isOwn(node.start);
-    if (isTold) insertions.push([node.start, `__condition(${node.start},${node.end},${refusal},(`]);
+    if (refusal !== undefined && !isJoint && module.isOwn(node))
+      module.edits.wrap(node, `__condition(${node.start},${node.end},${refusal},(`, "))");
     // The key and the value of `{ a }` may be one node.
     const parts = [...new Set(partsOf(node))];
     for (const [at, part] of parts.entries())
       visit(part, isJoint && refusal !== undefined ? refusal : refusalOf(node, part, next), parts[at + 1]);
-    if (isTold) insertions.push([node.end, "))"]);
   };
-  visit(parseJavaScript(text), undefined);
-  insertions.sort(([one], [other]) => one - other);
-  const pieces = insertions.map(([at, added], n) => text.slice(insertions[n - 1]?.[0] ?? 0, at) + added);
-  writeFileSync(file, pieces.join("") + text.slice(insertions.at(-1)?.[0] ?? 0) + HOOKS);
-  return text;
-}
+  return {
+    Program(program) {
+      visit(program, undefined);
+      module.edits.append(HOOKS);
+    },
+  };
+};
 
 /** Returns the `refusal` for a part of a node. `next`: the statement after the node. */
 function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | null | undefined {
@@ -72,12 +70,16 @@ function givesNothing(node: Node | null | undefined): boolean {
   }
 }
 
-/** Returns the source of a spec that is loaded. `text`: what `tellConditions` returned. */
-export async function sourceOf(bundle: Bundle, text: string): Promise<Source> {
+/** Returns the source of a spec that is loaded. */
+export async function sourceOf(bundle: Bundle): Promise<Source> {
+  const { text, shifts } = readPrinted(bundle.file);
   const module = (await import(bundle.url)) as { __listenToConditions: (listener: Listener | null) => void };
   const conditionOf = ([from, to, refusal, value]: Parameters<Listener>): Condition => {
     const before = text.slice(0, from).split("\n");
-    const at = { file: bundle.file, line: before.length, column: before.at(-1)!.length + 1 };
+    const at = {
+      file: bundle.file,
+      ...afterEdits(shifts, { line: before.length, column: before.at(-1)!.length + 1 }),
+    };
     const written = text.slice(from, to).replaceAll(/\s+/g, " ").replaceAll("void 0", "undefined");
     return {
       text: written,

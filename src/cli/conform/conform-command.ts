@@ -20,7 +20,7 @@ import {
 } from "../check/report-files.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { tellConditions } from "./conditions.ts";
+import { reportConditions } from "./conditions.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
@@ -106,7 +106,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
   if (skew !== null && !isMerged) throw wrongOption("--skew has no effect without --merge");
   refuseTla(given.specs.at(-1)!, "conform", "a map needs the variables of a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
-  const specBundle = await bundle(specFile);
+  const specBundle = await bundle(specFile, new Map(), [reportConditions]);
   const dataOf = ({ file, inputs, readers, links }: BundleFile): BundleFile => ({
     file,
     inputs,
@@ -114,7 +114,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
     links,
   });
   return {
-    spec: { file: displayPath(specFile), bundle: dataOf(specBundle), text: tellConditions(specBundle) },
+    spec: { file: displayPath(specFile), bundle: dataOf(specBundle) },
     map: { file: displayPath(mapFile), bundle: dataOf(await bundle(mapFile)) },
     options,
     unseenMax,

@@ -22,8 +22,8 @@ import { sourceOf } from "./conditions.ts";
 export const UNSEEN_DEFAULT = 8;
 
 export interface Setup {
-  /** Each `file` is the path as a user reads it. `text` is what `tellConditions` returned. */
-  readonly spec: { readonly file: string; readonly bundle: BundleFile; readonly text: string };
+  /** Each `file` is the path as a user reads it. */
+  readonly spec: { readonly file: string; readonly bundle: BundleFile };
   readonly map: { readonly file: string; readonly bundle: BundleFile };
   readonly options: CheckedOptions;
   readonly unseenMax: number | null;
@@ -114,7 +114,7 @@ async function opened(setup: Setup): Promise<Subject> {
     merged: setup.isMerged,
     skew: setup.skew,
   };
-  const source = await sourceOf(specBundle, setup.spec.text);
+  const source = await sourceOf(specBundle);
   return { setup, info, stepper, starts, reader, properties, source, bundles: [specBundle, mapBundle] };
 }
 

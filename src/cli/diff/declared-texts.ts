@@ -8,6 +8,8 @@
  * out alike.
  */
 
+import type { Printed } from "../../check/load/printed.ts";
+import { beforeEdits } from "../../guard/lint/edits.ts";
 import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import type { Model } from "../../spec/model.ts";
@@ -21,11 +23,13 @@ export interface DeclaredText {
 
 type Place = Omit<DeclaredText, "text"> & { readonly location: SourceLocation | null };
 
-/** Returns all declarations. `file`: the bundle; `text`: its text. */
-export function declaredTexts(file: string, text: string, model: Model): DeclaredText[] {
+/** Returns all declarations. `file`: the bundle. */
+export function declaredTexts(file: string, { text, shifts }: Printed, model: Model): DeclaredText[] {
   const starts = lineStarts(text);
   const offsets = placesIn(model).flatMap(({ location, ...of }) =>
-    location?.file === file ? [{ ...of, at: starts[location.line - 1]! + location.column - 1 }] : [],
+    location?.file === file
+      ? [{ ...of, at: starts[location.line - 1]! + beforeEdits(shifts, location).column - 1 }]
+      : [],
   );
   const declared: DeclaredText[] = [];
   const program = parseJavaScript(text);

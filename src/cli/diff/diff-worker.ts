@@ -3,9 +3,10 @@
  * paths as traces, in this order. Each version has a thread of its own, because record types are known by name in a
  * thread, and two versions of one spec have types of the same name.
  */
-import { readFileSync } from "node:fs";
+
 import { codeHash } from "../../check/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { readPrinted } from "../../check/load/printed.ts";
 import type { CheckedOptions } from "../../check/options.ts";
 import { givenParameters } from "../../check/options-for-spec.ts";
 import type { Model } from "../../spec/model.ts";
@@ -63,7 +64,7 @@ export async function declare(given: GivenParameters): Promise<DeclaredVersion> 
   const { spec, bundle, resolve, instantiate } = loaded;
   const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
   model = instantiate(values);
-  const texts = declaredTexts(bundle.file, readFileSync(bundle.file, "utf8"), model);
+  const texts = declaredTexts(bundle.file, readPrinted(bundle.file), model);
   return { values, code: { hash: await codeHash(bundle), texts } };
 }
 

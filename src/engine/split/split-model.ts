@@ -9,7 +9,7 @@ import { Model } from "../../spec/model.ts";
 import { PartKind } from "../../spec/part-kind.ts";
 import { findRecordType } from "../../spec/record-types.ts";
 import { Codec, compareBytes } from "../codec.ts";
-import { remembersCalls } from "../module-text.ts";
+import { remembersCalls } from "../recorded-calls.ts";
 import { ByField } from "./by-field.ts";
 import { ByKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";

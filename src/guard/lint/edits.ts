@@ -55,6 +55,12 @@ export class Edits {
     this.insertAfter(span, after);
   }
 
+  /** Like `wrap`, but outside of all other wrappers of the span, whenever they are added. */
+  wrapOutermost({ start, end }: Span, before: string, after: string): void {
+    this.#add({ start, end: start, text: before, role: OPENS, rank: -end, sequence: -1 });
+    this.#add({ start: end, end, text: after, role: CLOSES, rank: -start, sequence: 1 });
+  }
+
   insertBefore({ start, end }: Span, text: string): void {
     this.#add({ start, end: start, text, role: OPENS, rank: -end, sequence: this.#edits.length });
   }

@@ -1,16 +1,47 @@
 /** Parses a bundle once, and applies every rule to it. The thread that bundles does this; workers get the result. */
-import type { Edited, Position } from "./edits.ts";
+import type { Point, SourceFacts } from "../../spec/source-facts.ts";
+import { callFacts } from "./call-facts.ts";
+import { callbacks } from "./callbacks.ts";
+import { comparedNew } from "./compared-new.ts";
+import { afterEdits, type Edited, type Position } from "./edits.ts";
+import { REGISTER_FACTS, registering } from "./findings.ts";
 import { ignoredChanges } from "./ignored-changes.ts";
+import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { applyRules, type Rule } from "./rule.ts";
+import { sideEffects } from "./side-effects.ts";
+import { watchChanges } from "./watch-changes.ts";
 
 /** If two rules wrap the same node, the earlier one is outside. */
-const RULES: readonly Rule[] = [ignoredChanges];
+const RULES: readonly Rule[] = [
+  callbacks,
+  comparedNew,
+  callFacts,
+  names,
+  sideEffects,
+  ignoredChanges,
+  watchChanges,
+];
 
-export type Linted = Edited | { readonly mistake: string; readonly position: Position };
+export interface Linted extends Edited {
+  readonly facts: SourceFacts;
+  /** Paths of the spec's files that import by a computed name. */
+  readonly computedImports: readonly string[];
+}
 
-/** `text`: a module as esbuild prints it. `moreRules` come before the usual ones. */
-export function lint(text: string, files: readonly SourceFile[], moreRules: readonly Rule[] = []): Linted {
+export interface LintOptions {
+  /** These come before the usual rules. */
+  readonly rules?: readonly Rule[];
+  /** Names that the types of the spec declare as optional. */
+  readonly optionalNames?: readonly string[];
+}
+
+/** `text`: a module as esbuild prints it. Returns the edited module, or the first mistake. */
+export function lint(
+  text: string,
+  files: readonly SourceFile[],
+  { rules = [], optionalNames = [] }: LintOptions = {},
+): Linted | { readonly mistake: string; readonly position: Position } {
   let module: ParsedModule;
   try {
     module = new ParsedModule(text, files);
@@ -22,8 +53,25 @@ export function lint(text: string, files: readonly SourceFile[], moreRules: read
       position: { line, column: column + 1 },
     };
   }
-  applyRules(module, [...moreRules, ...RULES]);
+  applyRules(module, [...rules, ...RULES]);
   const [first] = module.mistakes.toSorted((a, b) => a.at - b.at);
   if (first !== undefined) return { mistake: first.message, position: module.edits.positionOf(first.at) };
-  return module.edits.apply();
+  const { edits, found, program } = module;
+  for (const name of optionalNames) found.optionalNames.add(name);
+  edits.insertBefore({ start: program.body[0]?.start ?? text.length, end: text.length + 1 }, REGISTER_FACTS);
+  const { text: edited, shifts } = edits.apply();
+  const pointOf = (offset: number): Point => {
+    const { line, column } = afterEdits(shifts, edits.positionOf(offset));
+    return [line, column];
+  };
+  const starts = module.files.map(
+    ({ start, file }) => [pointOf(start)[0], file.path === null ? null : file.isOwn] as const,
+  );
+  const facts = found.asFacts(pointOf, starts);
+  return {
+    text: `${edited}\n${registering(facts)}\n`,
+    shifts,
+    facts,
+    computedImports: [...found.computedImports],
+  };
 }

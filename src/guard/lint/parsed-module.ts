@@ -1,6 +1,7 @@
 /** The one syntax tree of a bundle, with the scopes, parents and source files of its nodes. */
 import { type AnalyzeOptions, analyze, type Reference, type Scope, type Variable } from "eslint-scope";
 import { Edits, type Span } from "./edits.ts";
+import { Findings } from "./findings.ts";
 import { type Comment, type Node, type NodeOf, parseJavaScript, partsOf } from "./syntax.ts";
 
 export type { Reference, Scope, Variable };
@@ -43,10 +44,12 @@ export class ParsedModule {
   readonly scopes: readonly Scope[];
   readonly edits: Edits;
   readonly mistakes: Mistake[] = [];
+  readonly found = new Findings();
+  /** Where the code of each source file begins. */
+  readonly files: readonly { readonly start: number; readonly file: SourceFile }[];
   readonly #parents = new Map<Node, Node | null>();
   readonly #references = new Map<object, Reference>();
   readonly #declared = new Map<object, Variable>();
-  readonly #files: { readonly start: number; readonly file: SourceFile }[];
 
   /** Throws acorn's SyntaxError for code that Node.js would refuse too. */
   constructor(text: string, files: readonly SourceFile[]) {
@@ -62,7 +65,7 @@ export class ParsedModule {
           if (!this.#declared.has(identifier)) this.#declared.set(identifier, variable);
     }
     const named = new Map(files.map((file) => [` ${file.name}`, file]));
-    this.#files = this.comments
+    this.files = this.comments
       // esbuild keeps some comments of the source, but only inside of statements.
       .filter(({ value, start }) => named.has(value) && text[start - 1] === "\n")
       .map(({ value, start }) => ({ start, file: named.get(value)! }));
@@ -88,7 +91,7 @@ export class ParsedModule {
 
   /** Returns the file that a node comes from; null for the helpers that esbuild puts first. */
   fileOf({ start }: Span): SourceFile | null {
-    return this.#files.findLast((file) => file.start <= start)?.file ?? null;
+    return this.files.findLast((file) => file.start <= start)?.file ?? null;
   }
 
   /** Whether a node is in the spec's own code, and not in a package or in a helper of esbuild. */
@@ -104,6 +107,14 @@ export class ParsedModule {
   /** Returns the variable that an identifier uses or declares; null for globals and for other nodes. */
   variableOf(node: Node): Variable | null {
     return this.#references.get(node)?.resolved ?? this.#declared.get(node) ?? null;
+  }
+
+  /** Whether an identifier uses a variable that is declared outside of the innermost function. */
+  isCaptured(node: Node): boolean {
+    const reference = this.#references.get(node);
+    return (
+      reference !== undefined && reference.from.variableScope !== reference.resolved?.scope.variableScope
+    );
   }
 
   /** Returns "Set" for the global `Set` and for `globalThis.Set`, and so on; null for everything else. */

@@ -41,3 +41,33 @@ const HOLDS_EXPRESSION = /^TS(?:As|Satisfies|NonNull|Instantiation)Expression$|^
 function isType({ type }: Node): boolean {
   return type.startsWith("TS") && !HOLDS_EXPRESSION.test(type);
 }
+
+/** Returns the places that an assignment writes to. */
+export function targetsOf(pattern: Node): Node[] {
+  switch (pattern.type) {
+    case "ObjectPattern":
+      return pattern.properties.flatMap((one) =>
+        targetsOf((one.type === "RestElement" ? one.argument : one.value) as Node),
+      );
+    case "ArrayPattern":
+      return pattern.elements.flatMap((one) => (one === null ? [] : targetsOf(one as Node)));
+    case "AssignmentPattern":
+      return targetsOf(pattern.left as Node);
+    case "RestElement":
+      return targetsOf(pattern.argument as Node);
+    default:
+      return [pattern];
+  }
+}
+
+export type FunctionNode = NodeOf<"FunctionDeclaration" | "FunctionExpression" | "ArrowFunctionExpression">;
+
+const FUNCTIONS: ReadonlySet<string> = new Set([
+  "FunctionDeclaration",
+  "FunctionExpression",
+  "ArrowFunctionExpression",
+]);
+
+export function isFunction(node: Node): node is FunctionNode {
+  return FUNCTIONS.has(node.type);
+}

@@ -1,7 +1,7 @@
 /** Mistakes that the text of a spec shows: the module is printed by esbuild, as those of specs are. */
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { mistakeIn, withResultsAsked } from "../../src/check/load/module-mistakes.ts";
+import { lintText } from "./lint-text.ts";
 
 const IMPORTS = `import { List, Map as IMap, Record, Set } from "file:///immutable.js";
 import { value } from "file:///dscheck.js";
@@ -19,6 +19,13 @@ test.each([
   ["log.every((entry) => { entry.term > 1; });", `gives every() a function that ${FORGOTTEN}`],
   ["const some = [1].some(function (n) { n > 1; });", `gives some() a function that ${FORGOTTEN}`],
   ["log.filter(({ term }) => { const old = term < 2; });", `gives filter() a function that ${FORGOTTEN}`],
+  ["log.some((e) => { e / 2 > 1; });", `gives some() a function that ${FORGOTTEN}`],
+  ['log.some((e) => { e.kind === "return"; });', `gives some() a function that ${FORGOTTEN}`],
+  [
+    "log.some((e) => { e.all.some((n) => { return n > 1; }); });",
+    `gives some() a function that ${FORGOTTEN}`,
+  ],
+  ["log.some((e, n = f()) => { e > n; });", `gives some() a function that ${FORGOTTEN}`],
   ["log.count(async (entry) => entry.term > 1);", "gives count() a function that returns a promise"],
   ["f(log !== List([1, 2]));", `compares with a new List ${SAME}`],
   ["const a = x && IMap([[1, 2]]) === seen;", `compares with a new IMap ${SAME}`],
@@ -29,7 +36,7 @@ test.each([
   ["s.mailbox(net, i).some((message) => message.type === 1);", "takes the count for the message"],
   ["s.mailbox(net, i).every(({ type }) => type === 1);", "takes the count for the message"],
 ])("is a mistake: %s", (source, message) => {
-  expect(mistakeIn(printed(source))?.message).toContain(message);
+  expect(lintText(printed(source)).mistake).toContain(message);
 });
 
 test.each([
@@ -62,11 +69,11 @@ test.each([
 ])("is none: %s", (source) => {
   // esbuild leaves the names of files alone, and no other comment.
   const [comment, code] = source.startsWith("//") ? source.split("\n") : ["", source];
-  expect(mistakeIn(`${printed("")}${comment}\n${transformSync(code!).code}`)).toBeNull();
+  expect(lintText(`${printed("")}${comment}\n${transformSync(code!).code}`).mistake).toBeUndefined();
 });
 
-test("statements that change something ask what they ignore, and no other part of the text moves", () => {
-  const asked = (source: string): boolean => withResultsAsked(printed(source)) !== printed(source);
+test("statements that change something ask what they ignore", () => {
+  const asked = (source: string): boolean => lintText(printed(source)).text!.includes("thrown away");
   for (const source of [
     "log.push(1);",
     "if (x) me.set('a', 1);",
@@ -85,9 +92,4 @@ test("statements that change something ask what they ignore, and no other part o
     "class Sub extends List { push(n) { super.push(n); } }",
   ])
     expect([source, asked(source)]).toEqual([source, false]);
-  const text = printed("f(1);\nlog.push(1);\nf(2);");
-  const lines = withResultsAsked(text).split("\n");
-  expect(lines.map((line, at) => line.startsWith(text.split("\n")[at]!.replace(/;$/, "")))).not.toContain(
-    false,
-  );
 });

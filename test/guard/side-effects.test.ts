@@ -1,8 +1,8 @@
 /** Functions that may know in which order they were called, by the text of their module. */
 import { expect, test } from "vitest";
-import { ownParts } from "../../src/check/load/module-mistakes.ts";
-import { hasMemory } from "../../src/check/load/remembered-calls.ts";
+import { lintText } from "./lint-text.ts";
 
+const has = (text: string): boolean => lintText(text).facts!.recordsCalls !== "never";
 const inAction = (body: string): string => `m.action("Step", (s) => {\n  ${body}\n  return s;\n});\n`;
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
   "const c = { n: 0 };\n  nodes.map(() => {\n    const same = c;\n    return same.n++;\n  });",
   "const most = nodes.reduce((n, i) => Math.max(n, i.hashCode()), 0);",
 ])("what is remembered of calls: %s", (body) => {
-  expect(hasMemory(inAction(body), () => true)).toBe(true);
+  expect(has(inAction(body))).toBe(true);
 });
 
 test.each([
@@ -41,12 +41,11 @@ test.each([
   "const log = s.get(logs, i);\n  const longer = nodes.every((j) => log.push(j).size > 1);",
   'const text = "let a = 0; f(() => a++)";',
 ])("nothing is remembered: %s", (body) => {
-  expect(hasMemory(inAction(body), () => true)).toBe(false);
+  expect(has(inAction(body))).toBe(false);
 });
 
 test("what packages remember is theirs", () => {
   const remembers = inAction("let n = 0;\n  nodes.map(() => n++);");
-  const has = (text: string): boolean => hasMemory(text, ownParts(text));
   expect(has(`// node_modules/other/index.js\n${remembers}// spec.ts\n${inAction("")}`)).toBe(false);
   expect(has(`// node_modules/other/index.js\n// spec.ts\n${remembers}`)).toBe(true);
 });

@@ -1,6 +1,9 @@
 /** What the sources of a spec say may be lacking. */
+
+import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { optionalNamesTold } from "../../src/spec/optional.ts";
+import { optionalInTypes } from "../../src/check/load/optional-types.ts";
+import { lintText } from "./lint-text.ts";
 
 test.each([
   ["interface Options { readonly slow?: boolean }", ["slow"]],
@@ -13,7 +16,11 @@ test.each([
   ["const term = log.last()?.term ?? 0;", []],
   ["const same = ({ slow }) => slow === true;", []],
   ["const is = cond ? slow : fast;", []],
-])("%s", (source, names) => {
-  const told = /\.\.\.(\["[^\]]*\])\]\);/.exec(optionalNamesTold([source]));
-  expect(told === null ? [] : JSON.parse(told[1]!)).toEqual(names);
+  ["// Is there a max?: not yet.", []],
+  ["/* p.max ?? 0, { max = 1 } */", []],
+  ['const help = "max?: p.max ?? 0";', []],
+  ["function f(max?: number) {}", []],
+])("%s", async (source, names) => {
+  const { facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
+  expect([...(await optionalInTypes([source])), ...facts!.optionalNames]).toEqual(names);
 });

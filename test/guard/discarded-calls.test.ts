@@ -1,19 +1,15 @@
 /** What a text says of a call whose place is known: the statements are printed by esbuild, as the modules of specs are. */
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { readModulesBy } from "../../src/engine/module-text.ts";
-import { isThrownAway } from "../../src/engine/unused-states.ts";
-
-const modules = new Map<string, string>();
-readModulesBy((file) => modules.get(file)!);
+import { lintText } from "./lint-text.ts";
 
 /** Asks about the call of `mark`. */
 function isMarkThrownAway(source: string): boolean {
-  const file = `module ${modules.size}`;
-  const text = transformSync(source, { loader: "ts", target: "node20" }).code;
-  modules.set(file, text);
-  const before = text.slice(0, text.indexOf("mark(")).split("\n");
-  return isThrownAway({ file, line: before.length, column: before.at(-1)!.length + 1 });
+  const { text, facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
+  const before = text!.slice(0, text!.indexOf("mark(")).split("\n");
+  return facts!.discardedCalls.some(
+    ([line, column]) => line === before.length && column === before.at(-1)!.length + 1,
+  );
 }
 
 test.each([

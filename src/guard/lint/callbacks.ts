@@ -1,0 +1,96 @@
+/** Refuses functions given to `every`, `some` and the like that make the answer constant, so that a property holds. */
+import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";
+
+const TESTS: ReadonlySet<string | null> = new Set([
+  ...["every", "some", "filter", "filterNot", "count", "find", "findIndex", "findLast", "findLastIndex"],
+  ...["takeWhile", "skipWhile"],
+]);
+const MAP_TESTS: ReadonlySet<string | null> = new Set([
+  ...[
+    "every",
+    "some",
+    "count",
+    "filter",
+    "filterNot",
+    "find",
+    "findKey",
+    "forEach",
+    "map",
+    "reject",
+    "partition",
+  ],
+]);
+
+export const callbacks: Rule = (module) => {
+  /** A method that the spec defines may mean anything. */
+  const ownMethods = new Set<string | null>();
+  const suspects: [method: string, at: Node, message: string][] = [];
+  const noteMethod = (
+    node: Node & { key: Node; computed: boolean; value?: Node | null | undefined },
+  ): void => {
+    if (node.value != null && module.isOwn(node) && isFunctionValue(module, node.value))
+      ownMethods.add(keyName(node.key, node.computed));
+  };
+  return {
+    Property: noteMethod,
+    MethodDefinition: noteMethod,
+    PropertyDefinition: noteMethod,
+    CallExpression({ callee, arguments: [test] }) {
+      if (
+        callee.type !== "MemberExpression" ||
+        test === undefined ||
+        !isFunction(test) ||
+        !module.isOwn(test)
+      )
+        return;
+      const method = propertyName(callee)!;
+      const suspect = (name: string, what: string) =>
+        suspects.push([name, callee.property, `gives ${method}() ${what}`]);
+      if (TESTS.has(method) && test.async)
+        suspect(method, "a function that returns a promise; it must not be async");
+      else if (TESTS.has(method) && test.body.type === "BlockStatement" && !canAnswer(test.body))
+        suspect(method, "a function that returns nothing; did you forget return?");
+      const source = callee.object.type === "CallExpression" ? propertyName(callee.object.callee) : null;
+      // A Map gives the value first, and that is the count.
+      if ((source === "mailbox" || source === "sent") && MAP_TESTS.has(method) && readsField(module, test))
+        suspect(
+          source,
+          "of a mailbox a function that takes the count for the message; the message comes second: (count, message) => ...",
+        );
+    },
+    finish() {
+      for (const [method, at, message] of suspects) if (!ownMethods.has(method)) module.refuse(at, message);
+    },
+  };
+};
+
+function isFunctionValue(module: ParsedModule, node: Node): boolean {
+  const declared = module.variableOf(node)?.defs[0];
+  const value =
+    declared?.type === "Variable"
+      ? declared.node.init
+      : declared?.type === "FunctionName"
+        ? declared.node
+        : node;
+  return value != null && isFunction(value as Node);
+}
+
+/** Whether a function body returns a value or throws. What its inner functions do does not count. */
+function canAnswer(node: Node): boolean {
+  if (node.type === "ReturnStatement") return node.argument != null;
+  return node.type === "ThrowStatement" || (!isFunction(node) && partsOf(node).some(canAnswer));
+}
+
+/** Whether a function reads a field that no number has from its only parameter. */
+function readsField(module: ParsedModule, { params }: FunctionNode): boolean {
+  if (params.length !== 1) return false;
+  if (params[0]!.type === "ObjectPattern") return true;
+  return (module.variableOf(params[0]!)?.references ?? []).some(({ identifier }) => {
+    const parent = module.parentOf(identifier as Node)!;
+    const name =
+      parent.type === "MemberExpression" && parent.object === identifier ? propertyName(parent) : null;
+    return name !== null && !(name in Number.prototype);
+  });
+}

@@ -1,0 +1,54 @@
+/**
+ * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. An empty List is the
+ * same object each time, so a comparison with it is no mistake.
+ */
+import { type ParsedModule, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import type { Node } from "./syntax.ts";
+
+const MAKERS = ["List", "Map", "Set", "OrderedMap", "OrderedSet", "Stack", "value", "changed"];
+
+export const comparedNew: Rule = (module) => ({
+  CallExpression(call) {
+    const [first] = call.arguments;
+    const items =
+      first?.type === "ArrayExpression"
+        ? first.elements
+        : first?.type === "ObjectExpression"
+          ? first.properties
+          : [];
+    if (items.length === 0 || !isMaker(module, call.callee) || !module.isOwn(call)) return;
+    const name = module.textOf(call.callee);
+    const parent = module.parentOf(call)!;
+    if (parent.type === "BinaryExpression" && ["===", "!==", "==", "!="].includes(parent.operator))
+      module.refuse(
+        call,
+        `compares with a new ${name} by identity, which is never the same; use is() or equals()`,
+      );
+    else if (parent.type === "CallExpression" && parent.arguments[0] === call && searchesArray(parent.callee))
+      module.refuse(
+        call,
+        `looks for a new ${name} in an array, which compares by identity and finds none; ask a List, or use some() with is()`,
+      );
+  },
+});
+
+function isMaker(module: ParsedModule, callee: Node): boolean {
+  const isImported = (node: Node, names: readonly string[]): boolean => {
+    const imported = module.importOf(node);
+    return imported?.from.startsWith("file:") === true && names.includes(imported.name);
+  };
+  const declared = module.variableOf(callee)?.defs[0];
+  const value = declared?.type === "Variable" ? (declared.node.init as Node | null) : null;
+  return value?.type === "CallExpression" ? isImported(value.callee, ["Record"]) : isImported(callee, MAKERS);
+}
+
+function searchesArray(callee: Node): boolean {
+  if (callee.type !== "MemberExpression") return false;
+  const { object } = callee;
+  return (
+    ["includes", "indexOf", "lastIndexOf"].includes(propertyName(callee) ?? "") &&
+    (object.type === "ArrayExpression" ||
+      (object.type === "CallExpression" && propertyName(object.callee) === "toArray"))
+  );
+}

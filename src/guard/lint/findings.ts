@@ -1,0 +1,42 @@
+/** What the rules find, as nodes, and its conversion to the data that a bundle carries. */
+import { type CallRange, FACTS, type Point, type SourceFacts } from "../../spec/source-facts.ts";
+import type { Node, NodeOf } from "./syntax.ts";
+
+export class Findings {
+  readonly optionalNames = new Set<string>();
+  readonly discardedCalls = new Set<NodeOf<"CallExpression">>();
+  readonly callsWithUndefined = new Set<NodeOf<"CallExpression">>();
+  readonly words = new Map<string, Node>();
+  readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
+  /** Paths of the spec's files that import by a computed name. */
+  readonly computedImports = new Set<string>();
+  recordsCalls: SourceFacts["recordsCalls"] = "never";
+
+  /** `pointOf`: the place in the edited text for an offset in the original. */
+  asFacts(pointOf: (offset: number) => Point, files: SourceFacts["files"]): SourceFacts {
+    // A stack trace names a call by its last name or by its opening bracket.
+    const rangeOf = ({ callee, optional }: NodeOf<"CallExpression">): CallRange => {
+      const name = callee.type === "MemberExpression" && !callee.computed ? callee.property : callee;
+      const [line, last] = pointOf(callee.end + (optional ? "?.".length : 0));
+      return [line, name.type === "Identifier" ? pointOf(name.start)[1] : last, last];
+    };
+    return {
+      optionalNames: [...this.optionalNames].sort(),
+      discardedCalls: [...this.discardedCalls].map(rangeOf),
+      callsWithUndefined: [...this.callsWithUndefined].map(rangeOf),
+      words: [...this.words].map(([word, { start }]) => [word, pointOf(start)]),
+      recordsCalls: this.recordsCalls,
+      watched: this.watched.map(({ node, name, kind }) => [name, kind, pointOf(node.start)]),
+      files,
+    };
+  }
+}
+
+/** A bundle begins with this statement. */
+export const REGISTER_FACTS = "__registerFacts();";
+
+/** Returns the declaration of the function that REGISTER_FACTS calls. */
+export function registering(facts: SourceFacts): string {
+  const all = `(globalThis[Symbol.for(${JSON.stringify(FACTS)})] ??= new globalThis.Map())`;
+  return `function __registerFacts() { ${all}.set(import.meta.url, ${JSON.stringify(facts)}); }`;
+}

@@ -1,0 +1,36 @@
+/** Collects the names that a spec treats as optional, the places of field names, and imports by computed names. */
+import { keyName, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import type { Node } from "./syntax.ts";
+
+export const names: Rule = (module) => {
+  const { optionalNames, words, computedImports } = module.found;
+  const noteWord = (word: string | null, node: Node): void => {
+    if (word === null) return;
+    const known = words.get(word);
+    if (known === undefined || (!module.isOwn(known) && module.isOwn(node))) words.set(word, node);
+  };
+  const noteOptional = (name: string | null, node: Node): void => {
+    if (name !== null && module.isOwn(node)) optionalNames.add(name);
+  };
+  return {
+    MemberExpression: (node) => noteWord(propertyName(node), node.property),
+    Property({ key, computed, value }) {
+      const name = keyName(key, computed);
+      noteWord(name, key);
+      if (name === "type" && value.type === "Literal" && typeof value.value === "string")
+        noteWord(`type: ${JSON.stringify(value.value)}`, key);
+      // const { slow = false } = p
+      if (value.type === "AssignmentPattern") noteOptional(name, key);
+    },
+    // p.slow ?? false, but not log.last()?.term ?? 0
+    LogicalExpression({ operator, left }) {
+      if (operator === "??" && left.type === "MemberExpression" && left.object.type === "Identifier")
+        noteOptional(propertyName(left), left);
+    },
+    ImportExpression(node) {
+      if (keyName(node.source, true) === null && module.isOwn(node))
+        computedImports.add(module.fileOf(node)!.path!);
+    },
+  };
+};

@@ -1,0 +1,190 @@
+/**
+ * Makes a bundle report each change of a variable or object that may be older than the evaluation. Syntax cannot tell a
+ * memo in a closure from a local accumulator, so guard/outer-changes.ts decides at run time.
+ */
+import { OUTER_CHANGES } from "../outer-changes.ts";
+import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import { type FunctionNode, isFunction, type Node, type NodeOf, targetsOf } from "./syntax.ts";
+
+const HOOKS = `globalThis[Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
+const FUNCTIONS = `function __created(object) { ${HOOKS}?.created(object); return object; }
+function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return scope; }
+function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }`;
+
+/** States and immutable collections have these too, and specs call them all the time. */
+const SHARED_METHODS = ["set", "add", "delete", "clear"];
+const METHODS = [
+  ...SHARED_METHODS,
+  "push",
+  "pop",
+  "shift",
+  "unshift",
+  "splice",
+  "sort",
+  "reverse",
+  "fill",
+  "copyWithin",
+  "next",
+];
+/** These change their first argument. */
+const CHANGERS = [
+  "Object.assign",
+  "Object.defineProperty",
+  "Reflect.set",
+  "Reflect.deleteProperty",
+  "Atomics.add",
+  "Atomics.store",
+];
+/** A literal that is part of one of these may be kept. */
+const KEEPERS: ReadonlySet<string> = new Set([
+  ...["VariableDeclarator", "AssignmentExpression", "PropertyDefinition", "Property", "ArrayExpression"],
+  ...["ReturnStatement", "ArrowFunctionExpression"],
+]);
+
+export const watchChanges: Rule = (module) => {
+  const { edits } = module;
+  const watcher = new Watcher(module);
+  const created = (node: Node): void => {
+    if (module.isOwn(node) && (node.type === "NewExpression" || KEEPERS.has(module.parentOf(node)!.type)))
+      edits.wrap(node, "(__created(", "))");
+  };
+  return {
+    NewExpression: created,
+    ArrayExpression: created,
+    ObjectExpression: created,
+    AssignmentExpression(node) {
+      // These assign only if they evaluate their right side.
+      const at = ["??=", "||=", "&&="].includes(node.operator) ? node.right : node;
+      for (const target of targetsOf(node.left)) watcher.write(target, at);
+    },
+    UpdateExpression: (node) => watcher.write(node.argument, node),
+    UnaryExpression(node) {
+      if (node.operator === "delete") watcher.write(node.argument, node);
+    },
+    CallExpression: (node) => watcher.call(node),
+    finish: () => edits.append(FUNCTIONS),
+  };
+};
+
+class Watcher {
+  readonly #module: ParsedModule;
+  readonly #scopeNames = new Map<FunctionNode, string>();
+
+  constructor(module: ParsedModule) {
+    this.#module = module;
+  }
+
+  /** `at`: the expression before which the change is reported. */
+  write(target: Node, at: Node): void {
+    if (target.type === "MemberExpression") this.#object(target.object, at, false);
+    else if (target.type === "Identifier" && this.#module.isCaptured(target)) {
+      const report = this.#report(target, true);
+      if (report !== null) this.#module.edits.wrap(at, `(__changed(null, ${report}, false), `, ")");
+    }
+  }
+
+  call(node: NodeOf<"CallExpression">): void {
+    const module = this.#module;
+    const { callee, arguments: given } = node;
+    if (callee.type !== "MemberExpression") return;
+    const name = propertyName(callee) ?? "";
+    // Brackets inside of an optional chain would end its short circuit.
+    let at: Node = node;
+    for (let link = module.parentOf(node)!, last: Node = node; ; last = link, link = module.parentOf(link)!) {
+      if (link.type === "ChainExpression") at = link;
+      if (innerOf(link) !== last) break;
+    }
+    if (CHANGERS.includes(`${module.globalNameOf(callee.object)}.${name}`)) {
+      if (given[0] !== undefined && isPath(given[0])) this.#object(given[0], at, false);
+      return;
+    }
+    if (!METHODS.includes(name)) return;
+    const root = rootOf(callee.object);
+    const isOuter = root.type === "ThisExpression" || this.#module.isCaptured(root);
+    if (isPath(callee.object)) {
+      if (isOuter || !SHARED_METHODS.includes(name) || module.parentOf(at)!.type === "ExpressionStatement")
+        this.#object(callee.object, at, true);
+    } else if (isOuter && at === node && module.variableOf(root)?.defs[0]?.type !== "Parameter")
+      this.#object(callee.object, at, true);
+  }
+
+  #object(object: Node, at: Node, isCall: boolean): void {
+    const { edits } = this.#module;
+    const root = rootOf(object);
+    // The result of a call may be new, whoever owns the callee.
+    const report = root.type === "Super" ? null : this.#report(root, isPath(object));
+    if (report === null) return;
+    // A path is read twice, so that an error message still quotes the spec's own text.
+    if (isPath(object))
+      edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${report}, ${isCall}), `, ")");
+    else edits.wrap(object, "(__changed((", `), ${report}, ${isCall}))`);
+  }
+
+  /** Returns the arguments `index, owner` for a change that starts from `root`; null if it is not watched. */
+  #report(root: Node, isOwned: boolean): string | null {
+    const module = this.#module;
+    const variable = module.variableOf(root);
+    const isCaptured = isOwned && this.#module.isCaptured(root);
+    const scope = variable?.scope.variableScope.block as Node | undefined;
+    const isModule = scope === undefined || scope.type === "Program";
+    const declared = (variable?.identifiers[0] as Node | undefined) ?? root;
+    if (!module.isOwn(root)) {
+      const owner =
+        isCaptured && !isModule && module.fileOf(root) !== null ? this.#scopeOf(variable!, root) : null;
+      const name = scope?.type === "FunctionDeclaration" ? scope.id!.name : "A function";
+      return owner === null ? null : `${this.#indexOf(declared, name, "package")}, ${owner}`;
+    }
+    const self = isOwned && root.type === "ThisExpression" ? "this" : null;
+    const owner = !isCaptured ? self : isModule ? "true" : this.#scopeOf(variable!, root);
+    const parent = module.parentOf(root)!;
+    const name =
+      root.type === "Identifier"
+        ? root.name
+        : self !== null && isPath(parent)
+          ? module.textOf(parent)
+          : "An object";
+    return `${this.#indexOf(declared, name, variable !== null && isModule ? "module" : "closure")}, ${owner}`;
+  }
+
+  #indexOf(node: Node, name: string, kind: "module" | "closure" | "package"): number {
+    const { watched } = this.#module.found;
+    const known = watched.findIndex((one) => one.node === node);
+    return known === -1 ? watched.push({ node, name, kind }) - 1 : known;
+  }
+
+  /** Returns the name of an object that stands for one call of the function that declares a variable. */
+  #scopeOf(variable: Variable, use: Node): string | null {
+    const owner = variable.scope.variableScope.block as Node;
+    // Default values of parameters do not see the variables of the body.
+    if (!isFunction(owner) || use.start < owner.body.start) return null;
+    const { body } = owner;
+    if (body.type !== "BlockStatement" && owner.async) return null;
+    let name = this.#scopeNames.get(owner);
+    if (name !== undefined) return name;
+    name = `__scope${this.#scopeNames.size}`;
+    this.#scopeNames.set(owner, name);
+    const made = this.#module.isOwn(owner) ? "__created({})" : "__entered({})";
+    const { edits } = this.#module;
+    if (body.type === "BlockStatement")
+      edits.insertAfter({ start: body.start, end: body.start + 1 }, `const ${name} = ${made};`);
+    else edits.wrapOutermost(body, `((${name}) => (`, `))(${made})`);
+    return name;
+  }
+}
+
+function innerOf(node: Node): Node | null {
+  return node.type === "MemberExpression" ? node.object : node.type === "CallExpression" ? node.callee : null;
+}
+
+/** Returns the value that an expression starts from: `s` for `s.get(log).size`. */
+function rootOf(node: Node): Node {
+  const inner = innerOf(node);
+  return inner === null ? node : rootOf(inner);
+}
+
+/** Whether an expression only reads a variable and its members, as `this.seen[i]` does. */
+function isPath(node: Node): boolean {
+  if (node.type !== "MemberExpression") return node.type === "Identifier" || node.type === "ThisExpression";
+  return ["Identifier", "PrivateIdentifier", "Literal"].includes(node.property.type) && isPath(node.object);
+}

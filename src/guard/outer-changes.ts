@@ -1,0 +1,101 @@
+/**
+ * Records which variables and objects a spec's functions change although they were created outside of the evaluation.
+ * The bundle calls these hooks (see lint/watch-changes.ts). Each thread has its own record.
+ *
+ * An object that an evaluation creates is never marked. It can only outlive the evaluation by being stored in a marked
+ * one, and that change is recorded.
+ */
+import type { SourceLocation } from "../spec/call-site.ts";
+import { bundlePath, factsAt } from "../spec/source-facts.ts";
+
+export const OUTER_CHANGES = "dscheck: outer changes";
+
+export interface OuterChange {
+  readonly kind: "outside";
+  readonly name: string;
+  readonly message: string;
+  readonly location: SourceLocation;
+}
+
+/** Objects and scopes created outside of evaluations. A scope of a package has the place of the spec's call. */
+const outer = new WeakMap<object, SourceLocation | null>();
+const changes = new Map<string, OuterChange>();
+let depth = 0;
+
+export function evaluationBegins(): void {
+  depth++;
+}
+
+export function evaluationEnds(): void {
+  depth--;
+}
+
+/** Returns a warning for each variable that an evaluation in this thread has changed. */
+export function outerChanges(): OuterChange[] {
+  return [...changes.values()];
+}
+
+/** Returns each change of several threads once, in the order of the text. */
+export function distinctChanges(all: readonly OuterChange[]): OuterChange[] {
+  const byPlace = new Map(all.map((one) => [`${one.location.line}:${one.location.column}`, one]));
+  return [...byPlace.values()].sort(
+    ({ location: a }, { location: b }) => a.line - b.line || a.column - b.column,
+  );
+}
+
+/** Call it before the spec is loaded. */
+export function watchOuterChanges(): void {
+  Object.assign(globalThis, { [Symbol.for(OUTER_CHANGES)]: { created, entered, changed } });
+}
+
+function created(object: object): void {
+  if (depth === 0) outer.set(object, null);
+}
+
+/** A function of a package counts only if the spec called it. The package's private caches are its own affair. */
+function entered(scope: object, url: string): void {
+  if (depth > 0) return;
+  const file = bundlePath(url);
+  const files = factsAt({ file })?.files ?? [];
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, entered);
+  // The first frame is the hook in the bundle.
+  for (const frame of trace.stack!.split("\n").slice(2)) {
+    if (!frame.includes(`${url}:`)) return;
+    const [line, column] = frame
+      .split(":")
+      .slice(-2)
+      .map((digits) => Number.parseInt(digits, 10)) as [number, number];
+    const isOwn = files.findLast(([first]) => first <= line)?.[1] ?? null;
+    if (isOwn === true) outer.set(scope, { file, line, column });
+    if (isOwn !== false) return;
+  }
+}
+
+/** `owner`: the scope or object that holds the target; true for a module. `isCall`: a method of the target is called. */
+function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
+  if (depth === 0 || !(owner === true || outer.has(owner) || outer.has(target))) return;
+  if (isCall && !changesInPlace(target)) return;
+  const file = bundlePath(url);
+  const [name, kind, [line, column]] = factsAt({ file })!.watched[index]!;
+  const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
+  const message = `${name} ${WHAT[kind]}. No state has it, so what depends on it is not checked; declare it in the model, or compute it anew`;
+  changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });
+}
+
+const WHAT = {
+  module: "is a variable of the module that functions change",
+  closure: "outlives the evaluations that change it",
+  package: "of a package keeps a variable that evaluations change",
+} as const;
+
+const GENERATOR: object = Object.getPrototypeOf(function* () {}).prototype;
+
+/** Immutable collections and states have methods of the same names, which return a copy. */
+function changesInPlace(target: object): boolean {
+  return (
+    [Array, Map, Set, WeakMap, WeakSet].some((type) => target instanceof type) ||
+    ArrayBuffer.isView(target) ||
+    Object.prototype.isPrototypeOf.call(GENERATOR, target)
+  );
+}

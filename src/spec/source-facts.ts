@@ -1,0 +1,70 @@
+/**
+ * What the lint rules found in the source of a spec (see guard/lint). A bundle carries these facts as data, and registers
+ * them in each thread or process that imports it. A module that was not bundled has no facts.
+ */
+import { COPY, pathOf, type SourceLocation } from "./call-site.ts";
+
+/** The key of the global Map from the URL of a bundle to its facts. */
+export const FACTS = "dscheck: source facts";
+
+/** Line and column in the bundle. */
+export type Point = readonly [line: number, column: number];
+/** The columns at which a stack trace may name a call. */
+export type CallRange = readonly [line: number, first: number, last: number];
+
+export interface SourceFacts {
+  /** Parameters and arguments that the spec can do without. To read any other that is missing is a mistake. */
+  readonly optionalNames: readonly string[];
+  readonly discardedCalls: readonly CallRange[];
+  readonly callsWithUndefined: readonly CallRange[];
+  /** The first place of each field name, and of each message type as `type: "Ask"`. */
+  readonly words: readonly (readonly [word: string, at: Point])[];
+  /** In which searches it matters that functions may record the order of their calls. */
+  readonly recordsCalls: "always" | "ifSplit" | "never";
+  /** The variables whose changes the bundle reports, by number (see guard/outer-changes.ts). */
+  readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
+  /** The first line of each source file; `isOwn` is null for a module that the loader made up. */
+  readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];
+}
+
+function registered(): ReadonlyMap<string, SourceFacts> {
+  return (globalThis as Record<symbol, Map<string, SourceFacts> | undefined>)[Symbol.for(FACTS)] ?? NONE;
+}
+
+const NONE: ReadonlyMap<string, SourceFacts> = new Map();
+
+/** Returns the path of a bundle, or of its second copy. */
+export function bundlePath(url: string): string {
+  return pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
+}
+
+/** Returns the facts of the bundle that contains a place. */
+export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts | null {
+  for (const [url, facts] of registered()) if (bundlePath(url) === place?.file) return facts;
+  return null;
+}
+
+export function isOptional(name: string): boolean {
+  for (const { optionalNames } of registered().values()) if (optionalNames.includes(name)) return true;
+  return false;
+}
+
+/** Whether the source shows that nothing can use the result of the call at a place. */
+export function isThrownAway(place: SourceLocation): boolean {
+  return isAmong(factsAt(place)?.discardedCalls, place);
+}
+
+/** Whether the spec writes `undefined` among the arguments of the call at a place. */
+export function saysUndefined(place: SourceLocation | null): boolean {
+  return place !== null && isAmong(factsAt(place)?.callsWithUndefined, place);
+}
+
+function isAmong(calls: readonly CallRange[] | undefined, { line, column }: SourceLocation): boolean {
+  return calls?.some(([at, first, last]) => at === line && first <= column && column <= last) ?? false;
+}
+
+/** Returns the first place of a word, given any place in the same bundle; null if the word is not there. */
+export function placeOfWord(word: string, inBundle: SourceLocation | null): SourceLocation | null {
+  const at = factsAt(inBundle)?.words.find(([known]) => known === word)?.[1];
+  return at === undefined ? null : { file: inBundle!.file, line: at[0], column: at[1] };
+}
