@@ -17,7 +17,8 @@ export default defineSpec({ name: "test", parameters: {}, model(m) {
 } });
 export const unused = ImmutableMap;`);
   try {
-    const { specWarnings } = await spec.search({ audit: false, secondOpinion: false });
+    const { specWarnings, failure } = await spec.search({ audit: false, secondOpinion: false });
+    expect(failure).toBeNull();
     return specWarnings.map(({ name, location }) => `${name} ${location === null ? "nowhere" : "somewhere"}`);
   } finally {
     spec.dispose();

@@ -74,7 +74,8 @@ export class Edits {
     this.#add({ start, end, text, role: REPLACES, rank: end, sequence: this.#edits.length });
   }
 
-  /** Adds lines at the end of the module. Imports and function declarations there are hoisted. */
+  /** Adds lines at the end of the module. Imports and function declarations there are hoisted. A spec may declare `Symbol`
+   * or `Map` for itself, so added code must reach globals through `globalThis`. */
   append(text: string): void {
     this.#appended.push(text);
   }

@@ -37,6 +37,6 @@ export const REGISTER_FACTS = "__registerFacts();";
 
 /** Returns the declaration of the function that REGISTER_FACTS calls. */
 export function registering(facts: SourceFacts): string {
-  const all = `(globalThis[Symbol.for(${JSON.stringify(FACTS)})] ??= new globalThis.Map())`;
+  const all = `(globalThis[globalThis.Symbol.for(${JSON.stringify(FACTS)})] ??= new globalThis.Map())`;
   return `function __registerFacts() { ${all}.set(import.meta.url, ${JSON.stringify(facts)}); }`;
 }

@@ -30,6 +30,9 @@ export const ignoredChanges: Rule = (module) => ({
     )
       return;
     const copy = lines.map((line) => line.trimStart()).join(" ");
-    module.edits.insertAfter(expression, `?.[Symbol.for(${JSON.stringify(THROWN_AWAY)})]?.((${copy}))`);
+    module.edits.insertAfter(
+      expression,
+      `?.[globalThis.Symbol.for(${JSON.stringify(THROWN_AWAY)})]?.((${copy}))`,
+    );
   },
 });

@@ -7,7 +7,7 @@ import { type ParsedModule, propertyName, type Variable } from "./parsed-module.
 import type { Rule } from "./rule.ts";
 import { type FunctionNode, isFunction, type Node, type NodeOf, targetsOf } from "./syntax.ts";
 
-const HOOKS = `globalThis[Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
+const HOOKS = `globalThis[globalThis.Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
 const FUNCTIONS = `function __created(object) { ${HOOKS}?.created(object); return object; }
 function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return scope; }
 function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }`;
