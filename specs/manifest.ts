@@ -470,14 +470,14 @@ const checks: readonly RecordedCheck[] = [
   {
     spec: "raft.ts",
     parameters: { nodes: 2, requests: 0, calm: true, loss: 1 },
-    counts: { distinct: 79, generated: 107, depth: 10 },
-    source: "dscheck 0.1.0; the same for every worker count",
+    counts: { distinct: 95, generated: 142, depth: 10 },
+    source: "dscheck itself; m.ignore is off for the temporal properties",
   },
   {
     spec: "raft.ts",
     parameters: { nodes: 2, requests: 1, calm: true, loss: 1, retry: 1 },
-    counts: { distinct: 710, generated: 1108, depth: 18 },
-    source: "dscheck 0.1.0; the same for every worker count",
+    counts: { distinct: 934, generated: 1770, depth: 19 },
+    source: "dscheck itself; m.ignore is off for the temporal properties",
   },
   {
     spec: "raft.ts",

@@ -16,7 +16,7 @@ import {
 } from "dscheck";
 import { is, List, Map } from "immutable";
 import { type AnyFeature, combined } from "./feature.ts";
-import type { CommittedEntry } from "./properties.ts";
+import type { CommittedEntry, Lemma } from "./properties.ts";
 import {
   candidate,
   committable,
@@ -36,12 +36,14 @@ import {
   withEntry,
 } from "./protocol.ts";
 import {
+  declareAssumed,
   declareGrounds,
   declareIgnored,
   groundsOf,
   heartbeat,
   isWorthSending,
   nextMessage,
+  REDUCTIONS,
   type Unreduced,
 } from "./reductions.ts";
 import {
@@ -73,7 +75,7 @@ export interface ClusterOptions {
   readonly timeouts?: boolean;
   /** Whether elections by budget are over: who stands then is declared elsewhere. */
   readonly isCalm?: (s: State) => boolean;
-  /** The highest term in which an election may start. */
+  /** The highest term in which `Timeout` starts an election. A feature that calls `stand` is bounded by `maxElections` alone. */
   readonly maxTerm?: number;
   /**
    * Whether a leader tells commit indexes without entries, too. Without that, followers learn them late, and there are far
@@ -87,7 +89,7 @@ export interface ClusterOptions {
   /** Whether there are histories of elections and commits. */
   readonly ghosts?: boolean;
   readonly unreduced?: Unreduced;
-  /** The entry that a leader appends for a client request. `request` tells one request from another. */
+  /** The entry that a leader appends for a client request, with any reductions. `request` tells one request from another. */
   readonly entryFor?: (me: ServerRecord, request: number) => Entry;
   /** What becomes of a leader after each of its steps. */
   readonly led?: (me: ServerRecord, i: Node) => ServerRecord;
@@ -114,6 +116,8 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly requests: Budget;
   readonly rules: AllRules;
   readonly histories: Histories | null;
+  /** Lemmas that its features make untrue. */
+  readonly waived?: readonly Lemma[];
   /** Server i becomes `me`, and if that is a leader, commits what it can and tells the others what they lack. */
   readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
   /** Server i starts an election. */
@@ -154,7 +158,14 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   // A server with an empty or corrupt disk is none that has restarted as the paper has it.
   const broken: (keyof Rules)[] = hasFault(options.faults, "amnesia", "corruption") ? ["restarted"] : [];
   const { features = [] } = options;
-  const { replaced, undone } = combined(options.rules, features);
+  const changed = (Object.keys(options.rules) as (keyof Rules)[]).filter(
+    (name) => !isOfPaper(options.rules, name),
+  );
+  const { replaced, undone } = combined(options.rules, features, [
+    ...changed,
+    ...broken,
+    ...(options.broken ?? []),
+  ]);
   // A field of a feature may follow the commit index. If a restart keeps it, it matters that a server hears of a commit again.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
@@ -187,12 +198,24 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   const histories = ghosts ? declareHistories(m) : null;
   const isStepwise = !reduces("steps");
   const sendsAtOnce = reduces("sending");
-  const entryFor = reduces("entries")
-    ? (options.entryFor ?? (({ currentTerm }: ServerRecord) => currentTerm))
-    : ({ currentTerm: term }: ServerRecord, request: number) => value({ term, request });
+  const entryFor =
+    options.entryFor ??
+    (reduces("entries")
+      ? ({ currentTerm }: ServerRecord) => currentTerm
+      : ({ currentTerm: term }: ServerRecord, request: number) => value({ term, request }));
   const restarts = hasFault(options.faults, "restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
+  // A refusal in the candidate's own term is left out even without `refusals`, on the word of the features that could see it.
+  const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
+  declareAssumed(
+    m,
+    REDUCTIONS.filter((reduction) => reduces(reduction) || (reduction === "refusals" && hidesRefusals)),
+    {
+      features: features.filter(({ keeps }) => keeps !== undefined).map(({ name }) => name),
+      options: (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined),
+    },
+  );
 
   const become = (s: State, i: Node, changed: ServerRecord, cause?: Message): State => {
     const me = features.length === 0 ? changed : settled(s.get(server, i), changed, cause);
@@ -411,7 +434,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   }
 
   const steps = { become, say, stand, campaign, settled, marked, fromLeader };
-  const cluster = { nodes, server, net, requests, rules, histories, ...steps };
+  const waived = features.flatMap(({ waives = [] }) => waives);
+  const cluster = { nodes, server, net, requests, rules, histories, waived, ...steps };
   for (const { name, declare } of features)
     if (declare !== undefined) m.feature(name, () => declare(m, cluster));
   return cluster;

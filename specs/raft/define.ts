@@ -131,8 +131,7 @@ function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: r
   // Properties judge by the quorums of the modules, whatever a bug or a change takes for one.
   const correct = combined(paper, modules).rules;
   const { isQuorum } = correct;
-  const waived = features.flatMap(({ waives = [] }) => waives);
-  declareProperties(m, { ...p, maxTerm: p.maxElections, waived, goals: false }, { ...cluster, isQuorum });
+  declareProperties(m, { ...p, maxTerm: p.maxElections, goals: false }, { ...cluster, isQuorum });
   declareAvailability(m, cluster, environment, correct);
   if (p.lemmas) declareProgress(m, cluster, isQuorum);
   m.reachable("EntryCommitted", (s) => nodes.some((i) => s.get(cluster.server, i).commitIndex > 0), {

@@ -62,7 +62,8 @@ export interface Feature<
   /**
    * The reductions whose argument holds with it, each with the further rules on which the argument then rests. All others are
    * off. Without `keeps`, a feature that only replaces rules loses `steps` and the reductions that rest on these rules
-   * (`heartbeats` rests on every rule of a feature), and any other feature loses all.
+   * (`heartbeats` rests on every rule of a feature), and any other feature loses all. The verdict names what is kept as an
+   * assumption.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
   /** Lemmas of the core that are untrue with it. The guarantees of figure 3 cannot be waived. */
@@ -140,8 +141,12 @@ interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
   readonly ignores: AnyFeature["ignores"];
 }
 
-/** Returns the core with features, the last one outermost. */
-export function combined(core: Rules, features: readonly AnyFeature[]): Combined {
+/** Returns the core with features, the last one outermost. `changed`: the rules of the core that are not the paper's. */
+export function combined(
+  core: Rules,
+  features: readonly AnyFeature[],
+  changed: readonly string[] = [],
+): Combined {
   const { blank, restarted } =
     features.length === 0 ? { ...core, blank: Server() } : serverWith(core, features);
   const { rules, replaced } = rulesWith({ ...core, restarted }, features);
@@ -151,7 +156,7 @@ export function combined(core: Rules, features: readonly AnyFeature[]): Combined
   ): boolean => {
     if (keeps === undefined) return (settles ?? marks ?? declare ?? committed) === undefined;
     const grounds = keeps[reduction] ?? false;
-    return grounds !== false && !grounds.some((rule) => replaced.includes(rule));
+    return grounds !== false && !grounds.some((rule) => replaced.includes(rule) || changed.includes(rule));
   };
   // Any rule may tell the halves of a step apart, and no argument about heartbeats knows the rules of features.
   const isLost = (reduction: Reduction): boolean =>

@@ -5,6 +5,9 @@
  * leans on; they fail nearer to a mistake than the guarantees do. Fields are read one by one, so that a
  * property is looked at again only when a field that it reads has changed.
  *
+ * Properties of messages are about those that their receiver does not ignore (`unignored`): the others can do nothing, and to
+ * see them would switch the reduction `ignored` off. With `unreduced=ignored` they are about all messages.
+ *
  * Deliberately absent, because correct Raft violates them: "every leader has what any server knows to be
  * committed" (a deposed leader has not), leader completeness by the term of the entry (an entry of term 2
  * that was committed in term 4 may be missing at a leader of term 3), "a log at least as up to date as mine
@@ -43,6 +46,8 @@ export interface Variables {
   /** What is a quorum in truth, whatever a seeded bug takes for one. */
   readonly isQuorum: Rules["isQuorum"];
   readonly histories: Histories | null;
+  /** Lemmas that the features of the cluster make untrue. */
+  readonly waived?: readonly Lemma[];
 }
 
 /** Lemmas that are true of figure 2, and not of every correct extension of it. */
@@ -86,7 +91,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
   /** Whether the servers that pass the test are a quorum to server i. */
   const isQuorum = (s: StateView, i: Node, test: (j: Node) => boolean): boolean =>
     variables.isQuorum(s.get(server, i), test);
-  const applies = (lemma: Lemma): boolean => p.waived?.includes(lemma) !== true;
+  const waived = [...(p.waived ?? []), ...(variables.waived ?? [])];
+  const applies = (lemma: Lemma): boolean => !waived.includes(lemma);
   const one = { i: nodes };
   const two = { i: nodes, j: nodes };
 
@@ -439,22 +445,24 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       "MessageTermBound",
       two,
       (s, { i, j }) =>
-        s.mailbox(net, i, j).every((_, message) => message.term <= currentTerm(s, message.from)),
-      { meaning: "no message has a later term than its sender" },
+        s.unignored(net, i, j).every((_, message) => message.term <= currentTerm(s, message.from)),
+      { meaning: "no message that is not ignored has a later term than its sender" },
     );
 
     m.invariant(
       "AppendIsSlice",
       two,
       (s, { i, j }) =>
-        s.mailbox(net, i, j).every((_, message) => {
+        s.unignored(net, i, j).every((_, message) => {
           if (message.type !== "AppendEntries") return true;
           const { from, term, prevIndex, prevTerm, entries } = message;
           if (!isLeader(s, from) || currentTerm(s, from) !== term) return true;
           const log = logOf(s, from);
           return termAt(log, prevIndex) === prevTerm && isPrefix(entries, log.skip(prevIndex));
         }),
-      { meaning: "an AppendEntries of a server that still leads is a slice of its log" },
+      {
+        meaning: "an AppendEntries that is not ignored, of a server that still leads, is a slice of its log",
+      },
     );
 
     m.invariant(
@@ -473,8 +481,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     if (p.once !== true) return;
 
     if (p.isPapers === true)
-      m.invariant("SaidOnce", two, (s, { i, j }) => s.mailbox(net, i, j).every((count) => count === 1), {
-        meaning: "no message is under way twice",
+      m.invariant("SaidOnce", two, (s, { i, j }) => s.unignored(net, i, j).every((count) => count === 1), {
+        meaning: "no message that is not ignored is under way twice",
       });
 
     m.invariant(
@@ -484,11 +492,11 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         if (i === j || !isLeader(s, i)) return true;
         const term = currentTerm(s, i);
         const asked = s
-          .mailbox(net, j, i)
+          .unignored(net, j, i)
           .count((_, message) => message.type === "AppendEntries" && message.term === term);
         // The refusal of an AppendEntries of an earlier term has this term as well.
         const answered = s
-          .mailbox(net, i, j)
+          .unignored(net, i, j)
           .count(
             (_, message) =>
               message.type === "AppendEntriesResponse" &&
@@ -499,7 +507,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "at most one AppendEntries to a server, or its answer, is under way, and the leader waits for it",
+          "at most one AppendEntries to a server, or its answer, is under way and not ignored, and the leader waits for it",
       },
     );
   }
@@ -519,11 +527,14 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       "RoleOfSender",
       two,
       (s, { i, j }) =>
-        s.mailbox(net, i, j).every((_, message) => {
+        s.unignored(net, i, j).every((_, message) => {
           if (message.type !== "AppendEntries" && message.type !== "Heartbeat") return true;
           return s.get(wins).has(message.term) && hasVoted(s, message.from, message.from, message.term);
         }),
-      { meaning: "an AppendEntries is of a term that was won, and of a server that voted for itself in it" },
+      {
+        meaning:
+          "an AppendEntries that is not ignored is of a term that was won, and of a server that voted for itself in it",
+      },
     );
 
     m.invariant(
@@ -660,7 +671,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       (s) =>
         nodes.some((i) =>
           nodes.some((j) =>
-            s.mailbox(net, i, j).some((_, message) => {
+            s.unignored(net, i, j).some((_, message) => {
               if (message.type !== "AppendEntries" || message.entries.isEmpty()) return false;
               return termOf(message.entries.first()!) < message.term;
             }),

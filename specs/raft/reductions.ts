@@ -32,6 +32,7 @@
  * Each argument rests on rules of the protocol and on properties. A reduction is off as soon as one of its rules is not the
  * paper's: a seeded bug or a feature has replaced it, or a fault breaks it. Its properties are checked in every run, also when
  * others were selected. A feature that does more than replace rules has only the reductions that it `keeps`: see feature.ts.
+ * No search can check that claim, so the verdict names it as an assumption.
  */
 import type { Model, Network, PerNode } from "dscheck";
 import { appendEntries, isOfPaper, type Rules } from "./protocol.ts";
@@ -122,6 +123,28 @@ export function declareGrounds(m: Model, { reduces }: Grounds): void {
     const { properties } = GROUNDS[reduction];
     if (properties.length > 0 && reduces(reduction)) m.restsOn(reduction, properties);
   }
+}
+
+/** Who says that reductions stay sound with code that their arguments do not know. */
+export interface Claimants {
+  /** Names of the features that have `keeps`. */
+  readonly features: readonly string[];
+  /** Names of the options of the cluster that change what a step does. */
+  readonly options: readonly string[];
+}
+
+/** Has the verdict name the claim that the reductions which are `on` hide no violation. The checker itself tests `ignored`. */
+export function declareAssumed(m: Model, on: readonly Reduction[], { features, options }: Claimants): void {
+  const unchecked = on.filter((reduction) => reduction !== "ignored");
+  const claimants = [...named("feature", features), ...named("option", options)];
+  if (unchecked.length === 0 || claimants.length === 0) return;
+  const keep = features.length + options.length === 1 ? "keeps" : "keep";
+  m.assume(`${claimants.join(" and ")} ${keep} ${named("reduction", unchecked)[0]} sound`);
+}
+
+/** `the features a, b`; nothing without names. */
+function named(noun: string, names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
 }
 
 // --- refusals ------------------------------------------------------------------------------------------

@@ -21,6 +21,7 @@ import { commandFor } from "./check-words.ts";
 import { type VariablesRead, variablesRead } from "./content-hash.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
+import { ignoringSearch } from "./ignoring-search.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { isTla } from "./load/tla-files.ts";
@@ -127,7 +128,10 @@ async function searched(
     told = loaded as RunInfo;
   };
   try {
-    return { found: await searchWith({ preparedBy, ask }, options.search, { ...hooks, onLoaded }), told };
+    const found = await ignoringSearch(options.search, { ...hooks, onLoaded }, (...given) =>
+      searchWith({ preparedBy, ask }, ...given),
+    );
+    return { found, told };
   } catch (error) {
     throw refusal(file, error);
   }

@@ -36,6 +36,7 @@ export function runInfo(
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
+    ...(model.assumed.length === 0 ? {} : { assumed: model.assumed }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
     deadlockChecked: search.deadlock && model.dialect?.checksDeadlock !== false,

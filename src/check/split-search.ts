@@ -8,6 +8,7 @@ import type { Plans } from "../engine/split/plan.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
+import { anew } from "./anew.ts";
 import type { CheckAsk } from "./prepare.ts";
 
 /**
@@ -23,7 +24,7 @@ export async function splitSearch(
 ): Promise<SearchResult> {
   // A sample is chosen by the hashes of parts, so a seed would choose other states.
   if (options.sample !== undefined) return search(spec, options, given);
-  const hooks = { ...given, startedAt: performance.now() };
+  const hooks = { startedAt: performance.now(), ...given };
   const { checkpoint } = options;
   if (checkpoint?.resume === true) {
     const { readManifest } = await import("../search/checkpoint-file.ts");
@@ -64,14 +65,4 @@ async function forSplitting(text: string): Promise<string | null> {
 
 function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {
   return searching.catch((error) => (error instanceof SplitWanted ? error : Promise.reject(error)));
-}
-
-/** Returns the options of a search that begins where another may have left a checkpoint. */
-async function anew(options: SearchOptions, { onBegunAnew }: SearchHooks): Promise<SearchOptions> {
-  const { checkpoint } = options;
-  if (checkpoint === undefined) return options;
-  if (checkpoint.resume) onBegunAnew?.("has variables that must be split in another way");
-  const { lastStateFile } = await import("../search/checkpoint-file.ts");
-  const filesBefore = lastStateFile(checkpoint.directory);
-  return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
 }

@@ -1,6 +1,7 @@
 /**
  * Messages that `m.ignore` names. A check takes them from the network, but the real system still delivers them, and a log
- * may show it handle one wrongly. So they stay where an action can receive them, and are out of the way for all else.
+ * may show it handle one wrongly. So they stay where an action can receive them and a property sees them, and are out
+ * of the way for all else.
  */
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignored.ts";
 import type { PartAt } from "../engine/observe.ts";
@@ -14,6 +15,7 @@ export class IgnoredMessages {
 
   constructor(model: Model) {
     this.#links = new Map(ignoringLinks(model).map((link) => [link.location, link]));
+    for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 
   /** Returns a state whose links lack them. */

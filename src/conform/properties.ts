@@ -39,7 +39,7 @@ export class Properties {
 
   /** Returns the first property that a step or the state after it violates, or null. `step` is null for an initial state. */
   failure(from: Parts, step: Step | null, to: Parts): Failure | null {
-    const [before, after] = [this.#steps.reader(from), this.#steps.reader(to)];
+    const [before, after] = [this.#steps.propertyReader(from), this.#steps.propertyReader(to)];
     const isChange =
       step?.operations.some(({ kind, location }) =>
         kind.role === "budget"

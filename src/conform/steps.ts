@@ -93,14 +93,19 @@ export class Steps {
     }
   }
 
-  /** Returns a state as functions of the spec read it. */
+  /** Returns a state as actions read it: without ignored messages. */
   reader(parts: Parts): PartAt {
-    return this.#ignored.hiding((location) => {
+    return this.#ignored.hiding(this.propertyReader(parts));
+  }
+
+  /** Returns a state as properties read it. */
+  propertyReader(parts: Parts): PartAt {
+    return (location) => {
       const budget = this.#budgetAt[location];
       if (budget !== undefined) this.budgetsRead.add(budget);
       this.#watcher?.reads(location);
       return parts[location];
-    });
+    };
   }
 
   /** Returns all moves from a state that make a claim true. */

@@ -15,6 +15,7 @@
 import type { PropertyDefinition } from "../spec/definitions.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
+import type { PartKind } from "../spec/part-kind.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "./decision-tree.ts";
 import { productOf } from "./instances.ts";
 import { mapped } from "./mapped.ts";
@@ -107,8 +108,8 @@ export class Checks {
    * Given every run, for the audit; see Transitions.onRun. The states are the caller's: copy them to keep them.
    */
   onRun: ((run: CheckRun) => readonly Read[]) | null = null;
-  /** Given the reads of every observed run. */
-  onReads: ((check: Check, reads: readonly Read[]) => void) | null = null;
+  /** Given the reads of every observed run, and `listed` of its Recorder. */
+  onReads: ((check: Check, reads: readonly Read[], listed: readonly PartKind[]) => void) | null = null;
   /** Given what a check did that no spec may do; see Transitions.onBrokenRule. */
   onBrokenRule: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
@@ -498,8 +499,8 @@ export class Checks {
     const path: number[] = [];
     const plain = this.plain?.answer(check.question, instance.bound, before, after, path) ?? null;
     if (plain !== null) return [plain, path];
-    const { answer, reads } = this.observe(check, instance.bound, before, after);
-    this.onReads?.(check, reads);
+    const { answer, reads, listed } = this.observe(check, instance.bound, before, after);
+    this.onReads?.(check, reads, listed);
     const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     // The reads of a plain run that was given up come first: they decide that it is.
@@ -574,10 +575,11 @@ export class Checks {
     before: Int32Array,
     after: Int32Array,
     isReversed = false,
-  ): { answer: CheckAnswer; reads: readonly Read[] } {
+  ): { answer: CheckAnswer; reads: readonly Read[]; listed: readonly PartKind[] } {
     const recorder = new Recorder();
     const [from, to] = [this.#values.observed(before, isReversed), this.#values.observed(after, isReversed)];
-    return { answer: ask(check.question, bound, from, to, recorder), reads: recorder.reads };
+    const answer = ask(check.question, bound, from, to, recorder);
+    return { answer, reads: recorder.reads, listed: recorder.listed };
   }
 
   /**

@@ -9,6 +9,7 @@ import type { BrokenRules } from "./broken-rules.ts";
 import { Checks } from "./checks.ts";
 import { DecisionTree } from "./decision-tree.ts";
 import { Findings } from "./findings.ts";
+import { IgnoreWatch } from "./ignore-watch.ts";
 import { IgnoredMessages } from "./ignored.ts";
 import { instancesOf } from "./instances.ts";
 import { initialBits } from "./layout.ts";
@@ -48,6 +49,8 @@ export class Engine {
   readonly findingsAt: number;
   readonly spareTables: number;
   readonly spareRoot: number;
+  readonly #selected: EngineOptions["properties"];
+  #ignoreWatch: IgnoreWatch | null = null;
 
   /** Words of `memory.tables` up to `spareTables`. */
   static tableWords(model: Model): number {
@@ -68,6 +71,7 @@ export class Engine {
   constructor(model: Model, memory: SharedMemory, options: EngineOptions, worker: number) {
     this.model = model;
     this.memory = memory;
+    this.#selected = options.properties;
     this.parts = new PartStore(model, new NameTable(model.idSets, options.symmetry), memory);
     const instanceCount = instancesOf(model.actions).length;
     const checkCount = Checks.instanceCount(model);
@@ -114,7 +118,7 @@ export class Engine {
     const names = [...model.actions, ...checks.all].map(({ name }) => name);
     const reads = new WholeReads(model, this.parts, names, this.memory.tables.subarray(tablesAt));
     if (!this.values.isSplit) return reads;
-    this.transitions.onReads = (action, read) => reads.note(action, read);
+    this.transitions.onReads = (action, run) => reads.note(action, run.reads);
     checks.onReads = ({ ordinal }, read) => reads.note(model.actions.length + ordinal, read);
     return reads;
   }
@@ -158,11 +162,18 @@ export class Engine {
     this.space.refresh();
   }
 
-  /** Has `brokenRules` note each rule that a function of the spec breaks. */
+  /** Has `brokenRules` note each rule that a function of the spec breaks, and each reason to switch `m.ignore` off. */
   noteBrokenRules(brokenRules: BrokenRules): void {
     const { length } = this.model.actions;
     this.transitions.onBrokenRule = (action, error) => brokenRules.note(2 * action, error);
     this.checks.onBrokenRule = ({ ordinal }, error) => brokenRules.note(2 * (length + ordinal), error);
+    // No variable of such a model is split, so nothing else listens to reads.
+    if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, brokenRules, this.#selected);
+  }
+
+  /** Serial, when states have been expanded; see IgnoreWatch.checkSteps. */
+  checkIgnoredSteps(): void {
+    this.#ignoreWatch?.checkSteps();
   }
 }
 

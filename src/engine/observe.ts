@@ -8,6 +8,7 @@
  */
 import { Record as ImmutableRecord, isRecord } from "immutable";
 import { RuleError } from "../spec/errors.ts";
+import type { PartKind } from "../spec/part-kind.ts";
 import { type RecordType, recordTypeOf } from "../spec/record-types.ts";
 import type { Call, Operation, Source } from "../spec/state.ts";
 import { isValueObject } from "../spec/value.ts";
@@ -32,6 +33,8 @@ export class Recorder {
   readonly reads: Read[] = [];
   /** Fields that the function read of a value object that does not have them. */
   readonly missed: { readonly location: number; readonly field: string }[] = [];
+  /** Networks whose messages the function asked for, ignored ones included. */
+  readonly listed: PartKind[] = [];
   /** The fields that were read, by side and location. */
   readonly #seen = new Map<number, (string | null)[]>();
 
@@ -148,6 +151,10 @@ export class ObservedSource implements Source, FieldReader {
     if (isValueObject(part)) return this.#fieldsOf(part, location);
     recorder.note(this.#side, location, null);
     return part;
+  }
+
+  noteListed(network: PartKind): void {
+    if (this.#recorder?.listed.includes(network) === false) this.#recorder.listed.push(network);
   }
 
   hitBound(bound: Bound): void {

@@ -135,7 +135,7 @@ export class Transitions {
    */
   onRun: ((instance: Instance, message: number, ids: Int32Array, run: Run) => readonly Read[]) | null = null;
   /** Given the ordinal of the action and the reads of every run that is made. */
-  onReads: ((action: number, reads: readonly Read[]) => void) | null = null;
+  onReads: ((action: number, run: Run) => void) | null = null;
   /** Given every event that is appended to a history, and the history that it gives, for the audit. */
   onAppend: ((operation: number, location: number, part: number, result: number) => void) | null = null;
   /** Given what an action did that no spec may do; the search then goes on to the end of the level. */
@@ -590,7 +590,7 @@ export class Transitions {
     const steps = mapped(run.outcomes, (outcome) => outcome.steps);
     const limits = run.boundsHit | this.#spentBy(run);
     this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
-    this.onReads?.(instance.action.ordinal, run.reads);
+    this.onReads?.(instance.action.ordinal, run);
     const beyond = this.onRun?.(instance, message, ids, run) ?? [];
     const reads = [
       ...mapped(this.plain === null ? run.reads : wholeReads(run.reads), (read) => this.#numberOf(read, ids)),

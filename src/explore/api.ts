@@ -41,7 +41,8 @@ export type SearchStatus =
       readonly summary: string;
       readonly found: readonly FoundTrace[];
     }
-  | { readonly state: "failed"; readonly message: string };
+  /** `needsReload`: the spec must be loaded again, with `m.ignore` off. */
+  | { readonly state: "failed"; readonly message: string; readonly needsReload?: true };
 
 /** A violation that the search found. */
 export interface FoundTrace {

@@ -5,10 +5,16 @@
 import { duration, grouped, plural } from "../report/layout.ts";
 import type { LoadedSpec, SearchOptions, SearchResult } from "../search/result.ts";
 import { search } from "../search/search.ts";
+import type { IgnoreOff } from "../spec/ignoring.ts";
 import type { FoundTrace, SearchStatus } from "./api.ts";
 import type { Session } from "./session.ts";
 
 export class BackgroundSearch {
+  /**
+   * Empty unless the search has found that it needs ignored messages which the session drops. Its traces would be no paths of
+   * that session, so the spec must be loaded again, with `m.ignore` off on these networks.
+   */
+  ignoreOffWanted: readonly IgnoreOff[] = [];
   readonly #session: Session;
   readonly #spec: LoadedSpec;
   readonly #options: SearchOptions;
@@ -48,6 +54,13 @@ export class BackgroundSearch {
           this.#status = { state: "running", distinct, depth, seconds };
         },
       });
+      const wanted = result.failure?.ignoreOff;
+      if (wanted !== undefined) {
+        this.ignoreOffWanted = [...(this.#options.ignoreOff ?? []), ...wanted];
+        const message = `${result.failure!.message}. Reload the spec, which switches it off, and search again`;
+        this.#status = { state: "failed", message, needsReload: true };
+        return;
+      }
       this.#status =
         result.failure === null
           ? { state: "done", summary: summaryOf(result), found: this.#foundIn(result) }

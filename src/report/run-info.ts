@@ -114,6 +114,8 @@ export interface RunInfo {
   } | null;
   /** What the reductions of the spec rest on, as it says with `m.restsOn`; left out where it has none. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
+  /** The claims of `m.assume`; left out if there are none. */
+  readonly assumed?: readonly string[];
   /** The steps after which the search began, where it did not begin at the start. */
   readonly startAfter?: readonly string[];
   /** Left out where there are none. */
@@ -132,6 +134,11 @@ export interface AddedProperty {
 /** `the reduction payload rests on it`. */
 export function onIt(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions)} ${reductions.length === 1 ? "rests" : "rest"} on it`;
+}
+
+/** One sentence with the claims of `m.assume`. */
+export function assumedInWords(claims: readonly string[]): string {
+  return `ASSUMED, not checked: ${claims.join("; ")}.`;
 }
 
 /** Why nothing holds for certain: a reduction rests on a property that is violated. Null where that is not so. */

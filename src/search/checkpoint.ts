@@ -17,6 +17,7 @@ import type { Plans } from "../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../engine/store/memory.ts";
 import { PairTable } from "../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../engine/store/savepoint.ts";
+import type { IgnoreOff } from "../spec/ignoring.ts";
 import { type KeptFiles, StateFiles } from "./disk/state-files.ts";
 import type { SearchResult } from "./result.ts";
 
@@ -47,6 +48,8 @@ interface ModelOutline {
   readonly kinds: readonly Pick<LastingKind, "kind" | "form" | "members">[];
   /** Left out where no variable is split. */
   readonly plans?: Plans;
+  /** Left out where `m.ignore` is switched off on no network. */
+  readonly ignoreOff?: readonly IgnoreOff[];
 }
 
 /** What a thread without the model must know to write a checkpoint. */
@@ -75,6 +78,7 @@ export function outlineOf({ model, parts, checks, transitions, ignored, findings
       limits: transitions.boundNames,
       kinds: kinds.map(({ kind, form, members }) => ({ kind, form, members })),
       ...(Object.keys(values.plans).length > 0 && { plans: values.plans }),
+      ...(model.ignoreOff.length > 0 && { ignoreOff: model.ignoreOff }),
     },
     tables: [checks, ignored, transitions, findings].flatMap(({ lasting }) => lasting),
     kinds,

@@ -1,4 +1,6 @@
 /** From what was thrown while a model was searched to what is told of it. */
+
+import { IgnoreOffWanted } from "../engine/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import { EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
@@ -21,6 +23,8 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
     const kind = error.isAssertion ? "assertion" : error.part;
     return { kind, message: error.message, action: null, location };
   }
+  if (error instanceof IgnoreOffWanted)
+    return { kind: "rule", message: error.message, ...nowhere, ignoreOff: error.wanted };
   if (error instanceof RuleError) return { kind: "rule", message: error.message, ...culpritOf(error, model) };
   if (error instanceof SpecError)
     return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };

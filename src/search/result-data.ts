@@ -219,8 +219,6 @@ export class ResultData {
     const isGrounded = !this.#engine.model.reductions.some(({ restsOn }) =>
       restsOn.some((name) => violated.has(name)),
     );
-    // False if a limit ended the trials of the claims of `m.ignore`.
-    const isShown = this.#engine.memory.control[CONTROL.unshown] === 0;
     const complete =
       isGrounded &&
       (this.stop === STOP.none || this.stop === STOP.bounds) &&
@@ -242,8 +240,7 @@ export class ResultData {
           else if (this.#engine.findings.seenAt(check) !== null) verdict = "reached";
           else if (complete) verdict = "unreached";
         } else if (isTemporal(kind))
-          verdict =
-            (isGrounded && isShown && this.#engine.findings.decisionOf(check)?.verdict) || "undecided";
+          verdict = (isGrounded && this.#engine.findings.decisionOf(check)?.verdict) || "undecided";
         else if (complete) {
           const isAsked = premise === undefined || this.#engine.findings.seenAt(premise) !== null;
           if (!isAsked || this.#neverAsked(check) !== null) verdict = "vacuous";

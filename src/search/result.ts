@@ -5,6 +5,7 @@
 import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { PropertyKind } from "../spec/definitions.ts";
+import type { IgnoreOff } from "../spec/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
 export interface SearchOptions {
@@ -33,6 +34,8 @@ export interface SearchOptions {
   readonly secondOpinion?: boolean;
   /** Go on from some states of each level only, chosen at random; absent for all. */
   readonly sample?: Sample;
+  /** The networks on which ignored messages are kept; absent for none. */
+  readonly ignoreOff?: readonly IgnoreOff[];
   /** The variables that are split; absent for none. */
   readonly plans?: Plans;
   /** The search rejects with a SplitWanted if Sets and Maps have so many values in a level; absent for never. */
@@ -98,6 +101,8 @@ export interface SearchFailure {
   readonly action: string | null;
   /** What it is about, where that is known. */
   readonly location: Place | null;
+  /** Set if nothing is wrong with the spec, and the search must begin anew with these added to its options. */
+  readonly ignoreOff?: readonly IgnoreOff[];
 }
 
 export interface SearchResult {
@@ -143,6 +148,8 @@ export interface SearchResult {
   readonly crowdedVariables?: readonly string[];
   /** Functions that go through all of a split variable in many states; left out if none. */
   readonly wholeReaders?: readonly WholeReader[];
+  /** The networks on which `m.ignore` was switched off; left out if none. */
+  readonly ignoreOff?: readonly IgnoreOff[];
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
   /** What ended a search with split variables, so that this one was made on whole values. */

@@ -599,6 +599,7 @@ export class WorkerProgram {
     if (ON_DISK.has(phase)) return this.#afterDisk(phase);
     if (phase === PHASE.repeat) return this.#afterAudit();
     if (phase === PHASE.explore) {
+      if (levelDone) this.#engine.checkIgnoredSteps();
       this.#saveWithin();
       if (this.#brokenRules.any && (levelDone || control[CONTROL.interrupt] !== STOP.none))
         control[CONTROL.phase] = PHASE.end;

@@ -92,7 +92,9 @@ async function load(spec: LoadedSpec): Promise<Model> {
     "the top level of the spec",
     () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
   );
-  return whileTold("model()", () => loaded.instantiate(spec.parameters));
+  return whileTold("model()", () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
+    setup.options.ignoreOff,
+  );
 }
 
 /** Its functions are asked about states that others have been asked about before. */
@@ -112,7 +114,9 @@ async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
     readonly prepare: (ask: unknown) => Promise<Prepared>;
   };
   const [ask] = await asked;
-  return prepare(ask);
+  const prepared = await prepare(ask);
+  if ("model" in prepared) prepared.model.switchIgnoreOff(setup.options.ignoreOff);
+  return prepared;
 }
 
 /** Null when the spec is refused. */

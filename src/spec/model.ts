@@ -38,6 +38,7 @@ import {
 } from "./faults/index.ts";
 import { FAULT_KINDS, type FaultKind } from "./faults/kinds.ts";
 import { type Id, IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet, type OrderedIds } from "./ids.ts";
+import type { IgnoreOff } from "./ignoring.ts";
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "./networks/index.ts";
 import { takeOrderRead, watchOrderReads } from "./order-reads.ts";
 import { PartKind, type PartKindOptions } from "./part-kind.ts";
@@ -173,6 +174,8 @@ export class Model {
   readonly properties: PropertyDefinition[] = [];
   /** @internal */
   readonly reductions: ReductionDefinition[] = [];
+  /** See assume. @internal */
+  readonly assumed: string[] = [];
   /** @internal */
   readonly constraints: PredicateDefinition[] = [];
   /** @internal */
@@ -183,6 +186,8 @@ export class Model {
   readonly initializers: ((state: State) => Outcome)[] = [];
   /** @internal */
   readonly ignores: IgnoreDefinition[] = [];
+  /** See switchIgnoreOff. @internal */
+  readonly ignoreOff: IgnoreOff[] = [];
   /** See startAfter. @internal */
   readonly givenSteps: string[] = [];
   /** The sets that initial states have arranged, once those are made. @internal */
@@ -562,7 +567,8 @@ export class Model {
    * Says which messages their receiver ignores, now and for ever: delivered, they would change nothing, and nothing that
    * can happen to the receiver will change that. They leave the network as soon as this is so of the receiver's value of
    * `variable`, when they are sent or when the receiver changes; so states that differ in them alone are one. Both
-   * halves of the claim are checked while the model is searched.
+   * halves of the claim are checked while the model is searched. A check whose verdict could depend on these messages
+   * keeps them, and says so.
    */
   ignore<M extends Addressed, Owner extends Id, T>(
     network: Network<M>,
@@ -592,6 +598,19 @@ export class Model {
       test: test as IgnoreDefinition["test"],
       location: callSite(),
     });
+  }
+
+  /** Keeps the ignored messages of some networks. Call it on a sealed model, before a search or a walk. @internal */
+  switchIgnoreOff(networks: readonly IgnoreOff[] = []): this {
+    for (const off of networks) {
+      const ignoring = this.kinds.find(({ name }) => name === off.network)?.ignoring;
+      if (ignoring == null) continue;
+      ignoring.isApplied = false;
+      this.ignoreOff.push(off);
+      const left = this.ignores.filter(({ network }) => network.name !== off.network);
+      this.ignores.splice(0, this.ignores.length, ...left);
+    }
+    return this;
   }
 
   /**
@@ -889,6 +908,19 @@ export class Model {
   }
 
   /**
+   * States a claim on which the model rests and which no property checks, such as "merging votes hides no violation". A
+   * verdict that says that properties hold repeats it.
+   */
+  assume(claim: string): void {
+    this.#expectDeclaring("an assumption");
+    if (typeof claim !== "string" || claim === "")
+      throw new SpecError(
+        'm.assume() takes a sentence, such as m.assume("merging votes hides no violation")',
+      );
+    if (!this.assumed.includes(claim)) this.assumed.push(claim);
+  }
+
+  /**
    * The properties that are checked where these are selected, null for all of them: also those on which a reduction
    * rests. @internal
    */
@@ -940,6 +972,8 @@ export class Model {
     this.#picksByOrder = takeOrderRead();
     noteDeclaring(false);
     this.#declareFaults();
+    for (const { network, by, test } of this.ignores)
+      network.ignoring = { by, tests: [...(network.ignoring?.tests ?? []), test], isApplied: true };
     if (this.actions.length > ACTIONS_MAX)
       throw new SpecError(
         `${this.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
@@ -1184,6 +1218,7 @@ export class Model {
     if (kind.rules!.lossless !== null)
       throw new SpecError(`${kind.name}: loss has no effect on a ${kind.network}; ${kind.rules!.lossless}`);
     if (budget.limit === 0) return;
+    kind.faultBudgets.push(budget.kind);
     const name = this.#transportName("Lose", kind);
     if (kind.role === "mailbox") {
       const lose = (state: State): State => state.spend(budget);
@@ -1209,6 +1244,7 @@ export class Model {
         `${kind.name}: duplication has no effect on a ${kind.network}; ${kind.rules!.unrepeating}`,
       );
     if (budget.limit === 0) return;
+    kind.faultBudgets.push(budget.kind);
     const name = this.#transportName("Duplicate", kind);
     if (kind.role === "mailbox") {
       const duplicate = (state: State, message: M): State => state.spend(budget).send(network, message);

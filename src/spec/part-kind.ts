@@ -14,6 +14,7 @@ import { Map as ImmutableMap, is, List } from "immutable";
 import type { SourceLocation } from "./call-site.ts";
 import { RuleError } from "./errors.ts";
 import { type Id, type IdSet, indexOfId, membersOf, nameOfId } from "./ids.ts";
+import type { Ignoring } from "./ignoring.ts";
 import {
   type FifoRules,
   NETWORK_RULES,
@@ -105,6 +106,10 @@ export class PartKind {
   readonly network: NetworkKind | null;
   /** How a network holds messages; null for others. */
   readonly rules: NetworkRules | null;
+  /** Of a network: what `m.ignore` declares about it, once the model is sealed; null if nothing. */
+  ignoring: Ignoring<PartKind> | null = null;
+  /** Of a network: the budgets that its losses and duplicates spend. */
+  readonly faultBudgets: PartKind[] = [];
   readonly limit: number;
   /** Whether a budget counts on below 0, as it does where a log is checked. */
   isLifted = false;

@@ -39,6 +39,8 @@ export interface Operation {
 export interface Source {
   /** The value of a whole part. */
   read(location: number): unknown;
+  /** Called when a function asks for the messages of a network, ignored ones included. */
+  noteListed?(network: PartKind): void;
   /** Called when a state-derived bound refused something. */
   hitBound(bound: Bound): void;
   /** Throws when the run is over. */
@@ -85,6 +87,11 @@ export interface StateView {
    */
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
+   * As `mailbox`, without the messages that the receiver ignores by `m.ignore`. A property that reads a network only in this
+   * way keeps that reduction on.
+   */
+  unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
+  /**
    * The messages that a receiver was ever sent, on a network that remembers them (`sent-bag`, `sent-set`), with how many
    * copies can still be delivered: 0 if all were.
    */
@@ -125,8 +132,27 @@ export class State implements StateView {
 
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
     expectRole(network.kind, NETWORKS, "mailbox");
+    this.#source.noteListed?.(network.kind);
     this.#noteLook(network.kind, to, from);
     return this.#messages(network, to, from, false);
+  }
+
+  unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
+    expectRole(network.kind, NETWORKS, "unignored");
+    this.#noteLook(network.kind, to, from);
+    const messages = this.#messages(network, to, from, false);
+    const { ignoring } = network.kind;
+    // An action may have sent a message, or changed the receiver, since ignored messages were dropped.
+    if (ignoring === null || (ignoring.isApplied && this.#source.isProperty)) return messages;
+    const { by, tests } = ignoring;
+    const isIgnored = (message: M): boolean => {
+      const receiver = this.#read(by, by.locate([to]));
+      return tests.some((test) => test(receiver, message));
+    };
+    return findingLiterals(
+      messages.filter((_, message) => !isIgnored(message)),
+      ["has", "get"],
+    );
   }
 
   sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
@@ -170,6 +196,7 @@ export class State implements StateView {
     expectRole(network.kind, NETWORKS, "channel");
     if (network.kind.role !== "channel")
       throw new RuleError(`${network.kind.name} is not FIFO; use mailbox()`);
+    this.#source.noteListed?.(network.kind);
     this.#noteLook(network.kind, to, from);
     const queue = this.#read(network.kind, network.kind.locate([from, to])) as List<M>;
     return findingLiterals(queue, ["includes", "contains", "indexOf", "lastIndexOf"]);

@@ -20,7 +20,9 @@ export function ExploreBar({ source, now, file }: BarProps) {
       )}
       {now.isThere && now.status.isOutdated && (
         <div class="explore-line warn" role="status">
-          {file}, or a file that it imports, has changed since it was loaded.
+          {now.status.search.state === "failed" && now.status.search.needsReload === true
+            ? "The search needs messages that m.ignore drops."
+            : `${file}, or a file that it imports, has changed since it was loaded.`}
           <button type="button" onClick={() => source.reload()}>
             Load it again
           </button>

@@ -23,8 +23,7 @@ test("finds for every property all that is least of what breaks it, and checks n
         const breaks = (at: number, given: Budgets): boolean =>
           causes[at]!.some((cause) => isWithin(cause, given));
         const names = causes.map((_, at) => `P${at}`);
-        const found = await minimalFaults(limits, async (given, asked) => {
-          const checked = asked ?? names;
+        const check = async (given: Budgets, checked: readonly string[]): Promise<CheckReport> => {
           const broken = checked.filter((name) => breaks(names.indexOf(name), given));
           return {
             properties: checked.map((name) => ({
@@ -36,7 +35,9 @@ test("finds for every property all that is least of what breaks it, and checks n
             stopped: null,
             warnings: [],
           } as unknown as CheckReport;
-        });
+        };
+        const propertiesOf = () => names.map((name) => ({ name, kind: "invariant" as const }));
+        const found = await minimalFaults(limits, { propertiesOf, check });
         for (const [at, name] of names.entries()) {
           const all = combinationsOf(limits).filter((given) => breaks(at, given));
           const least = all.filter((one) => !all.some((other) => other !== one && isWithin(other, one)));
@@ -80,6 +81,14 @@ test("a combination without a verdict ends it with the code of the error", () =>
   const { code, stderr } = dscheck([spec, "--faults", "loss=1", "--minimal-faults"]);
   expect(code).toBe(78);
   expect(stderr).toContain("with loss=0: ");
+});
+
+test("a property that is declared with a fault only is checked with that fault", () => {
+  const spec = "test/fixtures/faults/property-of-fault.ts";
+  const { code, stdout } = dscheck([spec, "--faults", "restart=1", "--minimal-faults"]);
+  expect(code).toBe(1);
+  expect(stdout).toContain("  KeepsCount  restart=1, after 2 steps\n");
+  expect(stdout).toContain("Not broken by any of these: NeverRestarted.");
 });
 
 test("needs faults", () => {

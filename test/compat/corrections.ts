@@ -12,4 +12,11 @@ export interface Correction {
   readonly reason: string;
 }
 
-export const CORRECTIONS: readonly Correction[] = [];
+export const CORRECTIONS: readonly Correction[] = [
+  {
+    program: "r2/specs/raft.ts",
+    now: { states: 9740, depth: 19 },
+    reason:
+      "Its lemmas read the mailboxes, so m.ignore is off; the release counts the same with unreduced=ignored.",
+  },
+];

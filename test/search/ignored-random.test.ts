@@ -24,6 +24,8 @@ function dice(seed: number): (limit: number) => number {
 
 const KINDS = ["bag", "set", "fifo", "fifo-no-repeat"] as const;
 const LEVELS = 3;
+/** What a spec has that could see ignored messages. */
+const FORMS = ["nothing", "temporal", "network", "nothing", "budget", "step"] as const;
 
 /** Tables say what everything does, by the level of a node and by a cell; most claims are meant to be true. */
 function randomModel(seed: number, ignores: boolean): Model {
@@ -38,12 +40,16 @@ function randomModel(seed: number, ignores: boolean): Model {
   const looks = table(2, 7);
   const starts = roll(3);
   const readsCell = roll(2) === 0;
+  const form = FORMS[seed % FORMS.length]!;
+  const per = (["instance", "action", "group"] as const)[roll(3)]!;
+  const about = ["Send", "TakeA", "Rise", "Look"][roll(4)]!;
   return modelOf((m) => {
     const nodes = m.scalarset("node", 2);
     const level = m.perNode("level", nodes, 0);
     const cell = m.cell("cell", 0);
     const bad = m.cell("bad", 0);
-    const net = m.network<Message>("net", nodes, { kind });
+    const loss = m.faultBudget("loss", form === "budget" ? 1 : 0);
+    const net = m.network<Message>("net", nodes, { kind, loss });
     const sends = m.budget("sends", 2);
     if (ignores) m.ignore(net, level, (mine, { type }) => isIgnored[(type === "A" ? 0 : 1) * LEVELS + mine]!);
     m.action("Send", { from: nodes, to: nodes, type: ["A", "B"] }, (s, { from, to, type }) =>
@@ -96,6 +102,18 @@ function randomModel(seed: number, ignores: boolean): Model {
       return found === 0 || (looks[1] === 3 && s.get(level, i) === 0) ? undefined : s.set(bad, found);
     });
     for (let value = 1; value < 7; value++) m.invariant(`Not${value}`, (s) => s.get(bad) !== value);
+    if (form === "temporal") {
+      m.fair("weak", ["TakeA", "TakeB", "Rise", "Turn", "Look"], { per });
+      m.eventually("Looked", (s) => s.get(bad) !== 0);
+      m.eventuallyAlways("Quiet", (s) => nodes.every((i) => s.mailbox(net, i).isEmpty()));
+    } else if (form === "network")
+      m.invariant("Old", { i: nodes }, (s, { i }) => s.get(level, i) < 2 || s.mailbox(net, i).isEmpty());
+    else if (form === "budget")
+      m.action("Lost", (s) => s.left(loss) === 0 && s.get(bad) === 0 && s.set(bad, 1));
+    else if (form === "step")
+      m.stepProperty("Rises", (a, b) => nodes.some((i) => a.get(level, i) < b.get(level, i)), {
+        only: [about],
+      });
   });
 }
 

@@ -97,7 +97,7 @@ test("no state holds a message that its receiver ignores", () => {
       m.action("Switch", { i: nodes }, (s, { i }) => (s.get(on, i) ? null : s.set(on, i, true)));
       m.receive("Wake", net, "Wake", (s, { to }) => s.set(on, to, true));
       m.final("end", () => true);
-      m.invariant("None", { i: nodes }, (s, { i }) => !s.get(on, i) || s.mailbox(net, i).isEmpty());
+      m.invariant("None", { i: nodes }, (s, { i }) => !s.get(on, i) || s.unignored(net, i).isEmpty());
     }),
   );
   expect(violations).toEqual([]);
@@ -463,13 +463,13 @@ describe("a step property that fails where nothing changes", () => {
     expect(violations.map(({ property }) => property)).toEqual(["Grows"]);
   });
 
-  test("so it is refused if such deliveries are left out", () => {
-    expect(() => explore(growing({ only: ["Take"] }))).toThrow(
-      /^Grows fails of a step that changes nothing, and Take makes such a step/,
-    );
+  test("so m.ignore is switched off, and the violation is found", () => {
+    const model = growing({ only: ["Take"] });
+    expect(explore(model).violations.map(({ property }) => property)).toEqual(["Grows"]);
+    expect(model.ignoreOff.map(({ network }) => network)).toEqual(["net"]);
   });
 
-  test("and is not if it is about other steps", () => {
+  test("but stays on if it is about other steps", () => {
     expect(explore(growing({ only: ["Offer"] })).violations.map(({ property }) => property)).toEqual([
       "Grows",
     ]);
@@ -495,13 +495,11 @@ test("a limit ends the trial of what is ignored, too, and then there is no verdi
     });
     m.receive("Hear", net, "Ask", (s) => s);
     m.invariant("Small", (s) => nodes.every((i) => s.get(term, i) <= 40));
-    m.eventually("Grown", (s) => nodes.every((i) => s.get(term, i) === 40));
-    m.fair("weak", ["Ask"]);
   });
   memory = reusedMemory(model);
   const { stop, unshown, properties } = explore(model, { deadlock: false }, memory);
   expect({ stop, unshown }).toEqual({ stop: STOP.seconds, unshown: ["net"] });
-  expect(properties.map(({ verdict }) => verdict)).toEqual(["undecided", "undecided"]);
+  expect(properties.map(({ verdict }) => verdict)).toEqual(["undecided"]);
 });
 
 test("what cannot be ignored is refused when it is declared", () => {

@@ -8,6 +8,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { IgnoreOffWanted } from "../../src/engine/ignore-off.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
 import type { Kept } from "../../src/search/checkpoint.ts";
@@ -86,7 +87,7 @@ export function reusedMemory(model: Model, which = 0, isOnDisk = false): SharedM
 
 /**
  * Searches with one worker in this thread. Throws what a worker would report: a RuleError when the spec
- * breaks a rule, an EvaluationError, an internal error. `memory`: more than small models need. `kept`: what it goes on from.
+ * breaks a rule, an EvaluationError, an internal error. Switches `m.ignore` off in the model where a check would. `memory`: more than small models need. `kept`: what it goes on from.
  */
 export function explore(
   model: Model,
@@ -94,6 +95,22 @@ export function explore(
   memory = reusedMemory(model),
   storage: Storage | null = null,
   kept: (() => Kept) | null = null,
+): Explored {
+  try {
+    return exploreOnce(model, options, memory, storage, kept);
+  } catch (error) {
+    if (!(error instanceof IgnoreOffWanted)) throw error;
+    wipeMemory(memory);
+    return explore(model.switchIgnoreOff(error.wanted), options, memory, storage);
+  }
+}
+
+function exploreOnce(
+  model: Model,
+  options: Partial<SearchOptions>,
+  memory: SharedMemory,
+  storage: Storage | null,
+  kept: (() => Kept) | null,
 ): Explored {
   let outcomes: Outcomes | null = null;
   const violations: Violation[] = [];

@@ -126,9 +126,9 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
         "DiscardedIsNotSent",
         { i: nodes, j: nodes },
         (before, after, { i, j }) => {
-          const old = before.mailbox(net, j, i);
+          const old = before.unignored(net, j, i);
           return after
-            .mailbox(net, j, i)
+            .unignored(net, j, i)
             .every(
               (copies, sent) =>
                 sent.type !== "AppendEntries" ||

@@ -38,6 +38,7 @@ import { placed } from "../placed.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
+import { modelForScenario } from "./scenario-model.ts";
 
 /** A part of a scenario that an error may be about: a parameter, the initial state (0) or a step, the claim. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -90,7 +91,8 @@ export async function runReplay(
         scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter]! : null,
         used: parameters[parameter]!,
       }));
-    const model = loaded.instantiate(parameters);
+    const instantiate = (): Model => loaded.instantiate(parameters);
+    const model = modelForScenario(instantiate(), instantiate, request);
     useNotation(declaredBy(model).notation);
     checkNames(spec, model, request);
     const replayed = takeSteps(new Stepper(model), request);

@@ -31,6 +31,7 @@ export async function open(
       EXIT.option,
       `${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in one memory, not on Spark; choose other properties with --property`,
     );
+  model.switchIgnoreOff(options.ignoreOff);
   head = new Coordinator(model, options, reserveTables(model, options.memoryBytesMax));
   return { told, parameters: spec.parameters };
 }

@@ -76,6 +76,7 @@ export class Expander {
         left = this.#expandSome(left);
         yield* this.#tables.stored(this.#tables.engine.memory.control[CONTROL.levelEnd]!, partitions);
       }
+    engine.checkIgnoredSteps();
     if (brokenRules.first !== null) throw brokenRules.first.error;
     return {
       stats: [...stats],

@@ -93,7 +93,7 @@ let expander: Expander | null = null;
 async function begin(): Promise<void> {
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
-  model = spec.instantiate(job.parameters);
+  model = spec.instantiate(job.parameters).switchIgnoreOff(job.options.ignoreOff);
 }
 
 function expanding(): Expander {

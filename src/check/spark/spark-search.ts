@@ -78,7 +78,7 @@ async function searched(
     const driver = await begun(`dscheck ${ask.file}`);
     const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
     const files = filesOf(scratch, { parameters, options, bundle: ask.bundle.file });
-    const cluster = new SparkCluster(driver, storage, about, files);
+    const cluster = new SparkCluster(driver, storageFor(storage, options), about, files);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -104,6 +104,15 @@ async function searched(
     await thread.end();
     removeDirectory(scratch);
   }
+}
+
+/**
+ * A search that begins anew with `m.ignore` off has other states, and so a directory of its own. A resumed command finds it
+ * again, because the reduced search ends once more at its last level.
+ */
+function storageFor(storage: ClusterStorage, { ignoreOff = [] }: SearchOptions): ClusterStorage {
+  if (ignoreOff.length === 0) return storage;
+  return { ...storage, url: `${storage.url.replace(/\/+$/, "")}/ignore-off-${ignoreOff.length}` };
 }
 
 /** Writes the files of the search: the spec, as a module that finds this package beside it, and the job. */

@@ -5,6 +5,7 @@
  * them, too.
  */
 import type { Model } from "../../spec/model.ts";
+import { withNeededMessages } from "../../walk/ignore-off.ts";
 import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 import type { GraphState, GraphStep, StateGraph } from "./state-graph.ts";
 
@@ -28,9 +29,12 @@ interface Found {
   expansion: Expansion | null;
 }
 
-/** Returns null if there are more than `statesMax` states. Throws a RuleError if the spec breaks a rule. */
+/**
+ * Returns null if there are more than `statesMax` states. Throws a RuleError if the spec breaks a rule.
+ * Switches `m.ignore` off in the model where a check would.
+ */
 export function exploreGraph(model: Model, options: GraphOptions): StateGraph | null {
-  const stepper = new Stepper(model);
+  const stepper = new Stepper(withNeededMessages(model, options));
   const found = findStates(stepper, options);
   if (found === null) return null;
   const checked = new Set(model.checkedProperties(options.properties).map(({ name }) => name));

@@ -4,19 +4,30 @@ import { commandFor } from "../../check/check-words.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, type RawOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
+import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { type Budgets, DEADLOCK, minimalFaults } from "./minimal-faults.ts";
+import {
+  type Budgets,
+  combinationsOf,
+  DEADLOCK,
+  type DeclaredProperty,
+  minimalFaults,
+} from "./minimal-faults.ts";
 import { minimalFaultsText } from "./minimal-faults-text.ts";
 
 /** Each combination is a search, so their number is limited. */
 const COMBINATIONS_MAX = 1_000;
+
+/** With a short `--max-seconds` the spec still gets so long to declare its models. */
+const LOADING_MS = 10_000;
 
 export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
   const raw = rawOptions(given);
@@ -46,10 +57,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const { secondsMax } = checkOptions(raw, "command").search;
   const started = performance.now();
   const fixed: Record<string, number> = {};
-  const check = async (
-    budgets: Budgets,
-    properties: readonly string[] | null,
-  ): Promise<CheckReport | null> => {
+  const check = async (budgets: Budgets, properties: readonly string[]): Promise<CheckReport | null> => {
     const secondsLeft = (secondsMax ?? 0) - (performance.now() - started) / 1000;
     if (secondsMax !== null && secondsLeft <= 0) return null;
     const faults = wordsOf(budgets);
@@ -59,7 +67,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
       ...(secondsMax === null ? {} : { maxSeconds: secondsLeft }),
       faults,
       continue: true,
-      ...(properties === null ? {} : { properties }),
+      properties,
     };
     const options = checkOptions(asked, "command");
     const { report } = await new CheckProcess().check(path, options, { signal: interrupted });
@@ -75,11 +83,9 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   };
   const isAskedForAll = !given.values.has("property");
   const others = raw.deadlock !== false && isAskedForAll ? [DEADLOCK] : [];
-  const { breaking, declared, goals, checked, undecided, waiting } = await minimalFaults(
-    limits,
-    check,
-    others,
-  );
+  const propertiesOf = await declaredProperties(path, raw, limits);
+  const { breaking, declared, partlyDeclared, assumed, goals, checked, undecided, waiting } =
+    await minimalFaults(limits, { propertiesOf, check }, others);
   tell("");
   if (interrupted.aborted) return EXIT.interrupted;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
@@ -94,13 +100,65 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
           declared.includes(first.property) ? [first.property] : [],
         );
   const exitCode = undecided !== null ? EXIT.stopped : first === undefined ? EXIT.ok : EXIT.different;
-  const report = { limits, fixed, checked, undecided, waiting, goals, properties, command };
+  const report = {
+    limits,
+    fixed,
+    checked,
+    undecided,
+    waiting,
+    goals,
+    partlyDeclared,
+    assumed,
+    properties,
+    command,
+  };
   await print(
     json
       ? jsonText({ dscheck: packageVersion(), schemaVersion: 1, ...report, exitCode })
       : minimalFaultsText(report, paint(), width()),
   );
   return exitCode;
+}
+
+/** Declares the model for each combination. Throws a UserError if one fails, or if none has a property that is asked for. */
+async function declaredProperties(
+  path: string,
+  raw: RawOptions,
+  limits: Budgets,
+): Promise<(budgets: Budgets) => readonly DeclaredProperty[]> {
+  const thread = new SpecThread<typeof import("./declared-thread.ts")>(
+    new URL("./declared-thread.js", import.meta.url),
+  );
+  const declaredWith = (budgets: Budgets, asked: RawOptions): Promise<DeclaredProperty[]> =>
+    thread
+      .call("propertiesOf", path, checkOptions({ ...asked, faults: wordsOf(budgets) }, "command"))
+      .catch((error) => {
+        if (!(error instanceof UserError)) throw error;
+        throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
+      });
+  const { secondsMax } = checkOptions(raw, "command").search;
+  // A spec may never finish loading.
+  const timer =
+    secondsMax === null ? undefined : setTimeout(thread.interrupt, Math.max(1000 * secondsMax, LOADING_MS));
+  const all = new Map<string, readonly DeclaredProperty[]>();
+  try {
+    for (const budgets of combinationsOf(limits))
+      all.set(wordsOf(budgets).join(), await declaredWith(budgets, raw));
+    const known = new Set([...all.values()].flat().map(({ name }) => name));
+    const unknown = checkOptions(raw, "command").search.properties?.find((name) => !known.has(name));
+    if (unknown !== undefined) {
+      const { properties: _, ...unselected } = raw;
+      const names = (await declaredWith(limits, unselected)).map(({ name }) => name);
+      throw new UserError(
+        EXIT.option,
+        `--property: the spec has no property ${unknown} with any of these faults${didYouMean(unknown, names)}`,
+      );
+    }
+  } finally {
+    clearTimeout(timer);
+    await thread.end();
+  }
+  return (budgets) => all.get(wordsOf(budgets).join())!;
 }
 
 function limitsIn(raw: RawOptions): Budgets {

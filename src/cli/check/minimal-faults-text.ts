@@ -1,5 +1,6 @@
 /** The answer of `--minimal-faults`: for each property, the smallest combinations of faults that break it. */
 import { columns, hang, plural } from "../../report/layout.ts";
+import { assumedInWords } from "../../report/run-info.ts";
 import type { Paint } from "../../report/text/style.ts";
 
 type Budgets = Readonly<Record<string, number>>;
@@ -14,6 +15,10 @@ export interface MinimalFaultsReport {
   readonly waiting: Budgets | null;
   /** Names of the goals (m.reachable). No combination was checked for them. */
   readonly goals: readonly string[];
+  /** Properties that the spec declares with some of the combinations only. */
+  readonly partlyDeclared?: readonly string[];
+  /** The claims of `m.assume`. */
+  readonly assumed?: readonly string[];
   /** The command that prints the first trace; null if nothing breaks. */
   readonly command: string | null;
   readonly properties: readonly {
@@ -27,6 +32,7 @@ export interface MinimalFaultsReport {
 
 export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, width: number): string {
   const { limits, fixed = {}, checked, undecided, waiting, goals, properties, command } = report;
+  const { partlyDeclared = [], assumed = [] } = report;
   const broken = properties.filter(({ breaking }) => breaking.length > 0);
   const names = properties.filter(({ breaking }) => breaking.length === 0).map(({ property }) => property);
   const harmless = names.filter((name) => name !== "deadlock");
@@ -69,6 +75,15 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       ),
       "",
     );
+  if (partlyDeclared.length > 0)
+    lines.push(
+      ...hang(
+        "",
+        `Checked only with the faults for which the spec declares them: ${partlyDeclared.join(", ")}.`,
+        width,
+      ),
+      "",
+    );
   if (waiting !== null)
     lines.push(
       paint.unsure("Warning"),
@@ -90,6 +105,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       width,
     ),
   );
+  if (assumed.length > 0) lines.push(...hang("", assumedInWords(assumed), width));
   if (goals.length > 0)
     lines.push(
       "",

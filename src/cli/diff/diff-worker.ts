@@ -9,6 +9,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { readPrinted } from "../../check/load/printed.ts";
 import type { CheckedOptions } from "../../check/options.ts";
 import { givenParameters } from "../../check/options-for-spec.ts";
+import { IgnoreOffWanted, offForObserved } from "../../engine/ignore-off.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../walk/stepper.ts";
@@ -68,10 +69,18 @@ export async function declare(given: GivenParameters): Promise<DeclaredVersion> 
   return { values, code: { hash: await codeHash(bundle), texts } };
 }
 
-export function explore({ observation, namesNetworks, statesMax }: ExploreRequest): ExploredVersion {
-  stepper = new Stepper(model);
+export function explore(request: ExploreRequest): ExploredVersion {
+  const { observation, namesNetworks, statesMax } = request;
+  const observed = observation.variables.map(({ name }) => name);
+  stepper = new Stepper(model.switchIgnoreOff(offForObserved(model, observed)));
   const observer = new ModelObserver(model, observation, namesNetworks);
-  system = behavioursOf(stepper, observer, statesMax);
+  try {
+    system = behavioursOf(stepper, observer, statesMax);
+  } catch (error) {
+    if (!(error instanceof IgnoreOffWanted)) throw error;
+    model.switchIgnoreOff(error.wanted);
+    return explore(request);
+  }
   return { system, unseen: observer.unseen() };
 }
 

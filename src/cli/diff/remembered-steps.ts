@@ -7,6 +7,7 @@
 
 import { NotDeterministicError } from "../../engine/decision-tree.ts";
 import type { RunOutcome } from "../../engine/error-places.ts";
+import { IgnoreOffWanted, offForAction } from "../../engine/ignore-off.ts";
 import { droppedFrom } from "../../engine/ignored.ts";
 import { type Instance, messagesFor } from "../../engine/instances.ts";
 import { Recorder } from "../../engine/observe.ts";
@@ -62,7 +63,8 @@ export class RememberedSteps {
 
   /**
    * Returns the successors that `Stepper.expand` returns, in its order, and whether a bound or a budget prevented a
-   * step. An action that throws has no outcomes. Throws a RuleError if the spec breaks a rule.
+   * step. An action that throws has no outcomes. Throws a RuleError if the spec breaks a rule, and an IgnoreOffWanted
+   * if an action depends on ignored messages.
    */
   expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
     const successors: NumberedSuccessor[] = [];
@@ -95,6 +97,8 @@ export class RememberedSteps {
     if (node !== null) return (node as TreeLeaf<Remembered>).result;
     const recorder = new Recorder();
     const made = this.#run(instance, numbers, recorder);
+    const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
+    if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
     const reads = recorder.reads.map(({ location }) => location);
     try {
       tree.add(reads, (at) => numbers[at]!, made);

@@ -15,8 +15,11 @@ import type { LiveModel } from "../../explore/server.ts";
 import { Session } from "../../explore/session.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import { mute } from "../../search/spec-console.ts";
 import type { Spec } from "../../spec/define-spec.ts";
+import type { IgnoreOff } from "../../spec/ignoring.ts";
 import type { Model } from "../../spec/model.ts";
+import { withNeededMessages } from "../../walk/ignore-off.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { SpecSources } from "./spec-sources.ts";
 
@@ -27,22 +30,35 @@ export interface LoadedModel extends LiveModel {
   readonly scenarioWith: (path: Path, spec: string) => Promise<string>;
 }
 
+export interface Loading {
+  /** Called with the spec before its parameters are read. */
+  readonly check?: (spec: Spec) => void;
+  /** Returns the model to explore in place of the given one. */
+  readonly choose?: (model: Model, instantiate: () => Model) => Model;
+  /** Networks on which a search of the previous loading had to keep ignored messages. */
+  readonly ignoreOff?: readonly IgnoreOff[];
+}
+
+/** The first states show for most specs whether `m.ignore` must be off. The search finds the rest. */
+const PROBED_STATES = 20;
+
 /**
- * Loads a spec to be explored. `command`: the command that loads it. `check` is called with the spec before its
- * parameters are read. Throws a UserError or a SpecError for a spec that cannot be explored.
+ * Loads a spec to be explored. `command`: the command that loads it. Throws a UserError or a SpecError for a spec that
+ * cannot be explored.
  */
 export async function loadLiveModel(
   file: string,
   options: CheckedOptions,
   command: "explore" | "repl",
-  check: (spec: Spec) => void = () => {},
+  { check, choose = (model) => model, ignoreOff }: Loading = {},
 ): Promise<LoadedModel> {
   const loaded = await loadSpec(file, options.files);
   try {
     const sources = new SpecSources(loaded.bundle.inputs);
-    check(loaded.spec);
+    check?.(loaded.spec);
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
-    const model = loaded.instantiate(parameters);
+    const instantiate = (): Model => loaded.instantiate(parameters);
+    const model = choose(probed(instantiate().switchIgnoreOff(ignoreOff)), instantiate);
     const session = new Session(model, {
       placeOf: (location) => sourcePlace(location, loaded.bundle),
       rewrite: loaded.bundle.rewrite,
@@ -51,13 +67,18 @@ export async function loadLiveModel(
     const declared = placed(info.declared, loaded.bundle);
     useNotation(declared.notation);
     const run = { ...info, declared, command: commandFor(command, loaded, options) };
+    const search = new BackgroundSearch(
+      session,
+      { moduleUrl: loaded.bundle.url, parameters },
+      { ...options.search, ignoreOff: model.ignoreOff },
+    );
     return {
       spec: loaded.spec,
       model,
       run,
       session,
-      search: new BackgroundSearch(session, { moduleUrl: loaded.bundle.url, parameters }, options.search),
-      isOutdated: () => sources.areChanged(),
+      search,
+      isOutdated: () => sources.areChanged() || search.ignoreOffWanted.length > 0,
       scenario: async (path) => ({
         name: `${run.spec.replaceAll(/[^\w.-]+/g, "-")}-${Math.max(0, path.length - 1)}-steps.yaml`,
         // The browser may save the scenario anywhere, so it names the spec by its absolute path.
@@ -69,6 +90,15 @@ export async function loadLiveModel(
   } catch (error) {
     loaded.dispose();
     throw error;
+  }
+}
+
+function probed(model: Model): Model {
+  mute(true);
+  try {
+    return withNeededMessages(model, { properties: null, statesMax: PROBED_STATES });
+  } finally {
+    mute(false);
   }
 }
 

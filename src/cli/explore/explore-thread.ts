@@ -21,7 +21,11 @@ export async function explore(
   options: CheckedOptions,
   { host, port, at }: { readonly host: string; readonly port: number; readonly at: string | null },
 ): Promise<Served> {
-  const load = (): Promise<LiveModel> => loadLiveModel(file, options, "explore");
+  let last: LiveModel | null = null;
+  const load = async (): Promise<LiveModel> => {
+    last = await loadLiveModel(file, options, "explore", { ignoreOff: last?.search.ignoreOffWanted ?? [] });
+    return last;
+  };
   const model = await load();
   const { spec, version } = model.run;
   const fragment = at === null ? "" : `#${linkText(linkedPath(at, model))}`;

@@ -6,6 +6,7 @@
 
 import { type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { type LoadedFile, openSpec } from "../../check/load/load-spec.ts";
+import { IgnoreOffWanted } from "../../engine/ignore-off.ts";
 import { CapacityError } from "../../engine/part-store.ts";
 import { type FunctionKind, watchCalls } from "../../engine/run-spec.ts";
 import { STOP } from "../../engine/stop.ts";
@@ -16,6 +17,7 @@ import { callBegins, callEnds } from "../../search/spec-calls.ts";
 import { StepsHash } from "../../search/steps-hash.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../search/worker-program.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../../spec/errors.ts";
+import type { IgnoreOff } from "../../spec/ignoring.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { SWITCH } from "./switched-source.ts";
@@ -104,6 +106,10 @@ export function placesRun(): Uint8Array {
 /** Searches with a mutant, or with the spec as it is written. */
 export function search(mutant: number | null, audit: boolean): Searched {
   current = mutant ?? -1;
+  return searchWith([], audit);
+}
+
+function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean): Searched {
   const model = spec.instantiate(setup.parameters);
   if (memory === undefined) {
     const { options, control } = setup;
@@ -111,6 +117,7 @@ export function search(mutant: number | null, audit: boolean): Searched {
     const reserved = reserve(bytesMax, 1, memoryNeeds(model));
     memory = { ...reserved, control: new Int32Array(control) };
   } else wipeMemory(memory);
+  model.switchIgnoreOff(ignoreOff);
   running.length = 0;
   const steps = new StepsHash();
   let outcomes: Outcomes | null = null;
@@ -142,6 +149,7 @@ export function search(mutant: number | null, audit: boolean): Searched {
   } catch (thrown) {
     error = thrown;
   }
+  if (error instanceof IgnoreOffWanted) return searchWith([...ignoreOff, ...error.wanted], audit);
   return searched(outcomes, violation, error, steps.toString());
 }
 

@@ -6,6 +6,7 @@ import { extname } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
+import { modelForScenario } from "../../check/replay/scenario-model.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
@@ -57,9 +58,10 @@ export async function open(beginning: Beginning): Promise<Opened> {
     files: filesOf(request, beginning.options),
     parameters: [...ofScenario, ...given],
   };
-  const loaded = await loadLiveModel(String(request.spec), options, "repl", (spec) =>
-    checkParameters(spec, request),
-  );
+  const loaded = await loadLiveModel(String(request.spec), options, "repl", {
+    check: (spec) => checkParameters(spec, request),
+    choose: (probed, instantiate) => modelForScenario(probed, instantiate, request),
+  });
   checkNames(loaded.spec, loaded.model, request);
   const { trace } = takeSteps(new Stepper(loaded.model), request);
   return use(loaded, loaded.session.pathOf(trace));

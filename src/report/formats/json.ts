@@ -114,6 +114,10 @@ export interface CheckReport extends TlaFiles {
   readonly properties: readonly PropertyResult[];
   /** Those that were not selected, and were checked because a reduction of the spec rests on them; left out if none. */
   readonly added?: readonly AddedProperty[];
+  /** The networks on which `m.ignore` was switched off, each with the reason; left out if none. */
+  readonly ignoreOff?: SearchResult["ignoreOff"];
+  /** The claims of the spec on which the verdict rests, and which were not checked; left out if none. */
+  readonly assumed?: readonly string[];
   readonly bounds: readonly BoundResult[];
   /** What each fault was applied to; left out where there are none. */
   readonly faults?: readonly FaultScope[];
@@ -169,6 +173,8 @@ export function checkReport(
     levels: result.levels,
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
+    ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
+    ...(run.assumed === undefined ? {} : { assumed: run.assumed }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
     violations: result.violations.map((violation) =>

@@ -9,7 +9,15 @@ import type { Violation } from "../../walk/trace.ts";
 import { goesOn, isTemporal } from "../endless.ts";
 import { bytes, capital, columns, duration, grouped, hang, listed, plural, unbroken } from "../layout.ts";
 import { logLine } from "../printable.ts";
-import { type Expected, isComplete, lostGround, onIt, type RunInfo, sawAll } from "../run-info.ts";
+import {
+  assumedInWords,
+  type Expected,
+  isComplete,
+  lostGround,
+  onIt,
+  type RunInfo,
+  sawAll,
+} from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { fasterModel } from "./faster.ts";
@@ -193,8 +201,15 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
 }
 
-/** One sentence. A run that was cut off by a limit has no verdict and says so. */
+/** The outcome, and the assumptions of the spec if it says that something was not found. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
+  const outcome = outcomeInWords(run, result);
+  const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
+  return run.assumed === undefined || !isAbsent ? outcome : `${outcome} ${assumedInWords(run.assumed)}`;
+}
+
+/** One sentence. A run that was cut off by a limit has no verdict and says so. */
+function outcomeInWords(run: RunInfo, result: SearchResult): string {
   const { failure, stopped, violations } = result;
   if (failure !== null) {
     const where =
@@ -366,6 +381,8 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   for (const { property, reductions } of run.selected?.added ?? [])
     texts.push(`${property} among them, which was not selected: ${onIt(reductions)}`);
+  for (const { network, because } of result.ignoreOff ?? [])
+    texts.push(`m.ignore(${network}) was off in this check: ${because}`);
   if (!run.deadlockChecked)
     texts.push(
       `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,

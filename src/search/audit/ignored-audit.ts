@@ -15,9 +15,13 @@
  * checkpoint may be written, the notes are also stored among the parts, because a process that resumes the search has
  * not seen the changes.
  *
+ * A message that no action takes may keep a state from being a deadlock. If the search found one, it is repeated with these
+ * messages.
+ *
  * A limit or an interrupt ends these trials, too. Then the claims are not shown, and the search has no verdict.
  */
-import type { Checks } from "../../engine/checks.ts";
+import type { Findings } from "../../engine/findings.ts";
+import { IgnoreOffWanted, offForDeadlock, reducedNetworks } from "../../engine/ignore-off.ts";
 import type { IgnoredMessages } from "../../engine/ignored.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { PartStore } from "../../engine/part-store.ts";
@@ -72,7 +76,7 @@ export class IgnoredAudit {
   readonly #parts: PartStore;
   readonly #transitions: Transitions;
   readonly #ignored: IgnoredMessages;
-  readonly #checks: Checks;
+  readonly #findings: Findings;
   readonly #swaps: readonly Renaming[];
   readonly #chosen: ChosenValues;
   readonly #looks: IgnoredLooks;
@@ -92,6 +96,8 @@ export class IgnoredAudit {
   readonly #missing = new Map<string, readonly Missing[]>();
   /** By network: all messages, by the location of their receiver's variable. */
   readonly #sent = new Map<PartKind, Map<number, readonly Sent[]>>();
+  /** Networks with an ignored message that no action takes, by ordinal. */
+  readonly #untaken = new Set<number>();
   readonly #isKept: boolean;
   #asked = 0;
 
@@ -105,14 +111,14 @@ export class IgnoredAudit {
       readonly parts: PartStore;
       readonly transitions: Transitions;
       readonly ignored: IgnoredMessages;
-      readonly checks: Checks;
+      readonly findings: Findings;
     },
     tell: (error: RuleError) => void,
     mustEnd: () => boolean,
     isKept: boolean,
   ) {
-    const { model, parts, transitions, ignored, checks } = context;
-    this.#checks = checks;
+    const { model, parts, transitions, ignored, findings } = context;
+    this.#findings = findings;
     this.#isKept = isKept;
     this.#tell = tell;
     this.#mustEnd = mustEnd;
@@ -216,32 +222,15 @@ export class IgnoredAudit {
       this.#chosen,
       this.#state,
     );
-    for (const network of new Set(this.#model.ignores.map((definition) => definition.network))) {
+    const hasDeadlock = this.#findings.violations().some(({ kind }) => kind === "deadlock");
+    for (const network of reducedNetworks(this.#model)) {
       const found = this.#firstWrong(network, deliveries);
       if (found === "unknown") return false;
       if (found !== null) this.#tell(found);
+      else if (hasDeadlock && this.#untaken.has(network.ordinal))
+        this.#tell(new IgnoreOffWanted(offForDeadlock(network)));
     }
-    this.#expectUnnoticed(deliveries.taking);
     return this.#tryLooks();
-  }
-
-  /**
-   * The search leaves out the step in which an ignored message is taken. A step property that fails for steps that
-   * change nothing would fail there, so it is reported.
-   */
-  #expectUnnoticed(taking: ReadonlySet<Look["instance"]["action"]>): void {
-    const names = [...taking].sort((a, b) => a.ordinal - b.ordinal);
-    for (const { name, except } of this.#checks.irreflexive) {
-      const action = names.find(({ ordinal }) => !except.has(ordinal));
-      if (action === undefined) continue;
-      this.#tell(
-        new RuleError(
-          `${name} fails of a step that changes nothing, and ${action.name} makes such a step when it takes a message that m.ignore() takes out of the network, which the search leaves out. Let ${name} hold where nothing changes, or except ${action.name}, or leave out m.ignore()`,
-          name,
-        ),
-      );
-      return;
-    }
   }
 
   /** Whether the search must end here. Calls `mustEnd` only once in ASKED_EVERY times. */
@@ -336,6 +325,7 @@ export class IgnoredAudit {
       for (const [looked, views] of idle)
         if (views.has(viewOf(looked, value))) return { trial: null, seen: asked | looked };
       const trial = deliveries.try(link, message, receiver, value);
+      if (!trial.isTaken) this.#untaken.add(this.#parts.kindAt[link]!);
       if (wrongWith(trial, one) === null) {
         const views = idle.get(trial.seen) ?? new Set();
         idle.set(trial.seen, views.add(viewOf(trial.seen, value)));

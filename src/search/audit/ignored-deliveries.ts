@@ -47,8 +47,6 @@ interface Attempt extends Choice {
 }
 
 export class IgnoredDeliveries {
-  /** Actions that were seen to take an ignored message. That is a step of theirs. */
-  readonly taking = new Set<Instance["action"]>();
   readonly #model: Model;
   readonly #parts: PartStore;
   readonly #transitions: Transitions;
@@ -138,7 +136,6 @@ export class IgnoredDeliveries {
       if (after.isPossible && [...after.parts].some(([location, part]) => part !== ids[location]))
         return "does something with it";
       isTaken ||= after.isPossible && after.isTaken;
-      if (isTaken) this.taking.add(instance.action);
     }
     for (const [location, changed] of untried)
       if (!this.#values.isChosen(attempt, location, changed))

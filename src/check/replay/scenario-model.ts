@@ -1,0 +1,92 @@
+/**
+ * Chooses on which networks `m.ignore` applies to a scenario. A scenario does not say whether the check that wrote it kept
+ * ignored messages, so its steps are tried both ways.
+ */
+import { reducedNetworks } from "../../engine/ignore-off.ts";
+import { supposing } from "../../engine/run-spec.ts";
+import { mute } from "../../search/spec-console.ts";
+import type { Model } from "../../spec/model.ts";
+import {
+  type Claim,
+  judge,
+  runScenario,
+  type Scenario,
+  ScenarioError,
+  type ScenarioRun,
+} from "../../walk/scenario.ts";
+import { Stepper } from "../../walk/stepper.ts";
+
+interface Attempt {
+  readonly model: Model;
+  /** Null if a step cannot be taken. */
+  readonly run: ScenarioRun | null;
+  /** The first step that cannot be taken. */
+  readonly failsAt: number;
+}
+
+/**
+ * Returns `preferred`, unless another choice lets more steps be taken, or keeps more messages and shows another result.
+ * `instantiate` declares the model once more.
+ */
+export function modelForScenario(
+  preferred: Model,
+  instantiate: () => Model,
+  { scenario, claim }: { readonly scenario: Scenario; readonly claim: Claim | null },
+): Model {
+  if (preferred.ignores.length + preferred.ignoreOff.length === 0) return preferred;
+  mute(true);
+  try {
+    const first = attempt(preferred, scenario);
+    let best = first;
+    for (const networks of subsetsOf(reducedNetworks(instantiate()).map(({ name }) => name))) {
+      if (first.run !== null && networks.length <= preferred.ignoreOff.length) break;
+      const off = networks.map((network) => ({
+        network,
+        because: "the scenario depends on ignored messages",
+      }));
+      const other = attempt(instantiate().switchIgnoreOff(off), scenario);
+      if (other.run !== null)
+        return first.run === null || showsMore(other.run, first.run, claim) ? other.model : preferred;
+      if (other.failsAt > best.failsAt) best = other;
+    }
+    return best.model;
+  } finally {
+    mute(false);
+  }
+}
+
+function attempt(model: Model, scenario: Scenario): Attempt {
+  const made = supposing((): Attempt | null => {
+    try {
+      return { model, run: runScenario(new Stepper(model), scenario), failsAt: Number.POSITIVE_INFINITY };
+    } catch (error) {
+      if (error instanceof ScenarioError) return { model, run: null, failsAt: error.step };
+      throw error;
+    }
+  });
+  // The spec broke a rule or threw. The replay itself reports that.
+  return made ?? { model, run: null, failsAt: scenario.steps.length + 1 };
+}
+
+/** The largest come first. */
+function subsetsOf(names: readonly string[]): string[][] {
+  return names
+    .reduce<string[][]>((all, name) => all.flatMap((some) => [[...some, name], some]), [[]])
+    .sort((a, b) => b.length - a.length);
+}
+
+/** Whether the run with more messages is the one to report. */
+function showsMore(kept: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
+  const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
+  if (stepsOf(kept) !== stepsOf(reduced))
+    return claim !== null && judge(kept, claim) === null && judge(reduced, claim) !== null;
+  // A deadlock of the reduced run comes later in the other: when the ignored messages have been delivered.
+  const isLater = reduced.findings.some(({ kind }) => kind === "deadlock");
+  const resultOf = ({ findings, reached, outside }: ScenarioRun): string =>
+    JSON.stringify([
+      findings.flatMap(({ kind, name, step }) => (isLater && kind === "deadlock" ? [] : [kind, name, step])),
+      reached,
+      outside,
+    ]);
+  return resultOf(kept) !== resultOf(reduced);
+}

@@ -1,0 +1,14 @@
+/** The thread that declares the model for each combination of `--minimal-faults`, to list its properties. */
+import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import type { CheckedOptions } from "../../check/options.ts";
+import { givenParameters } from "../../check/options-for-spec.ts";
+import type { DeclaredProperty } from "./minimal-faults.ts";
+
+let loaded: LoadedFile | null = null;
+
+/** Returns the properties that a check with these options has. A selected name that the model lacks is left out. */
+export async function propertiesOf(path: string, options: CheckedOptions): Promise<DeclaredProperty[]> {
+  loaded ??= await loadSpec(path);
+  const model = loaded.instantiate(loaded.resolve(givenParameters(loaded.spec, options)));
+  return model.checkedProperties(options.search.properties).map(({ name, kind }) => ({ name, kind }));
+}

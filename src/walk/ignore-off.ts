@@ -1,0 +1,108 @@
+/** Looks for a reason to switch `m.ignore` off (engine/ignore-off.ts) in states that are given as values. */
+import {
+  handlesMessages,
+  offForAction,
+  offForQuestion,
+  offForStep,
+  offForTemporal,
+  reducedNetworks,
+} from "../engine/ignore-off.ts";
+import { messagesFor, productOf } from "../engine/instances.ts";
+import { Recorder } from "../engine/observe.ts";
+import { ask, type Question, runAction, supposing } from "../engine/run-spec.ts";
+import type { PropertyDefinition } from "../spec/definitions.ts";
+import type { IgnoreOff } from "../spec/ignoring.ts";
+import type { Model } from "../spec/model.ts";
+import { type Parts, Stepper, type Successor } from "./stepper.ts";
+
+export interface Walk {
+  /** The names of the properties that count; null for all. */
+  readonly properties: readonly string[] | null;
+  /** Only so many states are looked at, breadth-first. */
+  readonly statesMax: number;
+}
+
+/** Switches `m.ignore` off on each network for which the first states show a reason. Errors of the spec are left to the caller's own walk. */
+export function withNeededMessages(model: Model, walk: Walk): Model {
+  model.switchIgnoreOff(offForTemporal(model, walk.properties));
+  while (model.ignores.length > 0) {
+    const found = supposing(() => firstReason(new Stepper(model), walk));
+    if (found === null) break;
+    model.switchIgnoreOff([found]);
+  }
+  return model;
+}
+
+function firstReason(stepper: Stepper, { properties, statesMax }: Walk): IgnoreOff | null {
+  const checked = stepper.model.checkedProperties(properties);
+  const states = new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts]));
+  let count = 0;
+  // The map is also the queue: it grows while this loop goes through it.
+  for (const parts of states.values()) {
+    if (++count > statesMax) break;
+    const successors = stepper.isInside(parts) ? stepper.expand(parts).successors : [];
+    for (const reason of reasonsIn(stepper, checked, parts, successors)) return reason;
+    for (const { parts: next } of successors) states.set(stepper.keyOf(next), next);
+  }
+  return null;
+}
+
+function* reasonsIn(
+  stepper: Stepper,
+  properties: readonly PropertyDefinition[],
+  parts: Parts,
+  successors: readonly Successor[],
+): Generator<IgnoreOff> {
+  const { model } = stepper;
+  yield* actionReasons(stepper, parts);
+  for (const of of model.constraints) yield* asked(model, { kind: "constraint", of }, parts);
+  if (successors.length === 0)
+    for (const of of model.finals) yield* asked(model, { kind: "final", of }, parts);
+  for (const of of properties) {
+    if (of.premise !== null) yield* asked(model, { kind: "premise", of }, parts);
+    if (!of.expected) continue;
+    const holds = yield* asked(model, { kind: of.kind, of }, parts);
+    if (of.kind !== "step") continue;
+    const steps = successors.filter(({ instance }) => !of.except.includes(instance.action.name));
+    for (const step of steps) yield* asked(model, { kind: "step", of }, parts, step.parts);
+    if (holds) continue;
+    for (const network of reducedNetworks(model)) {
+      const action =
+        model.actions.find((one) => !of.except.includes(one.name) && handlesMessages(one, network)) ??
+        steps.find((step) => step.ignored.length > 0 && stepper.keyOf(step.parts) === stepper.keyOf(parts))
+          ?.instance.action;
+      if (action !== undefined) yield* offForStep(network, of.name, action.name);
+    }
+  }
+}
+
+function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<IgnoreOff> {
+  if (reducedNetworks(model).every(({ faultBudgets }) => faultBudgets.length === 0)) return;
+  const partAt = (location: number): unknown => parts[location];
+  for (const instance of instances) {
+    const recorder = new Recorder();
+    for (const message of messagesFor(instance, partAt)) runAction(instance, message, partAt, recorder);
+    yield* offForAction(model, instance.action, recorder.reads);
+  }
+}
+
+/** Yields the reasons that a question gives, and returns whether it is true for all values of its parameters. */
+function* asked(
+  model: Model,
+  question: Question,
+  before: Parts,
+  after = before,
+): Generator<IgnoreOff, boolean> {
+  const recorder = new Recorder();
+  const answers = productOf("bindings" in question.of ? question.of.bindings : []).map((bound) =>
+    ask(
+      question,
+      bound,
+      (location) => before[location],
+      (location) => after[location],
+      recorder,
+    ),
+  );
+  yield* offForQuestion(model, question, recorder.reads, recorder.listed);
+  return answers.every((answer) => answer === true);
+}
