@@ -3,8 +3,9 @@
  * Each worker has one. Reasons are noted as broken rules, so the first one is the same for any number of workers.
  */
 import type { IgnoreOff } from "../spec/ignoring.ts";
+import type { Model } from "../spec/model.ts";
 import type { BrokenRules } from "./broken-rules.ts";
-import type { Engine } from "./engine.ts";
+import type { Checks } from "./checks.ts";
 import {
   handlesMessages,
   IgnoreOffWanted,
@@ -14,7 +15,9 @@ import {
   offForTemporal,
   reducedNetworks,
 } from "./ignore-off.ts";
-import type { Run } from "./transitions.ts";
+import type { IgnoredMessages } from "./ignored.ts";
+import type { PartStore } from "./part-store.ts";
+import type { Run, Transitions } from "./transitions.ts";
 
 /** The first word of a note that an action may change only the links of a network. The audit has the numbers above it. */
 const CHANGES_LINKS = -5;
@@ -22,7 +25,13 @@ const CHANGES_LINKS = -5;
 /** Before all broken rules: a search that begins anew finds these again. */
 const PLACE = -2;
 
-type Watched = Pick<Engine, "model" | "parts" | "checks" | "transitions" | "ignored">;
+interface Watched {
+  readonly model: Model;
+  readonly parts: PartStore;
+  readonly checks: Checks;
+  readonly transitions: Transitions;
+  readonly ignored: IgnoredMessages;
+}
 
 export class IgnoreWatch {
   readonly #engine: Watched;

@@ -238,7 +238,7 @@ export default defineSpec({ name: "store", parameters: {}, model(m) {
   m.action("ping", (s) => s.send(net, { type: "Ping", from: s.get(boss), to: s.get(boss) }));
   m.receive("pong", net, "Ping", (s) => s);
   m.ignore(net, got, (has, { type }) => has && type !== "Ping");
-  m.invariant("Quiet", { i: nodes }, (s, { i }) => !s.get(got, i) || s.mailbox(net, i).every((_, { type }) => type === "Ping"));
+  m.invariant("Quiet", { i: nodes }, (s, { i }) => !s.get(got, i) || s.unignored(net, i).every((_, { type }) => type === "Ping"));
   m.startAfter(["a"]);
 } });`,
   );
