@@ -52,6 +52,19 @@ jobs:
       - run: npm run test:nightly -- raft-modules
       - run: npm run test:nightly -- reductions
 
+  # Every small row of the manifest against the reference search.
+  manifest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "22"
+          cache: npm
+      - run: npm ci
+      - run: npm run test:nightly -- manifest
+
   # Each night goes on from the last seed. The log of a failure has the spec, and the command that repeats it.
   written-specs:
     runs-on: ubuntu-latest

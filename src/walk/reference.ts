@@ -2,6 +2,7 @@
  * The reference search: a breadth-first search with a Map, the spec's functions run in every state, no
  * memory of runs, no symmetry, no threads. The oracle for the parallel search; small models only.
  */
+import type { PropertyDefinition } from "../spec/definitions.ts";
 import type { Model } from "../spec/model.ts";
 import { type Parts, type PropertyInstance, Stepper } from "./stepper.ts";
 
@@ -15,6 +16,15 @@ export interface ReferenceResult {
   readonly actions: Map<string, { enabled: number; generated: number }>;
 }
 
+export interface ReferenceOptions {
+  readonly deadlock?: boolean;
+  readonly depthMax?: number;
+  /** Selects the properties to check; all by default. */
+  readonly isChecked?: (property: PropertyDefinition) => boolean;
+  /** States with equal keys count as one, and the first of them is expanded. By default only equal states have equal keys. */
+  readonly keyOf?: (parts: Parts) => string;
+}
+
 export class Reference {
   readonly model: Model;
   readonly #stepper: Stepper;
@@ -24,9 +34,10 @@ export class Reference {
     this.#stepper = new Stepper(model);
   }
 
-  run(options: { deadlock?: boolean; depthMax?: number } = {}): ReferenceResult {
+  run(options: ReferenceOptions = {}): ReferenceResult {
     const { model } = this;
     const stepper = this.#stepper;
+    const { isChecked, keyOf = (parts: Parts) => stepper.keyOf(parts) } = options;
     const violated = new Map<string, number>();
     const reached = new Map<string, number>();
     const actions = new Map(model.actions.map((a) => [a.name, { enabled: 0, generated: 0 }]));
@@ -45,10 +56,10 @@ export class Reference {
     let frontier: Parts[] = [];
     const generate = (parts: Parts, depth: number): void => {
       generatedByDepth[depth] = (generatedByDepth[depth] ?? 0) + 1;
-      noteAll(violated, stepper.violatedInvariants(parts), depth);
-      noteAll(reached, stepper.reachedIn(parts), depth);
+      noteAll(violated, stepper.violatedInvariants(parts, isChecked), depth);
+      noteAll(reached, stepper.reachedIn(parts, isChecked), depth);
       if (!stepper.isInside(parts)) return;
-      const key = stepper.keyOf(parts);
+      const key = keyOf(parts);
       if (seen.has(key)) return;
       seen.add(key);
       frontier.push(parts);
@@ -68,7 +79,7 @@ export class Reference {
           actions.get(name)!.enabled++;
         for (const successor of successors) {
           actions.get(successor.instance.action.name)!.generated++;
-          noteAll(violated, stepper.violatedSteps(parts, successor), depth + 1);
+          noteAll(violated, stepper.violatedSteps(parts, successor, isChecked), depth + 1);
           generate(successor.parts, depth + 1);
         }
       }

@@ -64,6 +64,11 @@ export interface ExpectedCounts {
 export interface RecordedCheck extends CheckConfig {
   /** Where its numbers come from. */
   readonly source: string;
+  /**
+   * The kind of that source. `published`: a publication, or a repository of others. `tlc`: our run of TLC on the same model.
+   * `formula`: a closed form. `reference`: the reference search confirms them. `recorded`: dscheck's own search alone.
+   */
+  readonly origin?: "published" | "tlc" | "formula" | "reference" | "recorded";
   /** False: `dscheck suite` runs it only with `--all`. */
   readonly small?: boolean;
 }

@@ -1,0 +1,90 @@
+/**
+ * Every row of the manifest within the size limit, against the reference search: verdict, distinct and generated states, depth and
+ * trace length. Symmetry is computed by brute force. The textbook oracle decides temporal properties; it builds no lasso, so the
+ * length of one is not compared.
+ */
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import manifest from "../../specs/manifest.ts";
+import type { RecordedCheck } from "../../src/cli/ci/config.ts";
+import type { Spec } from "../../src/spec/define-spec.ts";
+import { isTemporal, type PropertyDefinition } from "../../src/spec/definitions.ts";
+import { Reference } from "../../src/walk/reference.ts";
+import { bundled } from "../support/engine.ts";
+import { FairOracle } from "../support/fair-oracle.ts";
+import { Oracle } from "../support/oracle.ts";
+import { isCompared, STATES_MAX } from "../support/reference-rows.ts";
+
+const urlOf = ({ spec }: RecordedCheck): URL => new URL(`../../specs/${spec}`, import.meta.url);
+const specOf = async (row: RecordedCheck): Promise<Spec> =>
+  ((await import(/* @vite-ignore */ urlOf(row).href)) as { default: Spec }).default;
+const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
+
+/** Returns what the reference search finds for a row: the outcomes as `expect` writes them, and the counts. */
+async function referenceResult(row: RecordedCheck) {
+  const spec = await specOf(row);
+  const model = spec.instantiate(spec.resolve(row.parameters ?? {}));
+  const isChecked = ({ name }: PropertyDefinition): boolean => row.properties?.includes(name) ?? true;
+  const permuter = new Oracle(model, { depthMax: 0, statesMax: Number.POSITIVE_INFINITY });
+  const { violated, reached, distinctByDepth, generatedByDepth } = new Reference(model).run({
+    deadlock: row.deadlock ?? true,
+    isChecked,
+    ...(row.symmetry === false ? {} : { keyOf: (parts) => [...permuter.orbit(parts)].sort()[0]! }),
+  });
+  const outcomes = [...violated.keys()].map((name) => (name === "deadlock" ? name : `violated:${name}`));
+  let graph: FairOracle | undefined;
+  for (const property of violated.size === 0 ? model.properties.filter(isChecked) : []) {
+    const { kind, name, expected } = property;
+    if (kind === "reachable" && expected && !reached.has(name)) outcomes.push(`unreached:${name}`);
+    if (!isTemporal(kind)) continue;
+    graph ??= new FairOracle(model, Number.POSITIVE_INFINITY);
+    if (graph.verdictOf(property) === "violated") outcomes.push(`violated:${name}`);
+  }
+  return {
+    outcomes: outcomes.length === 0 ? ["holds"] : outcomes,
+    counts: {
+      distinct: sum(distinctByDepth),
+      generated: sum(generatedByDepth),
+      depth: distinctByDepth.length - 1,
+      traceLength: violated.get((row.expect ?? "").replace(/^violated:/, "")) ?? null,
+    },
+  };
+}
+
+/** Returns the counts of dscheck's own search for a row, or null if it exceeds the limit. */
+async function searchedCounts(row: RecordedCheck) {
+  const { symmetry = true, deadlock = true, properties = null } = row;
+  const parameters = (await specOf(row)).resolve(row.parameters ?? {});
+  const spec = await bundled(fileURLToPath(urlOf(row)));
+  try {
+    const options = { symmetry, deadlock, properties, statesMax: STATES_MAX + 1, audit: false };
+    const { states, levels, failure, verdict } = await spec.search(options, parameters);
+    expect(failure).toBeNull();
+    const { distinct, generated } = states;
+    return verdict === "stopped" || distinct > STATES_MAX
+      ? null
+      : { distinct, generated, depth: levels.length - 1 };
+  } finally {
+    spec.dispose();
+  }
+}
+
+const rows = manifest
+  .filter((row) => isCompared(row) || row.counts?.distinct === undefined)
+  .map(
+    (row) => [row.spec, row.parameters ?? {}, row.properties ?? "all", row.symmetry ?? true, row] as const,
+  );
+
+test.for(rows)("%s %j, properties %j, symmetry %s", async ([, , , , row], { skip }) => {
+  const searched = row.counts?.distinct === undefined ? await searchedCounts(row) : {};
+  if (searched === null) {
+    expect(isCompared(row), "a row above the limit claims the origin reference").toBe(false);
+    return skip("above the limit");
+  }
+  const { outcomes, counts } = await referenceResult(row);
+  expect(outcomes).toContain(row.expect ?? "holds");
+  const isLasso = counts.traceLength === null && row.counts?.traceLength !== undefined;
+  expect(counts).toMatchObject({ ...searched, ...row.counts, ...(isLasso ? { traceLength: null } : {}) });
+  if (isLasso) expect(row.origin, "the length of a lasso is not compared").not.toBe("reference");
+  else expect(row.origin, "the reference search confirms this row").not.toBe("recorded");
+});
