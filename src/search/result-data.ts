@@ -136,7 +136,9 @@ export class ResultData {
       symmetry: parts.names.sets.map((set) => set.name),
       specWarnings:
         model.dialect !== null
-          ? []
+          ? model.actions
+              .flatMap((action) => model.dialect!.slipsOf(action.name, transitions.refused.slipsOf(action)))
+              .map((remark) => ({ kind: "field", ...remark }))
           : specWarningsIn(
               values.declared,
               (kind) => this.#valuesOf(kind, told.isOnDisk),
@@ -246,7 +248,16 @@ export class ResultData {
           if (!isAsked || this.#neverAsked(check) !== null) verdict = "vacuous";
         }
         const why = verdict === "vacuous" ? this.#neverAsked(check) : null;
-        return { name: check.name, kind, verdict, ...(why === null ? {} : { why }) };
+        const isInitial = this.#engine.model.properties.every(
+          (one) => one.name !== check.name || one.isInitial,
+        );
+        return {
+          name: check.name,
+          kind,
+          verdict,
+          ...(why === null ? {} : { why }),
+          ...(isInitial ? { isInitial } : {}),
+        };
       });
   }
 

@@ -84,6 +84,8 @@ export interface PropertyResult {
   readonly verdict: PropertyVerdict;
   /** Why a property is vacuous, if that is not a premise that was never true: `its range q has no members`. */
   readonly why?: string;
+  /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
+  readonly isInitial?: true;
 }
 
 export interface BoundResult {

@@ -34,8 +34,10 @@ export interface Dialect {
   /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */
   readonly modeAskedAt: SourceLocation | null;
   readonly view: View | null;
-  /** The parts of the configuration that have no effect on a check. */
+  /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
   readonly unused: readonly Remark[];
+  /** Returns the warnings for the bits that the evaluations of an action have noted; see slips.ts. */
+  readonly slipsOf: (action: string, bits: number) => readonly Remark[];
 }
 
 export interface Remark {

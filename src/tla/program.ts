@@ -15,6 +15,7 @@ import {
   type Section,
 } from "./syntax/config.ts";
 import { parseExpression, parseModule } from "./syntax/parser.ts";
+import type { Name } from "./syntax/tree.ts";
 import { Answers, type Environment } from "./terms/answers.ts";
 import { configure, misconfigured } from "./terms/configure.ts";
 import { LEVEL, levelOf } from "./terms/level.ts";
@@ -129,6 +130,11 @@ export class Program {
 
   get modelValues(): readonly string[] {
     return this.names.modelValues;
+  }
+
+  /** The definitions that are ignored because another module has defined their names. */
+  get conflicts(): readonly Name[] {
+    return [...this.#modules.conflicts.values()];
   }
 
   /** A place where the specification asks for the mode of the search, or null. */

@@ -5,9 +5,12 @@ import { AssumptionError, ParameterError, UnsupportedError } from "../spec/error
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, TlaError } from "./errors.ts";
+import { mistakesIn } from "./mistakes.ts";
 import { declareModel } from "./model/declare.ts";
+import { slipRemarks } from "./model/slips.ts";
 import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
+import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
@@ -38,7 +41,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
     const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
     try {
-      declare(declared, programOf(sources, constants), sources.config, options);
+      declare(declared, programOf(sources, constants), sources, options);
     } catch (error) {
       if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
       if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
@@ -57,7 +60,7 @@ let last: { readonly key: string; readonly program: Program } | null = null;
 function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
   const key = JSON.stringify([sources, [...(sources.environment ?? [])], constants]);
   if (last?.key === key) return last.program;
-  const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
+  const program = loaded(sources, constants);
   const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
   if (stray !== undefined)
     throw new ParameterError(`a value for ${stray} has no effect: no module declares that name`);
@@ -66,10 +69,23 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   return program;
 }
 
+/** Without its translation, a PlusCal algorithm has no variables and no definitions: that is the error to report. */
+function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
+  const missing = sources.modules.map(pluscalRemark).find((one) => one?.message.startsWith(UNTRANSLATED));
+  const refusal = missing && new TlaError("meaning", missing.location!, missing.message);
+  try {
+    const program = loadProgram({ ...sources, constants, print: (line) => console.log("%s", line) });
+    if (!refusal || program.variables.length > 0) return program;
+  } catch (error) {
+    if (!refusal || !(error instanceof TlaError) || !error.message.includes("is not defined")) throw error;
+  }
+  throw refusal;
+}
+
 function declare(
   model: Model,
   program: Program,
-  config: SourceText,
+  { modules, config }: TlaSources,
   { cut = true, properties = true }: TlaOptions,
 ): void {
   const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
@@ -82,6 +98,7 @@ function declare(
     partialSymmetry: program.partialSymmetry,
     modeAskedAt: program.modeAskedAt,
     view: viewOf(tla),
-    unused: unusedIn(program, config),
+    unused: [...mistakesIn(program, modules), ...unusedIn(program, config)],
+    slipsOf: (name, bits) => tla.actions.flatMap((one) => (one.name === name ? slipRemarks(one, bits) : [])),
   };
 }

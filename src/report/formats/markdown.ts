@@ -90,7 +90,8 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
 function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): string {
   if (result.properties.length === 0) return "";
   const steps = new Map(result.reached.map(({ property, steps: count }) => [property, count]));
-  const rows = result.properties.map(({ name, kind, verdict }) => {
+  const rows = result.properties.map(({ name, kind: declared, verdict, isInitial }) => {
+    const kind = isInitial ? "initial states only" : declared;
     const place = run.declared.properties.find((property) => property.name === name)?.location ?? null;
     const reached = steps.get(name) ?? null;
     const told =

@@ -83,7 +83,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
   const told = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
   const rows = told.map((property) => [
     property.name,
-    property.kind === "step" ? "step property" : property.kind,
+    property.isInitial ? "initial states only" : property.kind === "step" ? "step property" : property.kind,
     threw.has(property.name)
       ? "THREW"
       : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
@@ -222,6 +222,17 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
     return "HOLDS: every assumption is true; the module has no variables.";
   if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
     return "COUNTED, nothing else: no property was checked, and deadlocks were not looked for.";
+  const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
+  if (initial.length > 0 && (result.verdict === "holds" || result.verdict === "holds-within")) {
+    const others =
+      initial.length === result.properties.length
+        ? ""
+        : `; the other properties hold in every reachable state${inFairRuns(result)}`;
+    const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states, and no later state was checked for that${others}`;
+    return result.verdict === "holds"
+      ? `HOLDS: ${said}; no bound cut anything off.`
+      : `HOLDS WITHIN BOUNDS: ${said}, within the bounds below.`;
+  }
   switch (result.verdict) {
     case "holds":
       return `HOLDS: ${whatHolds(run, result)} in every reachable state${inFairRuns(result)}; no bound cut anything off.`;

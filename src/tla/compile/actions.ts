@@ -266,7 +266,8 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     if (items.every((item) => item.kind === "variable")) {
       const kept = this.#unit.fresh();
       const variables = this.#unit.refer(items.map(({ variable }) => variable));
-      return `{const ${kept}=[];if(n.keepAll(${variables},${kept})){${then}}n.retractAll(${kept});}`;
+      const miss = this.#mode.kind === "next" ? `else missed(${this.#unit.refer(written.place)});` : "";
+      return `{const ${kept}=[];if(n.keepAll(${variables},${kept})){${then}}${miss}n.retractAll(${kept});}`;
     }
     return items.reduceRight((rest, item) => {
       if (item.kind === "variable") return this.#unchanged(item, rest);

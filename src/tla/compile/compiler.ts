@@ -11,6 +11,7 @@ import { expectSupported } from "../terms/supported.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { DefinedFunction } from "../values/functions.ts";
 import { Lazy, LazySet, type Result } from "../values/lazy.ts";
+import { watchingMisses } from "../values/misses.ts";
 import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import type { Value } from "../values/value.ts";
@@ -174,8 +175,11 @@ export class Compiler implements Linker {
     return code;
   }
 
+  /** A constant is computed once in a thread, so its misses belong to no action. */
   constant(term: Term): Constant {
-    const constant = this.#constants.get(term) ?? new Constant(() => this.#compute(term), this.#symmetry);
+    const constant =
+      this.#constants.get(term) ??
+      new Constant(() => watchingMisses(null, () => this.#compute(term)), this.#symmetry);
     this.#constants.set(term, constant);
     return constant;
   }

@@ -239,7 +239,7 @@ export class ExpressionWriter {
       case "except": {
         const old = factsOf(term.body).free.has(term.old) ? unit.name(term.old) : "";
         const path = term.path.map((key) => this.value(key));
-        return `except(${this.result(term.base)},[${path}],(${old})=>${this.result(term.body)})`;
+        return `except(${this.result(term.base)},[${path}],(${old})=>${this.result(term.body)},${unit.refer(term.place)})`;
       }
       case "binder":
         return this.#binder(term);

@@ -15,6 +15,7 @@ import {
   put,
 } from "../values/functions.ts";
 import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
+import { missed } from "../values/misses.ts";
 import { expectFirst, mayBeOpen } from "../values/open-order.ts";
 import { search, setOf } from "../values/order.ts";
 import {
@@ -191,6 +192,7 @@ export const RUNTIME = {
     inDomain,
     forAll,
     trial,
+    missed,
   },
   ...{
     members,

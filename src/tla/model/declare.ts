@@ -5,6 +5,7 @@ import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 import { takeOrderRead } from "../../spec/order-reads.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
+import { takeSlips } from "../../spec/slips.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
@@ -18,10 +19,12 @@ import type { Named, Program } from "../program.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
+import { watchingMisses } from "../values/misses.ts";
 import { textOf } from "../values/text.ts";
 import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
 import { Division } from "./division.ts";
 import type { Piece } from "./pieces.ts";
+import { slipListener } from "./slips.ts";
 import { columnsOf } from "./split.ts";
 import { type Survey, surveyOf } from "./survey.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
@@ -153,7 +156,9 @@ class Declaration implements TlaModel {
     const areAllValid =
       valid.reduce((sum, { size }) => sum + size, 0) ===
       columns.reduce((count, [, { length }]) => count * length, 1);
+    const onMiss = slipListener(action);
     this.model.action(name, ranges, (state, bound) => {
+      takeSlips();
       const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]!);
       const at = choice[0] as number;
       const row = parameters.map((parameter) => this.fromStored(bound[parameter.name]));
@@ -161,7 +166,11 @@ class Declaration implements TlaModel {
       if (!areAllValid && !valid[at]!.has(codeOf(tupleOf(row)))) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        // An evaluation that is repeated for a misfit has seen wrong values.
+        takeSlips();
+        watchingMisses(onMiss, () =>
+          pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0),
+        );
         return steps;
       };
       return asserting(() => accessing(this.#layout, state, null, stepsFrom)).map((step) =>

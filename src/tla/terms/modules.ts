@@ -45,6 +45,8 @@ export class Modules {
   readonly dependent = new Set<Meaning>();
   /** The operators of built-in modules, each with the name of its module. */
   readonly builtIn = new Map<Definition, string>();
+  /** By place: the definitions that are ignored because their names had a definition already. */
+  readonly conflicts = new Map<object, Name>();
   /** The modules that are being read. */
   readonly open: ModuleSyntax[] = [];
   readonly root: Scope;
@@ -68,6 +70,17 @@ export class Modules {
   meaningOf(definition: Definition, origin: object, role: DefinitionMeaning["role"]): DefinitionMeaning {
     append(this.copies, origin, definition);
     return { kind: "definition", definition, origin, role };
+  }
+
+  /** Adds a name of another module to a scope, and notes it if another definition is kept instead. */
+  adopt(scope: Scope, name: Name, meaning: Meaning, isLocal: boolean): void {
+    scope.adopt(name, meaning, isLocal);
+    const kept = scope.find(name.name)!;
+    if (kept.kind !== "definition" || meaning.kind !== "definition") return;
+    if (kept.role !== "defined" || meaning.role !== "defined") return;
+    const [ours, theirs] = [kept.definition.place, meaning.definition.place];
+    if (ours.file !== theirs.file || ours.line !== theirs.line)
+      this.conflicts.set(theirs, { name: name.name, place: theirs });
   }
 
   library({ name, place }: Name): Scope {
@@ -131,7 +144,8 @@ class Instance implements Surroundings {
     this.#all.open.push(module);
     for (const base of module.extended) {
       const { exported, modules } = this.#import(base, scope);
-      for (const [name, meaning] of exported) scope.adopt({ name, place: base.place }, meaning, false);
+      for (const [name, meaning] of exported)
+        this.#all.adopt(scope, { name, place: base.place }, meaning, false);
       for (const [name, inner] of modules) scope.modules.set(name, inner);
     }
     const inherited = new Set(scope.exported.values());
@@ -325,7 +339,12 @@ class Instance implements Surroundings {
     const target = unit.name === null ? scope : new Scope();
     for (const [name, meaning] of exported)
       if (!isDeclared(meaning))
-        target.adopt({ name, place }, unit.name === null ? this.#renewed(meaning) : meaning, isLocal);
+        this.#all.adopt(
+          target,
+          { name, place },
+          unit.name === null ? this.#renewed(meaning) : meaning,
+          isLocal,
+        );
     if (unit.name !== null) scope.add(unit.name, { kind: "instance", parameters, scope: target }, isLocal);
   }
 

@@ -157,7 +157,7 @@ export class Resolver {
 
   #operation(operator: Operator, args: readonly Term[], place: Place): Term {
     const term = { kind: "operator", operator, args, place } as const;
-    return ["ENABLED", "WF", "SF"].includes(operator)
+    return ["ENABLED", "WF", "SF", "\\cdot"].includes(operator)
       ? { ...term, own: this.#around.own }
       : this.#around.answers.to(term);
   }
@@ -213,7 +213,14 @@ export class Resolver {
     const called = at === 0 ? definition! : this.#around.alias(definition!, parameters);
     return {
       arities: aritiesOf(called.parameters.slice(given.length)),
-      call: (args) => ({ kind: "call", definition: called, args: [...given, ...args], written, place }),
+      call: (args) => ({
+        kind: "call",
+        definition: called,
+        args: [...given, ...args],
+        written,
+        own: this.#around.own,
+        place,
+      }),
     };
   }
 

@@ -1,6 +1,7 @@
 /** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
-import { capturedBy, factsOf, isFixed, isRecursive } from "./level.ts";
+import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "./level.ts";
 import { type Definition, type Local, type Term, type TermOf, use } from "./term.ts";
+import { unmapped } from "./unmapped.ts";
 
 /** Replaces free locals. The replacement of an operator is a lambda. */
 export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): Term {
@@ -11,7 +12,7 @@ export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): 
 export function unfold(term: Term): Term | null {
   switch (term.kind) {
     case "call":
-      return isRecursive(term.definition) ? null : applied(term.definition, term.args);
+      return isRecursive(term.definition) ? null : applied(term.definition, argumentsOf(term));
     case "let":
       return substitute(term.body, new Map([[term.local, term.local.meaning!]]));
     case "local":
@@ -35,7 +36,7 @@ export function expand(call: TermOf<"call">): Term {
   const known = expansions.get(call);
   if (known !== undefined) return known;
   const named: Local[] = [];
-  const args = call.args.map((meaning, at) => {
+  const args = argumentsOf(call).map((meaning, at) => {
     const isName = meaning.kind === "variable" || (meaning.kind === "local" && meaning.args.length === 0);
     if (isName || meaning.kind === "lambda" || isFixed(meaning)) return meaning;
     named.push({ name: call.definition.parameters[at]!.name, role: "argument", arity: 0, meaning });
@@ -47,6 +48,13 @@ export function expand(call: TermOf<"call">): Term {
   );
   expansions.set(call, made);
   return made;
+}
+
+/** Returns the arguments of a call, as an ENABLED or a fairness condition in its body must see them. */
+function argumentsOf({ definition, args, own }: TermOf<"call">): readonly Term[] {
+  if (own === undefined || args.length === 0) return args;
+  const { hasEnabled, level } = factsOf(definition.body);
+  return hasEnabled || level === LEVEL.temporal ? args.map((arg) => unmapped(arg, own, unfold)) : args;
 }
 
 function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, args: readonly Term[]): Term {

@@ -17,6 +17,12 @@ export function expectSupported(formula: Term): void {
     if (term.kind === "unsupported") throw unsupported(place, term.construct, term.remedy);
     if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]!) > LEVEL.state)
       throw wrong(term.place, "an expression that has a prime is primed again");
+    if (isOperation(term, "\\cdot") && (term.own?.length ?? 0) > 0)
+      throw unsupported(
+        term.place,
+        "\\cdot in an instance that substitutes an expression for a variable, or one variable for two,",
+        "compose the actions outside the instance",
+      );
     if (term.kind === "call") enter(term.definition.body, term.place);
     if (term.kind === "local" && term.local.meaning !== null) enter(term.local.meaning, term.place);
     for (const child of term.kind === "let" ? [term.body] : childrenOf(term)) visit(child);

@@ -68,12 +68,14 @@ export type Term = { readonly place: Place } & (
       readonly args: readonly Term[];
       /** The texts of the arguments, for the names of steps. */
       readonly written?: readonly string[];
+      /** The mapped variables of the instance in whose text the call stands. */
+      readonly own?: readonly Variable[];
     }
   | {
       readonly kind: "operator";
       readonly operator: Operator;
       readonly args: readonly Term[];
-      /** Of ENABLED, WF and SF in an instance: its mapped variables, whose next values are free. */
+      /** Of ENABLED, WF, SF and `\cdot` in an instance: its mapped variables, whose next values are free. */
       readonly own?: readonly Variable[];
     }
   /** A variable of an instantiated module. The one argument is the term that is substituted for it. */

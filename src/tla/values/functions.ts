@@ -1,9 +1,10 @@
 /** The operators on functions, which tuples, sequences and records are too. */
 
 import { noteOrderRead } from "../../spec/order-reads.ts";
-import { fail } from "../errors.ts";
+import { fail, type Place } from "../errors.ts";
 import { codeOf } from "./code.ts";
 import { expected, force, LazyFunction, noting, type Result } from "./lazy.ts";
+import { missed } from "./misses.ts";
 import { compare, isUntyped, search } from "./order.ts";
 import { Interval, isIn, isListable, members } from "./sets.ts";
 import { brief } from "./text.ts";
@@ -76,24 +77,36 @@ export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
 
 /**
  * Returns `[f EXCEPT !path = change(@)]`. A `change` without a parameter does not need the old value, which is then not
- * read. Outside the domain nothing changes.
+ * read. Outside the domain nothing changes, and the miss is reported with `place`.
  */
-export function except(f: Result, path: readonly Value[], change: (old: Result) => Result, from = 0): Result {
+export function except(
+  f: Result,
+  path: readonly Value[],
+  change: (old: Result) => Result,
+  place: Place | null,
+  from = 0,
+): Result {
   const key = path[from]!;
   const isLast = from === path.length - 1;
   if (f instanceof Mapping) {
     if (f.keys === null && f.values.length > 0 && typeof key !== "number" && !isUntyped(key))
       expected("an index", key);
     const at = positionOf(f, key);
-    if (at < 0) return f;
+    if (at < 0) return unchanged(f, place);
     const values = f.values.slice();
-    values[at] = force(isLast ? change(values[at]!) : except(values[at]!, path, change, from + 1));
+    values[at] = force(isLast ? change(values[at]!) : except(values[at]!, path, change, place, from + 1));
     return new Mapping(f.keys, values);
   }
   if (!(f instanceof LazyFunction)) return expected("a function", f);
-  if (!f.hasKey(key)) return f instanceof DefinedFunction ? f : except(f.force(), path, change, from);
+  if (!f.hasKey(key))
+    return f instanceof DefinedFunction ? unchanged(f, place) : except(f.force(), path, change, place, from);
   if (isLast) return f.with(key, change(change.length === 0 ? false : f.at(key)!));
-  return f.with(key, except(f.at(key)!, path, change, from + 1));
+  return f.with(key, except(f.at(key)!, path, change, place, from + 1));
+}
+
+function unchanged(f: Result, place: Place | null): Result {
+  if (place !== null) missed(place);
+  return f;
 }
 
 /** Returns a function with a key added, replaced or (for undefined) removed. */

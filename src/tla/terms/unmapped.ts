@@ -1,0 +1,53 @@
+/**
+ * Replaces the mapped variables of instances in an argument by the terms that they stand for. An ENABLED in an instance chooses next
+ * values for the variables of its own text. An argument from outside is instantiated already, even if it is a definition of that
+ * same instance.
+ */
+import { childrenOf, type Term, type Variable } from "./term.ts";
+
+/** `kept`: the mapped variables of the module that gives the argument. `unfold`: see substitute.ts. */
+export function unmapped(
+  argument: Term,
+  kept: readonly Variable[],
+  unfold: (term: Term) => Term | null,
+): Term {
+  const visit = (term: Term): Term => {
+    if (!hasOthers(term, kept)) return term;
+    switch (term.kind) {
+      case "operator":
+      case "native":
+        return { ...term, args: term.args.map(visit) };
+      case "lambda":
+        return { ...term, body: visit(term.body) };
+      case "binder": {
+        const bounds = term.bounds.map((bound) => ({ ...bound, set: bound.set && visit(bound.set) }));
+        return { ...term, bounds, body: visit(term.body) };
+      }
+      case "except":
+        return { ...term, base: visit(term.base), path: term.path.map(visit), body: visit(term.body) };
+      case "call":
+        if (!hasOthers(term.definition.body, kept)) return { ...term, args: term.args.map(visit) };
+        break;
+      case "local":
+        if (term.local.meaning === null) return { ...term, args: term.args.map(visit) };
+    }
+    const inner = unfold(term);
+    if (inner !== null) return visit(inner);
+    const construct = "a RECURSIVE operator of an instance in an argument for ENABLED or fairness";
+    return { kind: "unsupported", construct, remedy: "apply ENABLED within that module", place: term.place };
+  };
+  return visit(argument);
+}
+
+/** Whether a term uses a mapped variable that is not kept, other than under an ENABLED that binds it. */
+function hasOthers(term: Term, kept: readonly Variable[]): boolean {
+  const all = new Set([term]);
+  for (const one of all) {
+    if (one.kind === "mapped" && !kept.includes(one.variable)) return true;
+    if (one.kind === "mapped" || (one.kind === "operator" && (one.own?.length ?? 0) > 0)) continue;
+    for (const child of childrenOf(one)) all.add(child);
+    if (one.kind === "call") all.add(one.definition.body);
+    if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);
+  }
+  return false;
+}
