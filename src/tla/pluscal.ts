@@ -11,7 +11,7 @@ export const UNTRANSLATED = "The PlusCal algorithm has no translation";
 const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
 const KEYWORDS: ReadonlySet<string> = new Set(
-  "assert await begin call define do either else elsif end fair goto if macro or print procedure process return skip then variable variables when while with".split(
+  "TRUE assert await begin call define do either else elsif end fair goto if macro or print procedure process return skip then variable variables when while with".split(
     " ",
   ),
 );
@@ -35,9 +35,10 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
   const recorded = /sum\(tla\+?\)\s*=\s*"([0-9a-f]+)"/i.exec(marker)?.[1];
   if (recorded !== undefined && Number.parseInt(recorded, 16) !== crc32(translation.replaceAll("\n", "")))
     return remark("The translation of the PlusCal algorithm was edited after it was made");
-  // The translator appends to names that clash.
+  const code = withoutMacros(codeOf(text.slice(header.index + header[0].length)));
+  // The translator appends to names that clash, and leaves out the labels if it needs no pc.
   const known = wordsIn(translation);
-  const added = wordsIn(withoutMacros(codeOf(text.slice(header.index + header[0].length)))).find(
+  const added = wordsIn(known.includes("pc") ? code : code.replace(/\w+\s*:(?!=)/g, "")).find(
     (word) => !known.some((one) => one === word || one.startsWith(`${word}_`)),
   );
   if (added === undefined) return null;
@@ -74,7 +75,7 @@ function codeOf(text: string): string {
 /** Removes the definitions and the calls of macros: the translation has only what their calls use. */
 function withoutMacros(code: string): string {
   let rest = code;
-  for (const [, name] of code.matchAll(/\bmacro\s+(\w+)/g))
+  for (const [, name] of code.matchAll(/\bmacro\s+(\w+)\s*\(/g))
     rest = rest.replace(new RegExp(`\\b${name}\\s*\\([^;]*`, "g"), (call, at: number, all: string) =>
       /macro\s+$/.test(all.slice(0, at)) ? call : "",
     );
