@@ -30,5 +30,7 @@ export const FORMATS = {
  * 4: engine 3 chose other representatives, and its audit could miss a delivery that is not symmetric.
  * 5: engine 4 could store two representatives of a state if a spec with `m.ignore` began with messages, put members of split
  *    variables in other buckets, and could add a key in `update()` where Immutable.js does not.
+ * 6: engine 5 compared values by the identity of decoded objects, applied `m.ignore` where it could change a verdict, took
+ *    filtered ranges by member, and evaluated some ENABLED formulas of instances wrongly.
  */
-export const ENGINE = 5;
+export const ENGINE = 6;

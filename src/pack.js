@@ -15,9 +15,14 @@ rmSync(join(dist, "chunks"), { recursive: true, force: true });
 
 /** What a spec imports, what bin/dscheck.js does, and what a cluster starts. */
 const entries = new Set(
-  ["index.js", "spec/immutable.js", "tla/spec.js", "cli/main.js", "check/spark/expanding-program.js"].map(
-    (name) => join(dist, name),
-  ),
+  [
+    "index.js",
+    "spec/immutable.js",
+    "guard/runtime/index.js",
+    "tla/spec.js",
+    "cli/main.js",
+    "check/spark/expanding-program.js",
+  ].map((name) => join(dist, name)),
 );
 
 // Everything else is started, or imported by a thread, by its place beside a module.

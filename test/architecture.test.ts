@@ -88,7 +88,15 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   tla: ["src/tla/", "src/spec/", "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
-  guard: ["src/guard/", "src/spec/", "acorn", "eslint-scope"],
+  guard: [
+    "src/guard/",
+    "src/engine/identity/",
+    "src/engine/record-view.ts",
+    "src/spec/",
+    "immutable",
+    "acorn",
+    "eslint-scope",
+  ],
   walk: ["src/walk/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/walk/", "src/engine/", "src/spec/", "immutable"],
   search: [
@@ -174,6 +182,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/cli/bugs/patterns.ts",
     "src/cli/bugs/registry.ts",
     "src/conform/map.ts",
+    "src/engine/identity/same.ts",
   ],
   specs: ["specs/", "dscheck", "immutable"],
 };
@@ -187,6 +196,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/check/",
   "src/explore/server.ts",
   "src/guard/environment-reads.ts",
+  "src/guard/runtime/clocks.ts",
   "src/report/formats/html.ts",
   "src/search/checkpoint-file.ts",
   "src/search/checkpoint-writer.ts",

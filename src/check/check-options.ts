@@ -31,8 +31,13 @@ export interface CheckOptions {
   readonly maxMemory?: number | string;
   /** Go on after a violation until every property is decided. */
   readonly continue?: boolean;
-  /** False turns the audit of purity and symmetry off. "full" audits every remembered run, not a selection. */
-  readonly audit?: boolean | "full";
+  /**
+   * False turns the audit of purity and symmetry off, and "sample" audits only some evaluations. "full" is the default for
+   * TypeScript; for TLA+ it also audits the formulas that dscheck compiled.
+   */
+  readonly audit?: boolean | "full" | "sample";
+  /** False keeps the Sets and Maps of cells whole. */
+  readonly split?: boolean;
   /** Go on from some states of each level only, chosen at random, for models that are too large; proves nothing. */
   readonly simulate?: boolean;
   /** Chooses the states: another seed, other states. */

@@ -193,10 +193,19 @@ export const OPTION_TABLE = {
     on: {
       name: "audit",
       of: ["check"],
-      value: "full",
-      help: "check purity and symmetry on every remembered run of an action, not on a selection",
+      value: "full|sample",
+      help: "check purity and symmetry on every cached evaluation (the default), or on a sample",
     },
     off: { name: "no-audit", of: ["check"], help: "do not check that the spec is pure and symmetric" },
+    decides: "search",
+    inConfig: true,
+  },
+  split: {
+    off: {
+      name: "no-split",
+      of: ["check"],
+      help: "never store the Sets and Maps of cells by key; may be much slower",
+    },
     decides: "search",
     inConfig: true,
   },

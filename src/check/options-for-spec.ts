@@ -78,6 +78,8 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
     throw wrongOption(
       `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
     );
+  if (search.split === false && dialect !== null)
+    throw wrongOption(`${label("split")} has no effect on a spec in TLA+; remove it`);
   if (search.symmetry && dialect?.partialSymmetry)
     throw new UnsupportedError(
       `a SYMMETRY that has only some permutations of its sets is not supported; use a union of Permutations(S), or ${label("symmetry")}`,

@@ -65,6 +65,8 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     throw wrongOption(
       `${reader.label(checkpoint.isDisk ? "disk" : "checkpoint")} has no effect with ${reader.label("simulate")}; remove one`,
     );
+  if (isSimulated && !reader.flag("split", true))
+    throw wrongOption(`${reader.label("split")} has no effect with ${reader.label("simulate")}; remove one`);
   const { nodes: _nodes, set: _set, faults: _faults, onProgress: _told, signal: _signal, ...given } = raw;
   const options: CheckedOptions = {
     caller,
@@ -80,6 +82,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
       memoryBytesMax: reader.memory("maxMemory"),
       keepGoing: reader.flag("continue", false),
       audit: reader.audit(),
+      ...(reader.flag("split", true) ? {} : { split: false }),
       ...(reader.flag("trustView", false) ? { trustsView: true } : {}),
       ...(checkpoint === null ? {} : { checkpoint }),
     },
@@ -125,9 +128,11 @@ class Reader {
 
   audit(): SearchOptions["audit"] {
     const given = this.#raw.audit;
-    if (given === "full") return given;
+    if (given === "full" || given === "sample") return given;
     if (this.#caller === "program" || typeof given !== "string") return this.flag("audit", true);
-    throw wrongOption(`--audit: there is no ${show(given)}; write --audit full, or --no-audit`);
+    throw wrongOption(
+      `--audit: there is no ${show(given)}; write --audit full, --audit sample, or --no-audit`,
+    );
   }
 
   count(key: keyof CheckOptions, min: number, max: number): number | null {

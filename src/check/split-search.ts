@@ -3,13 +3,11 @@
  * the split search meets what it cannot do, a broken rule or another second opinion, the search on whole values decides,
  * and the result says why.
  */
-import { readFileSync, writeFileSync } from "node:fs";
 import type { Plans } from "../engine/split/plan.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../search/result.ts";
 import { search } from "../search/search.ts";
 import { anew } from "./anew.ts";
-import type { CheckAsk } from "./prepare.ts";
 
 /**
  * Variables are split when they have so many values in one level, or fewer under symmetry. To begin anew costs as much as to
@@ -31,6 +29,7 @@ export async function splitSearch(
     const plans = readManifest(checkpoint.directory)?.search?.model.plans;
     return plans === undefined ? search(spec, options, hooks) : searchBy(plans, spec, options, hooks);
   }
+  if (options.split === false) return search(spec, options, hooks);
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
   return found instanceof SplitWanted
     ? searchBy(found.plans, spec, await anew(options, hooks), hooks)
@@ -43,24 +42,11 @@ async function searchBy(
   options: SearchOptions,
   hooks: SearchHooks,
 ): Promise<SearchResult> {
-  const { file } = ((await spec.ask) as CheckAsk).bundle;
-  const text = readFileSync(file, "utf8");
-  const reporting = await forSplitting(text);
-  if (reporting === null) return search(spec, await anew(options, hooks), hooks);
-  writeFileSync(file, reporting);
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
-  writeFileSync(file, text);
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
   // Any other failure may come of splitting: the model may be too large, or make steps that the spec does not have.
   if (found.failure === null || found.failure.kind === "system") return found;
   return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
-}
-
-/** Returns a module that reports its comparisons; null if there is none. */
-async function forSplitting(text: string): Promise<string | null> {
-  // The parser takes a while to load.
-  const { reportingComparisons } = await import("./load/comparisons.ts");
-  return reportingComparisons(text);
 }
 
 function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {

@@ -63,6 +63,8 @@ export interface ObservedParts {
   readonly recordType?: (location: number) => RecordType | null;
   /** A field of such a part, without looking at the others. */
   readonly field?: (location: number, field: string) => unknown;
+  /** Called with each view of a part that the function is given. */
+  readonly noteView?: (view: object, location: number) => void;
   /** Set where variables are split: their parts begin at `firstPart`. `view` returns undefined for other variables. */
   readonly split?: {
     readonly view: (location: number, source: ObservedSource) => unknown;
@@ -145,16 +147,21 @@ export class ObservedSource implements Source, FieldReader {
     const type = this.#parts.recordType!(location);
     if (type !== null) {
       this.#unread.add(location);
-      return new RecordView(this, location, type).record;
+      return this.#handedOut(new RecordView(this, location, type).record, location);
     }
     const part = this.#parts.value(location);
-    if (isValueObject(part)) return this.#fieldsOf(part, location);
+    if (isValueObject(part)) return this.#handedOut(this.#fieldsOf(part, location), location);
     recorder.note(this.#side, location, null);
     return part;
   }
 
   noteListed(network: PartKind): void {
     if (this.#recorder?.listed.includes(network) === false) this.#recorder.listed.push(network);
+  }
+
+  #handedOut(view: object, location: number): object {
+    this.#parts.noteView?.(view, location);
+    return view;
   }
 
   hitBound(bound: Bound): void {
@@ -167,9 +174,14 @@ export class ObservedSource implements Source, FieldReader {
 
   close(): void {
     // A record that was handed out without a read of its fields may have been compared with another: that reads all of
-    // it. A split search refuses such comparisons (split/identity.ts).
+    // it.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
     for (const location of this.#unread) if (location < end) this.#recorder?.note(this.#side, location, null);
+    this.#open = false;
+  }
+
+  /** Closes the source of an attempt whose result is not used. */
+  drop(): void {
     this.#open = false;
   }
 

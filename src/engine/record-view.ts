@@ -72,13 +72,17 @@ export class RecordView implements ProxyHandler<object> {
   readonly changed: ReadonlyMap<string, unknown>;
   /** The proxy that the spec is given. */
   readonly record: object;
+  /** The proxy that this one is an update of. */
+  readonly parent: object | undefined;
 
   constructor(
     reader: FieldReader,
     location: number,
     type: RecordType,
     changed: ReadonlyMap<string, unknown> = NO_CHANGES,
+    parent?: object,
   ) {
+    this.parent = parent;
     this.reader = reader;
     this.location = location;
     this.type = type;
@@ -207,7 +211,7 @@ export class RecordView implements ProxyHandler<object> {
     // value.
     for (const [field, value] of fields)
       if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
-    return new RecordView(this.reader, this.location, this.type, changed).record;
+    return new RecordView(this.reader, this.location, this.type, changed, this.record).record;
   }
 
   #changedByPath(method: string, path: readonly unknown[], given: readonly unknown[]): unknown {
@@ -233,7 +237,7 @@ export class RecordView implements ProxyHandler<object> {
 }
 
 /** Whether a value is a view of a record, or holds one. */
-function holdsView(value: unknown): boolean {
+export function holdsView(value: unknown): boolean {
   if (viewOf(value) !== undefined) return true;
   if (isValueObject(value)) return Object.values(value).some(holdsView);
   if (isRecord(value)) return value.toSeq().some(holdsView);

@@ -30,7 +30,7 @@ import {
 import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { takeOrderRead } from "../spec/order-reads.ts";
-import type { OperationCode, PartKind } from "../spec/part-kind.ts";
+import { Disabled, type OperationCode, type PartKind } from "../spec/part-kind.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../spec/state.ts";
 import { Unordered } from "../spec/unordered.ts";
 import { argumentsOf } from "../spec/value.ts";
@@ -44,6 +44,10 @@ import {
   type Store,
   storeAll,
 } from "./error-places.ts";
+import { type Evaluation, refusalOf, unambiguous } from "./identity/comparisons.ts";
+import { type Copies, copyOf } from "./identity/copies.ts";
+import { haveSameOutcomes } from "./identity/outcomes.ts";
+import { haveSameContent } from "./identity/same.ts";
 import type { Instance } from "./instances.ts";
 import { type ObservedParts, ObservedSource, type PartAt, type Recorder } from "./observe.ts";
 
@@ -117,6 +121,50 @@ function call<T>(
   if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
   return made;
 }
+
+/** Evaluates a function so that the result does not depend on the identity of values (see identity/comparisons.ts). */
+function evaluate<T>(
+  kind: FunctionKind,
+  name: string,
+  states: readonly PartSource[],
+  { attempt, agree, drop }: Pick<Evaluation<T>, "attempt" | "agree" | "drop">,
+): T {
+  let readsOrder = false;
+  const made = unambiguous({
+    attempt(copies) {
+      const one = attempt(copies);
+      // An attempt on shared objects is either the only one, or dropped. What it read counts in both cases.
+      readsOrder ||= hasReadOrder;
+      return one;
+    },
+    agree,
+    drop,
+    canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
+    refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
+  });
+  hasReadOrder = readsOrder;
+  return made;
+}
+
+/** The same for a function that returns a value or an answer. */
+function evaluateValue<T>(
+  kind: FunctionKind,
+  name: string,
+  states: readonly PartSource[],
+  attempt: (copies: Copies | null) => T | Thrown,
+): T | Thrown {
+  return evaluate(kind, name, states, { attempt, agree: areSameValues, drop: ignore });
+}
+
+function areSameValues(one: unknown, other: unknown): boolean {
+  if (one instanceof Thrown && other instanceof Thrown) return one.error.message === other.error.message;
+  if (one instanceof Disabled && other instanceof Disabled) return true;
+  return haveSameContent(one, other);
+}
+
+function ignore(): void {}
+
+const dropMade = ({ source }: Made): void => source.drop();
 
 /** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
 export function plainly<T>(kind: FunctionKind, name: string, run: () => T): T | null {
@@ -285,6 +333,30 @@ function perform(
   recorder: Recorder | null,
   calls: Calls | null,
 ): Performed {
+  const made = evaluate("action", instance.action.name, [parts], {
+    attempt(copies) {
+      calls?.clear();
+      if (copies === null) return performOnce(instance, message, parts, recorder, calls);
+      const received =
+        instance.action.receive === null ? message : copies.message(message, instance.location);
+      return performOnce(instance, received, copies.parts(parts, false), recorder, calls);
+    },
+    agree: (one, other) =>
+      one.error === null && other.error === null
+        ? haveSameOutcomes(one, other)
+        : one.error?.message === other.error?.message,
+    drop: dropMade,
+  });
+  return made.readsOrder === hasReadOrder ? made : { ...made, readsOrder: hasReadOrder };
+}
+
+function performOnce(
+  instance: Instance,
+  message: unknown,
+  parts: PartSource,
+  recorder: Recorder | null,
+  calls: Calls | null,
+): Performed {
   const { action } = instance;
   const source = new ObservedSource(parts, recorder, false, 0, calls);
   const outcomes: RunOutcome[] = [];
@@ -419,7 +491,9 @@ export function supposedRange<T>(action: string, partAt: PartAt, range: (state: 
 
 /** Returns the part at a location before `m.initial` changes it. */
 export function initialPart(kind: PartKind, location: number): unknown {
-  const made = call("initial", kind.name, [], () => kind.initial(kind.ownerIds(location)));
+  const made = evaluateValue("initial", kind.name, [], () =>
+    call("initial", kind.name, [], () => kind.initial(kind.ownerIds(location))),
+  );
   return made instanceof Thrown ? throwInitial(made.error) : made;
 }
 
@@ -429,8 +503,9 @@ export function runInitializer<Stored>(
   partAt: PartAt,
   store: (operations: readonly Operation[]) => Stored,
 ): Stored[] {
-  const run = (calls: Calls | null): Made => {
-    const source = new ObservedSource(partAt, null, false, 0, calls);
+  const attempt = (calls: Calls | null, copies: Copies | null): Made => {
+    calls?.clear();
+    const source = new ObservedSource(copies?.parts(partAt, false) ?? partAt, null, false, 0, calls);
     const made = call("initial", "m.initial", [], () => forced(make(new State(source)), source));
     if (made instanceof Thrown) throwInitial(made.error);
     const operations = made.map(State.operationsOf);
@@ -439,6 +514,12 @@ export function runInitializer<Stored>(
       outcomes: operations.map((each) => ({ operations: each, fault: null, argument: null })),
     };
   };
+  const run = (calls: Calls | null): Made =>
+    evaluate("initial", "m.initial", [partAt], {
+      attempt: (copies) => attempt(calls, copies),
+      agree: haveSameOutcomes,
+      drop: dropMade,
+    });
   const made = run(null);
   const stored = checked("initial", "m.initial", make, made, ({ operations }) => store(operations), run);
   made.source.close();
@@ -471,11 +552,13 @@ export function ask(
   after: PartSource = before,
   recorder: Recorder | null = null,
 ): boolean | Error {
-  const from = new ObservedSource(before, recorder, true, 0);
-  const to = question.kind === "step" ? new ObservedSource(after, recorder, true, 1) : from;
-  const answer = call(question.kind, question.of.name, [from, to], () =>
-    asAnswer(answerOf(question, new State(from), to, bound)),
-  );
+  const { kind, of } = question;
+  const answer = evaluateValue(kind, of.name, [before], (copies) => {
+    const from = new ObservedSource(copies?.parts(before, true) ?? before, recorder, true, 0);
+    const to =
+      kind === "step" ? new ObservedSource(copies?.parts(after, true) ?? after, recorder, true, 1) : from;
+    return call(kind, of.name, [from, to], () => asAnswer(answerOf(question, new State(from), to, bound)));
+  });
   return answer instanceof Thrown ? answer.error : answer;
 }
 
@@ -537,11 +620,14 @@ export function ignores(
   parts: PartSource,
   recorder: Recorder | null = null,
 ): boolean {
-  const source = new ObservedSource(parts, recorder, false);
   const { name } = rules[0]!.network;
-  const answer = call("ignore", name, [source], () => {
-    const receiver = source.read(location);
-    return rules.some(({ test }) => asAnswer(test(receiver, message)));
+  const answer = evaluateValue("ignore", name, [parts], (copies) => {
+    const source = new ObservedSource(copies?.parts(parts, false) ?? parts, recorder, false);
+    const given = copies === null ? message : copyOf(message);
+    return call("ignore", name, [source], () => {
+      const receiver = source.read(location);
+      return rules.some(({ test }) => asAnswer(test(receiver, given)));
+    });
   });
   if (!(answer instanceof Thrown)) return answer;
   throw new EvaluationError("action", `ignore(${name}) threw: ${answer.error.message}`, answer.error);
@@ -566,9 +652,11 @@ export function finalThrew(name: string, error: Error): EvaluationError {
 /** Applies an operation to a part, both as values. Returns the new part, or Disabled. */
 export function applied(kind: PartKind, part: unknown, code: OperationCode, operand: unknown): unknown {
   if (code !== "record") return kind.apply(part, code, operand);
-  const made = call(kind.role === "history" ? "history" : "change", kind.name, [], () =>
-    kind.apply(part, code, operand),
-  );
+  const role = kind.role === "history" ? "history" : "change";
+  const made = evaluateValue(role, kind.name, [], (copies) => {
+    const [old, event] = copies === null ? [part, operand] : [copyOf(part), copyOf(operand)];
+    return call(role, kind.name, [], () => kind.apply(old, code, event));
+  });
   const what = kind.role === "history" ? `history ${kind.name}: append` : `change of ${kind.name}`;
   if (made === undefined && !kind.holdsUndefined)
     throw new RuleError(

@@ -27,7 +27,9 @@ export interface SearchOptions {
   /** Go on after a violation, until every property is decided. */
   readonly keepGoing: boolean;
   /** Whether the spec is shown to be pure and symmetric; "full": by every run that is remembered. */
-  readonly audit: boolean | "full";
+  readonly audit: boolean | "full" | "sample";
+  /** False keeps Sets and Maps whole. */
+  readonly split?: false;
   /** Whether the view of a spec in TLA+ applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** False for tests that show what one of two ways finds alone. */

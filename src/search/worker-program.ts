@@ -271,7 +271,9 @@ export class WorkerProgram {
       functionCount: Audit.functionCount(model),
       isCounted: (of) => of < model.actions.length,
       isFull:
-        options.audit === "full" || model.picksByOrder || remembersCalls(model, options.plans !== undefined),
+        options.audit !== "sample" ||
+        model.picksByOrder ||
+        remembersCalls(model, options.plans !== undefined),
     });
     this.#audit = new Audit(this.#auditContext(), renamings, plan, this.#brokenRules);
     this.#auditPlan = plan;

@@ -5,7 +5,6 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { CapacityError } from "../engine/part-store.ts";
-import { refuseIdentity } from "../engine/split/identity.ts";
 import type { Plans } from "../engine/split/plan.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
@@ -15,6 +14,7 @@ import { watchEnvironment } from "../guard/environment-reads.ts";
 import { type OuterChange, outerChanges } from "../guard/outer-changes.ts";
 import { COPY } from "../spec/call-site.ts";
 import type { Spec } from "../spec/define-spec.ts";
+import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
 import type { Model } from "../spec/model.ts";
 import { copyingTypes } from "../spec/record-types.ts";
 import { bundlePath } from "../spec/source-facts.ts";
@@ -166,7 +166,7 @@ try {
       },
     );
     if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", outline: program.outline });
-    if (options.plans !== undefined) refuseIdentity();
+    if (options.plans !== undefined) refuseEqualDefaults(() => true);
     program.run();
     tell({ type: "told", worker, changes: outerChanges() });
     program.tellCauses();

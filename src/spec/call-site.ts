@@ -33,9 +33,6 @@ export function ownPlaceOf(thrown: unknown): SourceLocation | null {
   return typeof at?.file === "string" ? { file: at.file, line: at.line, column: at.column } : null;
 }
 
-/** A line of a stack in one of the functions that check/load/comparisons.ts appends to a spec. */
-const REPORTING_FRAME = /^ *at [\u1401-\u1406] /;
-
 /** The first place in a spec that a stack names, or null: by default the place from which the caller was called. */
 export function callSite(error?: Error): SourceLocation | null {
   const known = error === undefined ? placed : ownPlaceOf(error);
@@ -43,7 +40,7 @@ export function callSite(error?: Error): SourceLocation | null {
   for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
     // `at name (place)` or `at place`. A path may have brackets; `<anonymous>` is no path.
     const match = /(?:\(|^at (?:async )?)((?:file:\/\/|\/)[^<>]*?):(\d+):(\d+)\)?$/.exec(line.trim());
-    if (match === null || REPORTING_FRAME.test(line)) continue;
+    if (match === null) continue;
     const url = match[1]!;
     const file = pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
     if (file.startsWith(OWN_DIRECTORY) || file.includes(IMMUTABLE)) continue;

@@ -3,12 +3,19 @@
  * `otherwise`, and adds it if `change` returns an equal one. The engine gives a spec views, which make a new object where the
  * library would return the old one. So it has the second case refused wherever a view may have caused it.
  */
-import { Map as ImmutableMap, is, isImmutable, List, Record } from "immutable";
+import { Map as ImmutableMap, is, isCollection, isImmutable, isList, List, Record } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./value.ts";
 
 /** Each tells whether a result of `change` may be the default itself where no views are used. */
 const doubts: ((made: unknown) => boolean)[] = [];
+
+let onEqualDefault = (): void => {};
+
+/** Sets the function that is called whenever `change` returns the default, or a value equal to it. */
+export function watchEqualDefaults(listener: () => void): void {
+  onEqualDefault = listener;
+}
 
 /** Refuses, in this thread and from now on, results that equal the default and that `isInDoubt` holds for. */
 export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
@@ -32,7 +39,10 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
     if (typeof change === "function" && (isImmutable(otherwise) || isValueObject(otherwise)))
       given[at + 1] = (old: unknown): unknown => {
         const made: unknown = change(old);
-        if (old === otherwise && made !== old && doubts.some((doubt) => doubt(made)) && is(otherwise, made))
+        if (old !== otherwise || !is(otherwise, made)) return made;
+        // The library has one empty Set and one empty Map.
+        if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
+        if (made !== old && doubts.some((doubt) => doubt(made)))
           throw new RuleError(
             `gives ${name}() a function that returns a value equal to the default, which adds the key or not by the identity of objects; use set(key, change(get(key, otherwise)))`,
           );

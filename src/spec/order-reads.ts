@@ -11,7 +11,16 @@
  * that give the same for every order are left as they are; any other method notes, also one that the library gets later.
  * OrderedSet and OrderedMap have an order, and note nothing.
  */
-import { Map as ImmutableMap, Set as ImmutableSet, isCollection, isKeyed, isOrdered } from "immutable";
+import {
+  Collection,
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  isCollection,
+  isKeyed,
+  isOrdered,
+  isSeq,
+  Seq,
+} from "immutable";
 
 let wasRead = false;
 let isWatching = false;
@@ -57,6 +66,20 @@ export function watchOrderReads(): void {
   for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
     for (const name of methodsOf(prototype))
       if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
+  // These go through inner collections by a private method, and the result has their order.
+  for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
+    wrap(prototype, "flatten", notingInner);
+}
+
+/** Wraps a method that reads the order of the collections inside a collection. */
+function notingInner(original: Method): Method {
+  const holdsUnordered = (item: unknown): boolean =>
+    isCollection(item) && ((!isOrdered(item as unknown) && item.count() > 1) || item.some(holdsUnordered));
+  return function (...given) {
+    // Looking into a lazy sequence would evaluate it twice.
+    wasRead ||= isSeq(this) || holdsUnordered(this);
+    return original.apply(this, given);
+  };
 }
 
 type Method = (this: ImmutableSet<unknown>, ...given: unknown[]) => unknown;

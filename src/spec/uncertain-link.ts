@@ -145,6 +145,10 @@ function linkOf(made: Contents): unknown {
   return link;
 }
 
+export function isUncertain(link: object): boolean {
+  return contents.has(link);
+}
+
 /** All that links to one receiver hold, if there is one among them that may hold more than is known; else null. */
 export function joinedUncertain(links: readonly ImmutableMap<unknown, number>[]): unknown {
   const all = links.map((link) => contents.get(link));

@@ -35,11 +35,12 @@ const LOADERS = { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" } as cons
 const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
 const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
+const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).href;
 // The copy that the engine uses; see src/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 /** The places of dscheck and Immutable.js in a bundle. They depend on the machine, and have no effect on a result. */
-export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL];
+export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL, RUNTIME_URL];
 
 /** Modules of Node.js with which a spec can read what is not in its bundle. `module` has createRequire(). */
 const READING = /^(node:)?(fs|child_process|dgram|http|http2|https|module|net|sqlite|tls)(\/|$)/;
@@ -186,6 +187,7 @@ export async function bundle(
       .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
     const linted = lint(text, sourceFilesOf(metafile), {
       rules,
+      runtimeUrl: RUNTIME_URL,
       optionalNames: await optionalInTypes(sources),
     });
     if ("mistake" in linted) {

@@ -35,8 +35,13 @@ export interface CheckConfig {
   readonly deadlock?: boolean;
   /** Go on after a violation until every property is decided. */
   readonly continue?: boolean;
-  /** False turns the audit of purity and symmetry off. "full" audits every remembered run, not a selection. */
-  readonly audit?: boolean | "full";
+  /**
+   * False turns the audit of purity and symmetry off, and "sample" audits only some evaluations. "full" is the default for
+   * TypeScript; for TLA+ it also audits the formulas that dscheck compiled.
+   */
+  readonly audit?: boolean | "full" | "sample";
+  /** False keeps the Sets and Maps of cells whole. */
+  readonly split?: boolean;
   /** Do not expand states at this depth. */
   readonly maxDepth?: number;
   /** The expected outcome, as for `--expect`; "holds" unless given. */

@@ -18,7 +18,7 @@ import {
 } from "immutable";
 import { INSPECT } from "../../spec/printing.ts";
 import { Unordered } from "../../spec/unordered.ts";
-import { SELECTING_METHODS, selection } from "./selection.ts";
+import { keysOf } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
 /** A Set or Map that is kept in parts. */
@@ -136,16 +136,11 @@ const MAP_METHODS: Readonly<Record<string, Method>> = {
   },
 };
 
-function selecting(name: string): Method {
-  return ({ split, changes }, given) => (changes.length === 0 ? selection(split, name, given) : undefined);
-}
+const keySeq: Method = ({ split, changes }) => (changes.length === 0 ? keysOf(split) : undefined);
 
 /** `field`: where the library has the content of such a collection. */
 function prototypeFor(library: object, field: string, methods: Readonly<Record<string, Method>>): object {
-  const all = [
-    ...Object.entries(methods),
-    ...SELECTING_METHODS.map((name) => [name, selecting(name)] as const),
-  ];
+  const all = Object.entries({ ...methods, keySeq });
   return Object.create(library, {
     ...Object.fromEntries(
       all.map(([name, method]) => [
@@ -211,4 +206,19 @@ export function changesOf(
 ): readonly KeyChange[] | null {
   const content = contentOf(value);
   return content?.split === split && content.reader === reader ? content.changes : null;
+}
+
+/** Compares two views of one collection by the keys that they have changed, and reads no others. Null for other values. */
+export function sameByChanges(
+  a: object,
+  b: object,
+  areSame: (a: unknown, b: unknown) => boolean,
+): boolean | null {
+  const [ours, theirs] = [contentOf(a), contentOf(b)];
+  if (ours === undefined || ours.split !== theirs?.split || ours.reader !== theirs.reader) return null;
+  return [...ours.changes, ...theirs.changes].every(({ key }) => {
+    const [one, other] = [ours.entry(key), theirs.entry(key)];
+    if (one === null || other === null) return one === other;
+    return areSame(one.key, other.key) && areSame(one.value, other.value);
+  });
 }

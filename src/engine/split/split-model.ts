@@ -9,7 +9,6 @@ import { Model } from "../../spec/model.ts";
 import { PartKind } from "../../spec/part-kind.ts";
 import { findRecordType } from "../../spec/record-types.ts";
 import { Codec, compareBytes } from "../codec.ts";
-import { remembersCalls } from "../recorded-calls.ts";
 import { ByField } from "./by-field.ts";
 import { ByKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";
@@ -46,7 +45,7 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   const model = Object.assign(copyOf(declared), {
     kinds: parts.kinds,
     locationCount: parts.locationCount,
-    actions: declared.actions.map((action) => forEachMember(action, splits, remembersCalls(declared))),
+    actions: declared.actions.map((action) => forEachMember(action, splits)),
   });
   splittings.set(model, { declared, plans, splits });
   return model;

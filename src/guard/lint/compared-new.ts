@@ -1,6 +1,6 @@
 /**
- * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. An empty List is the
- * same object each time, so a comparison with it is no mistake.
+ * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. Other comparisons are
+ * judged when they are evaluated (identity.ts).
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
@@ -21,10 +21,7 @@ export const comparedNew: Rule = (module) => ({
     const name = module.textOf(call.callee);
     const parent = module.parentOf(call)!;
     if (parent.type === "BinaryExpression" && ["===", "!==", "==", "!="].includes(parent.operator))
-      module.refuse(
-        call,
-        `compares with a new ${name} by identity, which is never the same; use is() or equals()`,
-      );
+      module.refuse(call, `compares with a new ${name} by identity, which is never the same; use same(a, b)`);
     else if (parent.type === "CallExpression" && parent.arguments[0] === call && searchesArray(parent.callee))
       module.refuse(
         call,

@@ -5,15 +5,19 @@ import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
+import { identity, RUNTIME } from "./identity.ts";
 import { ignoredChanges } from "./ignored-changes.ts";
 import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
+import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
 import { sideEffects } from "./side-effects.ts";
 import { watchChanges } from "./watch-changes.ts";
 
 /** If two rules wrap the same node, the earlier one is outside. */
 const RULES: readonly Rule[] = [
+  identity,
+  printedClocks,
   callbacks,
   comparedNew,
   callFacts,
@@ -32,6 +36,8 @@ export interface Linted extends Edited {
 export interface LintOptions {
   /** These come before the usual rules. */
   readonly rules?: readonly Rule[];
+  /** The URL of guard/runtime/index.ts. */
+  readonly runtimeUrl?: string;
   /** Names that the types of the spec declare as optional. */
   readonly optionalNames?: readonly string[];
 }
@@ -40,7 +46,7 @@ export interface LintOptions {
 export function lint(
   text: string,
   files: readonly SourceFile[],
-  { rules = [], optionalNames = [] }: LintOptions = {},
+  { rules = [], optionalNames = [], runtimeUrl }: LintOptions = {},
 ): Linted | { readonly mistake: string; readonly position: Position } {
   let module: ParsedModule;
   try {
@@ -59,6 +65,7 @@ export function lint(
   const { edits, found, program } = module;
   for (const name of optionalNames) found.optionalNames.add(name);
   edits.insertBefore({ start: program.body[0]?.start ?? text.length, end: text.length + 1 }, REGISTER_FACTS);
+  if (runtimeUrl !== undefined) edits.append(`import * as ${RUNTIME} from ${JSON.stringify(runtimeUrl)};`);
   const { text: edited, shifts } = edits.apply();
   const pointOf = (offset: number): Point => {
     const { line, column } = afterEdits(shifts, edits.positionOf(offset));

@@ -1,0 +1,170 @@
+/**
+ * What `a === b` means for two records, collections or value objects in a function of a spec.
+ *
+ * It may mean "equal" or "the same place", and a state keeps no identity. So the answer is false if the contents differ, and
+ * true if the two are known to be one value. Otherwise it is ambiguous: the function is evaluated with both answers, and is
+ * refused unless the result is the same.
+ *
+ * The first attempt at an evaluation uses the engine's shared objects, and ends the matter if it compares no equal values.
+ * Otherwise its result is dropped, and further attempts use copies (copies.ts), one attempt for each sequence of answers. So
+ * nothing depends on which objects a worker shares. Outside of evaluations, `===` is JavaScript's.
+ */
+import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List, OrderedMap, Record } from "immutable";
+import { callSite } from "../../spec/call-site.ts";
+import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
+import { RuleError } from "../../spec/errors.ts";
+import { viewOf } from "../record-view.ts";
+import { Copies } from "./copies.ts";
+import { haveSameContent, isCompound } from "./same.ts";
+
+/** An evaluation is refused if its ambiguous comparisons need more attempts, or if one attempt has more of them. */
+const ATTEMPTS_MAX = 1024;
+const CHOICES_MAX = 200;
+
+/** An ambiguous comparison, and the answer that the attempt gives it. The error has the stack of the call. */
+interface Choice {
+  readonly answer: boolean;
+  readonly stack: Error;
+}
+
+export class Attempt {
+  /** Null in the first attempt. */
+  readonly copies: Copies | null;
+  /** Set by the first attempt if its result may depend on identity. */
+  cause: Error | null = null;
+  readonly choices: Choice[];
+  #used = 0;
+  #answers: Map<object, Map<object, boolean>> | null = null;
+
+  /** `choices`: the first answers; all later ones are true. */
+  constructor(copies: Copies | null, choices: Choice[]) {
+    this.copies = copies;
+    this.choices = choices;
+  }
+
+  /** Returns the answer for two equal values, the same one whenever the attempt compares them. */
+  choose(a: object, b: object): boolean {
+    this.#answers ??= new Map();
+    const known = this.#answers.get(a)?.get(b) ?? this.#answers.get(b)?.get(a);
+    if (known !== undefined) return known;
+    if (this.#used === CHOICES_MAX) throw new RuleError(TOO_MANY);
+    this.choices[this.#used] ??= { answer: true, stack: new Error() };
+    const { answer } = this.choices[this.#used++]!;
+    this.#answers.set(a, (this.#answers.get(a) ?? new Map<object, boolean>()).set(b, answer));
+    return answer;
+  }
+}
+
+const REMEDY = "write same(a, b) to compare contents, or compare ids or positions";
+const AMBIGUOUS = `compares two equal values by identity, and the result depends on the answer; a state keeps no identity, so ${REMEDY}`;
+const TOO_MANY = `compares too many equal values by identity to try both answers for each; ${REMEDY}`;
+
+let current: Attempt | null = null;
+
+/** Returns the attempt that is running in this thread; null outside of evaluations. */
+export function currentAttempt(): Attempt | null {
+  return current;
+}
+
+/** Asks for the evaluation to be repeated on copies, where identity does not depend on the engine. */
+function requireCopies(): void {
+  if (current !== null && current.copies === null) current.cause ??= new Error();
+}
+
+// Whether `update` adds a key depends on identity inside the library.
+watchEqualDefaults(requireCopies);
+
+/** Whether an object has no identity in an evaluation. A collection inside `withMutations` changes, so it has one. */
+export function isValue(value: unknown): value is object {
+  if (!isCompound(value)) return false;
+  if (viewOf(value) !== undefined || !isImmutable(value)) return true;
+  return (value as { readonly __ownerID?: object }).__ownerID === undefined;
+}
+
+/** Returns the answer to `a === b`. */
+export function identical(a: unknown, b: unknown): boolean {
+  const attempt = current;
+  if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
+  if (!haveSameContent(a, b)) return false;
+  if (isUpdatedView(a, b) || isUpdatedView(b, a)) return true;
+  if (attempt.copies !== null) return attempt.copies.areOne(a, b) || attempt.choose(a, b);
+  requireCopies();
+  return true;
+}
+
+/** A view belongs to one place, so this needs no copies. */
+function isUpdatedView(value: object, original: object): boolean {
+  for (let view = viewOf(value); view !== undefined; view = viewOf(view.parent))
+    if (view.record === original) return true;
+  return false;
+}
+
+export interface Evaluation<T> {
+  /** Calls the function once, on the given copies if there are any. */
+  readonly attempt: (copies: Copies | null) => T;
+  /** Whether two results mean the same. */
+  readonly agree: (one: T, other: T) => boolean;
+  /** Releases a result that is not returned. */
+  readonly drop: (result: T) => void;
+  /** False if the state cannot be copied, because its variables are split. */
+  readonly canCopy: boolean;
+  /** Returns the error that names the function. */
+  readonly refusal: (message: string, stack: Error) => Error;
+}
+
+/** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
+export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
+  const run = (one: Attempt): T => {
+    const outer = current;
+    current = one;
+    try {
+      return attempt(one.copies);
+    } finally {
+      current = outer;
+    }
+  };
+  const first = new Attempt(null, []);
+  const shared = run(first);
+  if (first.cause === null) return shared;
+  drop(shared);
+  if (!canCopy) throw refusal("depends on the identity of two equal values; use same(a, b)", first.cause);
+  watchUpdates();
+  let last = new Attempt(new Copies(), []);
+  const result = run(last);
+  for (let count = 1; ; count++) {
+    const at = last.choices.findLastIndex(({ answer }) => answer);
+    if (at === -1) return result;
+    const { stack } = last.choices[at]!;
+    if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
+    last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
+    const other = run(last);
+    if (!agree(result, other)) throw refusal(AMBIGUOUS, stack);
+    drop(other);
+  }
+}
+
+/** Returns the `refusal` of a function. `name`: how messages name it. */
+export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
+  return new RuleError(`${name} ${message}`, culprit, callSite(stack));
+}
+
+let isWatching = false;
+
+/** The library's other updates, such as `merge` and `setIn`, are made of these. */
+const UPDATES = ["set", "add", "remove", "delete", "withMutations"];
+
+/** Lets copies know which value was made from which. Most specs never need this. */
+function watchUpdates(): void {
+  if (isWatching) return;
+  isWatching = true;
+  for (const { prototype } of [ImmutableMap, OrderedMap, ImmutableSet, List, Record])
+    for (const name of UPDATES.filter((one) => one in prototype)) {
+      const original = Reflect.get(prototype, name) as (...given: unknown[]) => object;
+      function value(this: object, ...given: unknown[]): object {
+        const result = original.apply(this, given);
+        current?.copies?.noteUpdate(result, this);
+        return result;
+      }
+      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    }
+}

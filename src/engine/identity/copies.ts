@@ -1,0 +1,131 @@
+/**
+ * Copies of a state's values in which identity has a meaning. The engine decodes equal parts to one object, wherever they
+ * are stored. Here every place has an object of its own, so two values are one object only if they come from one place.
+ * An instance serves one evaluation.
+ */
+import {
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  isCollection,
+  isList,
+  isMap,
+  isOrdered,
+  isRecord,
+  isSet,
+  isStack,
+  List,
+  OrderedMap,
+  OrderedSet,
+  Stack,
+} from "immutable";
+import { isUncertain } from "../../spec/uncertain-link.ts";
+import { isValueObject, unfinishedValue } from "../../spec/value.ts";
+import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../observe.ts";
+import { viewOf } from "../record-view.ts";
+import { haveSameContent, isCompound } from "./same.ts";
+
+type Entry = [key: unknown, item: unknown];
+
+/** Returns a deep copy. Where `earlier` has the same content at the same path, the copy takes that object. */
+export function copyOf(value: unknown, earlier?: unknown): unknown {
+  if (!isCompound(value) || isUncertain(value)) return value;
+  if (earlier !== undefined && haveSameContent(value, earlier)) return earlier;
+  const inner = (item: unknown, key: unknown): unknown => copyOf(item, memberOf(earlier, key));
+  const fields = (from: object, into: Record<string, unknown>): Record<string, unknown> => {
+    for (const [field, item] of Object.entries(from)) into[field] = inner(item, field);
+    return into;
+  };
+  if (isValueObject(value)) return Object.freeze(fields(value, unfinishedValue()));
+  if (isRecord(value)) return Reflect.construct(value.constructor, [fields(value.toObject(), {})]);
+  const entries = entriesOf(value);
+  if (isMap(value)) {
+    const keys = isMap(earlier) ? earlier.map((_, key) => key) : undefined;
+    const copies = entries.map(([key, item]): Entry => [copyOf(key, keys?.get(key)), inner(item, key)]);
+    return isOrdered(value) ? OrderedMap(copies) : ImmutableMap(copies);
+  }
+  const items = entries.map(([key, item]) => inner(item, key));
+  if (isSet(value)) return isOrdered(value) ? OrderedSet(items) : ImmutableSet(items);
+  return isStack(value) ? Stack(items) : List(items);
+}
+
+/** Keeps the order in which the collection was filled. `every` does not count as a read of that order. */
+function entriesOf(collection: object): Entry[] {
+  const entries: Entry[] = [];
+  if (isCollection(collection)) collection.every((item, key) => entries.push([key, item]) > 0);
+  return entries;
+}
+
+function memberOf(container: unknown, key: unknown): unknown {
+  if (isValueObject(container)) return typeof key === "string" ? container[key] : undefined;
+  if (isRecord(container)) return container.get(key as never);
+  if (!isCollection(container)) return undefined;
+  return (isList(container) || isStack(container)) && typeof key !== "number"
+    ? undefined
+    : container.get(key as never);
+}
+
+export class Copies {
+  /** The location of each whole part that the function was given, and of each view of one. */
+  readonly #locations = new Map<unknown, number>();
+  /** By location: the copy whose unchanged members the next copy shares. */
+  readonly #earlier = new Map<number, (part: unknown) => unknown>();
+
+  /** Returns a copy of a message that is received from the link at a location. The link will hold that copy too. */
+  message(message: unknown, location: number): unknown {
+    const copy = copyOf(message);
+    this.#earlier.set(location, (link) => (isList(link) ? List([copy]) : ImmutableMap([[copy, 1]])));
+    return copy;
+  }
+
+  /**
+   * Returns a state with copied values. The two states of a step share whatever has the same content at the same path.
+   * Fields are observed if `given` observes them, or if `byFields` is set.
+   */
+  parts(given: PartAt | ObservedParts, byFields: boolean): ObservedParts {
+    const parts = typeof given !== "function" ? given : byFields ? partsOf(given) : { value: given };
+    const copies = new Map<number, unknown>();
+    const noteView = (view: unknown, location: number): void => void this.#locations.set(view, location);
+    const value = (location: number): unknown => {
+      if (copies.has(location)) return copies.get(location);
+      const part = parts.value(location);
+      const copy = copyOf(part, isCompound(part) ? this.#earlier.get(location)?.(part) : undefined);
+      copies.set(location, copy);
+      if (isCompound(copy) && !isUncertain(copy)) {
+        this.#earlier.set(location, () => copy);
+        // The library has one empty Set and one empty Map for all places.
+        if (!isCollection(copy) || copy.count() > 0) noteView(copy, location);
+      }
+      return copy;
+    };
+    const { recordType } = parts;
+    if (recordType === undefined) return { value };
+    return { value, recordType, noteView, field: (location, field) => fieldOf(value(location), field) };
+  }
+
+  /** Whether two values are known to be one: they come from one place, or one is an update of the other. */
+  areOne(a: object, b: object): boolean {
+    return this.#isUpdateOf(a, b) || this.#isUpdateOf(b, a);
+  }
+
+  #isUpdateOf(value: object, original: object): boolean {
+    const location = this.#locations.get(original);
+    for (
+      let at: object | undefined = value;
+      at !== undefined;
+      at = viewOf(at)?.parent ?? this.#updated.get(at)
+    )
+      if (at === original || (location !== undefined && this.#locations.get(at) === location)) return true;
+    return false;
+  }
+
+  /** The value that each result of `set`, `add` and the like was made from. */
+  readonly #updated = new Map<object, object>();
+  readonly #originals = new Set<object>();
+
+  noteUpdate(result: object, original: object): void {
+    // An object that was there before is no new result, and would close a cycle.
+    if (result === original || this.#updated.has(result) || this.#originals.has(result)) return;
+    this.#originals.add(original);
+    this.#updated.set(result, original);
+  }
+}

@@ -1,0 +1,54 @@
+/** Compares the outcomes of two attempts at one evaluation of an action (see comparisons.ts). */
+import type { Operation } from "../../spec/state.ts";
+import type { Made } from "../error-places.ts";
+import type { ObservedSource } from "../observe.ts";
+import { haveSameContent } from "./same.ts";
+
+/** Whether both lead to the same successors, in every state that agrees with what they and this function read. */
+export function haveSameOutcomes(one: Made, other: Made): boolean {
+  const [bounds, otherBounds] = [one, other].map(({ source }) => new Set(source.boundsHit));
+  if (bounds!.size !== otherBounds!.size || ![...bounds!].every((bound) => otherBounds!.has(bound)))
+    return false;
+  if (one.outcomes.length !== other.outcomes.length) return false;
+  return one.outcomes.every(({ operations, fault }, at) => {
+    const theirs = other.outcomes[at]!;
+    const locations = new Set([...operations, ...theirs.operations].map(({ location }) => location));
+    return (
+      fault === theirs.fault &&
+      [...locations].every((location) =>
+        haveSameEffect(effectAt(operations, location), effectAt(theirs.operations, location), location, [
+          one.source,
+          other.source,
+        ]),
+      )
+    );
+  });
+}
+
+/** The last assignment to a part, and the operations after it. */
+interface Effect {
+  readonly assigned: Operation | undefined;
+  readonly later: readonly Operation[];
+}
+
+function effectAt(operations: readonly Operation[], location: number): Effect {
+  const here = operations.filter((operation) => operation.location === location);
+  const at = here.findLastIndex(({ code }) => code === "assign");
+  return { assigned: here[at], later: here.slice(at + 1) };
+}
+
+function haveSameEffect(
+  one: Effect,
+  other: Effect,
+  location: number,
+  sources: readonly [ObservedSource, ObservedSource],
+): boolean {
+  const areEqual = ({ code, operand }: Operation, at: number): boolean =>
+    code === other.later[at]!.code && haveSameContent(operand, other.later[at]!.operand);
+  if (one.later.length !== other.later.length || !one.later.every(areEqual)) return false;
+  if (one.assigned === undefined && other.assigned === undefined) return true;
+  const [ours, theirs] = [one, other].map(({ assigned }, at) =>
+    assigned === undefined ? sources[at]!.read(location) : assigned.operand,
+  );
+  return haveSameContent(ours, theirs);
+}

@@ -1,0 +1,96 @@
+/**
+ * Equality of values by content: two values are the same if a state would store them alike. Unlike `is` of Immutable.js, this
+ * tells two record types apart, and a List from a Stack. It reads a record field by field, up to the first difference, and
+ * reads no order of a Set or Map.
+ */
+import {
+  type Collection,
+  type Record as ImmutableRecord,
+  isCollection,
+  isIndexed,
+  isKeyed,
+  isOrdered,
+  isRecord,
+  isSeq,
+  isStack,
+} from "immutable";
+import { RuleError } from "../../spec/errors.ts";
+import { isId } from "../../spec/ids.ts";
+import { recordTypeOf } from "../../spec/record-types.ts";
+import { isValueObject } from "../../spec/value.ts";
+import { viewOf } from "../record-view.ts";
+import { sameByChanges } from "../split/collection-view.ts";
+
+type AnyRecord = ImmutableRecord<Record<string, unknown>>;
+type AnyCollection = Collection<unknown, unknown>;
+type Equality = (a: unknown, b: unknown) => boolean;
+
+export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
+
+/** Whether a state could hold an object as a copy: it is a record, a collection or a value object. */
+export function isCompound(value: unknown): value is object {
+  if (!isObject(value) || isId(value)) return false;
+  return isRecord(value) || (isCollection(value) ? !isSeq(value) : isValueObject(value));
+}
+
+/** Whether two values have the same content. Objects that no state can hold are compared by identity. */
+export function haveSameContent(a: unknown, b: unknown): boolean {
+  return a === b || (isCompound(a) && isCompound(b) && compare(a, b, haveSameContent));
+}
+
+/**
+ * Whether two values have the same content: `same(me.accepted, NONE)`. Use it in place of `===` for records, collections and
+ * value objects. It reads only the fields that it needs, and records of different types are never the same.
+ */
+export function same(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (!isObject(a) || !isObject(b) || isId(a) || isId(b)) return false;
+  if (isCompound(a) && isCompound(b)) return compare(a, b, same);
+  throw new RuleError(
+    "gives same() an array, a plain object or a lazy sequence, which equals no value of a state; write value({ ... }), List(...) or Set(...)",
+  );
+}
+
+function compare(a: object, b: object, areSame: Equality): boolean {
+  if (isRecord(a) || isRecord(b))
+    return isRecord(a) && isRecord(b) && compareRecords(a as never, b as never, areSame);
+  if (isCollection(a) && isCollection(b))
+    return sameByChanges(a, b, areSame) ?? compareCollections(a, b, areSame);
+  if (!isValueObject(a) || !isValueObject(b)) return false;
+  const fields = Object.keys(a);
+  return (
+    fields.length === Object.keys(b).length &&
+    fields.every((field) => Object.hasOwn(b, field) && areSame(a[field], b[field]))
+  );
+}
+
+/** Of two views of one stored record, only the fields that they have changed are read. */
+function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean {
+  const [ofA, ofB] = [viewOf(a), viewOf(b)];
+  const type = ofA?.type ?? recordTypeOf(a as never);
+  if (type !== (ofB?.type ?? recordTypeOf(b as never))) return false;
+  const haveOneBase = ofA !== undefined && ofA.reader === ofB?.reader && ofA.location === ofB.location;
+  return type.fields.every(
+    (field) =>
+      (haveOneBase && !ofA.changed.has(field) && !ofB.changed.has(field)) ||
+      areSame(a.get(field), b.get(field)),
+  );
+}
+
+function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equality): boolean {
+  if ([isKeyed, isIndexed, isOrdered, isStack].some((test) => test(a) !== test(b))) return false;
+  if (a.count() !== b.count()) return false;
+  if (isOrdered(b as unknown)) {
+    const theirs = b.entries();
+    return a.every((item, key) => {
+      const [theirKey, theirItem] = theirs.next().value!;
+      return areSame(key, theirKey) && areSame(item, theirItem);
+    });
+  }
+  // A Set gives its own member for an equal one. A Map has no such method, so its keys are put into a table.
+  const isMap = isKeyed(a as unknown);
+  const keys = isMap ? b.map((_, key) => key) : b;
+  return a.every(
+    (item, key) => b.has(key) && areSame(key, keys.get(key)) && (!isMap || areSame(item, b.get(key))),
+  );
+}

@@ -1,0 +1,101 @@
+/**
+ * Rewrites every use of identity, so that it goes through guard/runtime: `===` and its relatives, `switch`, `Object.is`, the
+ * searches of arrays, and JavaScript's Sets and Maps. Packages are rewritten too, because they are given values of the state.
+ */
+import { type ParsedModule, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import type { Node } from "./syntax.ts";
+
+/** The name under which a bundle imports guard/runtime/index.ts. */
+export const RUNTIME = "__dscheck";
+
+const OPERATORS: Readonly<Record<string, string>> = {
+  "===": `${RUNTIME}.strict(`,
+  "!==": `!${RUNTIME}.strict(`,
+  "==": `${RUNTIME}.loose(`,
+  "!=": `!${RUNTIME}.loose(`,
+};
+
+const WRAPPERS: ReadonlyMap<string | null, string> = new Map([
+  ["includes", "searched"],
+  ["indexOf", "searched"],
+  ["lastIndexOf", "searched"],
+  ["wasAltered", "altered"],
+]);
+
+const TABLES: readonly (string | null)[] = ["Set", "Map", "WeakSet", "WeakMap"];
+
+export const identity: Rule = (module) => {
+  const { edits } = module;
+  const global = (node: Node): void => {
+    const name = module.globalNameOf(node);
+    if (name === null || isWritten(module, node)) return;
+    const parent = module.parentOf(node)!;
+    const isShorthand = parent.type === "Property" && parent.shorthand;
+    if (TABLES.includes(name)) edits.replace(node, `${isShorthand ? `${name}: ` : ""}${RUNTIME}.Spec${name}`);
+    const isTakenApart = parent.type === "VariableDeclarator" && parent.id.type === "ObjectPattern";
+    if (name === "Object" && (isTakenApart || propertyName(parent) === "is"))
+      edits.replace(node, `${RUNTIME}.objects`);
+  };
+  return {
+    Identifier: global,
+    BinaryExpression(node) {
+      const call = OPERATORS[node.operator];
+      if (call === undefined || isPrimitive(module, node.left) || isPrimitive(module, node.right)) return;
+      const start = tokenAfter(module, node.left.end);
+      edits.wrap(node, call, ")");
+      edits.replace({ start, end: start + node.operator.length }, ",");
+    },
+    SwitchStatement(node) {
+      const tests = node.cases.flatMap(({ test }) => test ?? []);
+      if (tests.every((test) => isPrimitive(module, test))) return;
+      edits.wrap(node, "{ let __switched; ", " }");
+      edits.wrap(node.discriminant, `__switched = new ${RUNTIME}.Switched((`, "))");
+      for (const test of tests) edits.wrap(test, "__switched.matching((", "))");
+    },
+    MemberExpression(node) {
+      global(node);
+      const wrapper = WRAPPERS.get(propertyName(node));
+      if (wrapper === undefined || node.object.type === "Super" || isWritten(module, node)) return;
+      const parent = module.parentOf(node)!;
+      const [wanted] = parent.type === "CallExpression" && parent.callee === node ? parent.arguments : [];
+      if (wanted !== undefined && isPrimitive(module, wanted)) return;
+      // The wrapper ends an optional chain, so the member after it has to be optional itself.
+      const continues = !node.optional && hasOptionalLink(node.object);
+      const dot = tokenAfter(module, node.object.end);
+      edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
+      if (continues) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
+    },
+  };
+};
+
+/** Whether the syntax shows that a value is no object. */
+function isPrimitive(module: ParsedModule, node: Node): boolean {
+  return (
+    ["Literal", "TemplateLiteral", "UnaryExpression", "BinaryExpression", "UpdateExpression"].includes(
+      node.type,
+    ) || module.globalNameOf(node) === "undefined"
+  );
+}
+
+function isWritten(module: ParsedModule, node: Node): boolean {
+  const parent = module.parentOf(node)!;
+  if (parent.type === "Property") return module.parentOf(parent)!.type === "ObjectPattern";
+  if (parent.type === "UnaryExpression") return parent.operator === "delete";
+  if (parent.type === "AssignmentExpression" || parent.type === "AssignmentPattern")
+    return parent.left === node;
+  return ["UpdateExpression", "ArrayPattern", "RestElement"].includes(parent.type);
+}
+
+function hasOptionalLink(node: Node): boolean {
+  if (node.type === "MemberExpression") return node.optional || hasOptionalLink(node.object);
+  return node.type === "CallExpression" && (node.optional || hasOptionalLink(node.callee));
+}
+
+/** Returns the offset of the next token after an expression, skipping its closing parentheses and comments. */
+function tokenAfter({ text, comments }: ParsedModule, from: number): number {
+  let at = from;
+  while (text[at] === "/" || ") \n\t\r".includes(text[at]!))
+    at = text[at] === "/" ? comments.find(({ start }) => start === at)!.end : at + 1;
+  return at;
+}

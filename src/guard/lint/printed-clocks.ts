@@ -1,0 +1,173 @@
+/**
+ * Finds the calls of clocks and random numbers whose value is only printed, and lets them pass guard/runtime/clocks.ts. The
+ * analysis follows a value through arithmetic, formatting, variables and parameters. Any other use may affect a result.
+ */
+import { RUNTIME } from "./identity.ts";
+import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import { isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
+
+const CLOCKS = [
+  "Date",
+  "now",
+  "random",
+  "hrtime",
+  "bigint",
+  "uptime",
+  "cpuUsage",
+  "memoryUsage",
+  "randomUUID",
+];
+const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
+
+/** Functions without effects, which only convert a value. */
+const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt"];
+
+export const printedClocks: Rule = (module) => {
+  const visit = (call: NodeOf<"CallExpression" | "NewExpression">): void => {
+    if (!isClock(module, call) || !new Flow(module).isOnlyPrinted(call)) return;
+    module.edits.wrap(call, `${RUNTIME}.printed(() => `, ")");
+  };
+  return { CallExpression: visit, NewExpression: visit };
+};
+
+function isClock(module: ParsedModule, call: NodeOf<"CallExpression" | "NewExpression">): boolean {
+  const name = propertyName(call.callee) ?? rootNameOf(module, call.callee);
+  return (
+    CLOCKS.includes(name ?? "") &&
+    OWNERS.includes(rootNameOf(module, call.callee) ?? "") &&
+    call.arguments.every(({ type }) => type === "Identifier")
+  );
+}
+
+/** Returns the global or imported name with which `a.b.c` begins. */
+function rootNameOf(module: ParsedModule, node: Node): string | null {
+  const imported = module.importOf(node);
+  if (imported !== null) return imported.name;
+  return (
+    module.globalNameOf(node) ?? (node.type === "MemberExpression" ? rootNameOf(module, node.object) : null)
+  );
+}
+
+class Flow {
+  readonly #module: ParsedModule;
+  /** Variables that hold the value. They are assumed to be only printed, until one use shows otherwise. */
+  readonly #followed = new Set<Variable>();
+
+  constructor(module: ParsedModule) {
+    this.#module = module;
+  }
+
+  isOnlyPrinted(node: Node): boolean {
+    const parent = this.#module.parentOf(node)!;
+    switch (parent.type) {
+      case "ExpressionStatement":
+        return true;
+      case "BinaryExpression":
+      case "UnaryExpression":
+      case "TemplateLiteral":
+      case "ArrayExpression":
+      case "ObjectExpression":
+      case "ChainExpression":
+      case "UpdateExpression":
+        return this.isOnlyPrinted(parent);
+      case "Property":
+        return this.#module.parentOf(parent)!.type === "ObjectExpression" && this.isOnlyPrinted(parent);
+      case "MemberExpression":
+        return parent.object === node && this.isOnlyPrinted(parent);
+      case "VariableDeclarator":
+        return this.#isPrintedVariable(parent.id);
+      case "AssignmentExpression":
+        return (
+          (parent.left === node || this.#isPrintedVariable(parent.left)) && this.#isPrintedWrite(parent, node)
+        );
+      case "CallExpression":
+      case "NewExpression":
+        return this.#isPrintedByCall(parent, node);
+      case "IfStatement":
+        return (
+          this.#onlyPrints(parent.consequent) && (!parent.alternate || this.#onlyPrints(parent.alternate))
+        );
+      case "ReturnStatement":
+      case "ArrowFunctionExpression":
+        return this.#isPrintedResult(parent);
+      default:
+        return false;
+    }
+  }
+
+  /** Whether the function around a node has a name, and every use of that name is only printed. */
+  #isPrintedResult(node: Node): boolean {
+    const parent = this.#module.parentOf(node)!;
+    if (!isFunction(node)) return this.#isPrintedResult(parent);
+    if (node.type === "FunctionDeclaration") return node.id !== null && this.#isPrintedVariable(node.id);
+    return parent.type === "VariableDeclarator" && this.#isPrintedVariable(parent.id);
+  }
+
+  /** `a ||= f()` would let the value decide whether `f` is called. */
+  #isPrintedWrite(assignment: NodeOf<"AssignmentExpression">, node: Node): boolean {
+    const decides = assignment.left === node && ["||=", "&&=", "??="].includes(assignment.operator);
+    return !decides && this.isOnlyPrinted(assignment);
+  }
+
+  #isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
+    const { callee } = call;
+    // A method of the value itself, such as toFixed(1).
+    if (callee === node)
+      return call.arguments.every(({ type }) => type === "Literal") && this.isOnlyPrinted(call);
+    if (this.#isPrint(call)) return true;
+    const root = rootNameOf(this.#module, callee) ?? "";
+    if (CONVERSIONS.includes(root) || isClock(this.#module, call)) return this.isOnlyPrinted(call);
+    const variable = this.#module.variableOf(callee);
+    const declared = variable?.defs[0]?.node as Node | undefined;
+    const called = declared?.type === "VariableDeclarator" ? declared.init : declared;
+    if (
+      !called ||
+      !isFunction(called) ||
+      (called.type !== "ArrowFunctionExpression" && this.#usesArguments(called))
+    )
+      return false;
+    if (variable!.references.some((one) => one.isWrite() && !one.init)) return false;
+    if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
+    const parameter = called.params[call.arguments.indexOf(node as never)] ?? called.params.at(-1);
+    return (
+      parameter !== undefined &&
+      this.#isPrintedVariable(parameter.type === "RestElement" ? parameter.argument : parameter)
+    );
+  }
+
+  #usesArguments(node: Node): boolean {
+    return node.type === "Identifier"
+      ? node.name === "arguments"
+      : partsOf(node).some((part) => this.#usesArguments(part));
+  }
+
+  #isPrint({ callee }: NodeOf<"CallExpression" | "NewExpression">): boolean {
+    const root = rootNameOf(this.#module, callee);
+    return root === "console" || (root === "process" && propertyName(callee) === "write");
+  }
+
+  /** A field counts as its whole variable, if that was made by a literal and so has no other name. */
+  #isPrintedVariable(target: Node): boolean {
+    const variable = this.#module.variableOf(target.type === "MemberExpression" ? target.object : target);
+    if (variable === null) return false;
+    if (target.type === "MemberExpression") {
+      const declared = variable.defs[0]?.node as Node | undefined;
+      if (declared?.type !== "VariableDeclarator" || declared.init?.type !== "ObjectExpression") return false;
+    }
+    if (this.#followed.has(variable)) return true;
+    this.#followed.add(variable);
+    return variable.references.every(
+      (one) => one.isWriteOnly() || this.isOnlyPrinted(one.identifier as Node),
+    );
+  }
+
+  /** Whether a statement does nothing but print, and assign variables that are only printed. */
+  #onlyPrints(statement: Node): boolean {
+    if (statement.type === "BlockStatement") return statement.body.every((one) => this.#onlyPrints(one));
+    if (statement.type !== "ExpressionStatement") return false;
+    const { expression } = statement;
+    if (expression.type === "AssignmentExpression") return this.#isPrintedVariable(expression.left);
+    return expression.type === "CallExpression" && this.#isPrint(expression);
+  }
+}

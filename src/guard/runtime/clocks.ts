@@ -1,0 +1,101 @@
+/**
+ * Refuses clocks and random numbers in a spec. While it loads, each worker would get a different spec. In an evaluation, the
+ * cache would keep one of the possible results, and the others would never be explored.
+ *
+ * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls that a
+ * package makes while the spec loads.
+ */
+import crypto from "node:crypto";
+import { syncBuiltinESMExports } from "node:module";
+import { currentAttempt } from "../../engine/identity/comparisons.ts";
+import { RuleError } from "../../spec/errors.ts";
+
+type Method = (...given: never[]) => unknown;
+
+/** Returns whether a frame of a stack is in a file of the spec. */
+type IsOwnFrame = (frame: string) => boolean;
+
+const loading: IsOwnFrame[] = [];
+let printing = 0;
+let isWatching = false;
+
+/** Marks that a spec is loading, until the returned function is called. */
+export function beginLoading(isOwnFrame: IsOwnFrame): () => void {
+  loading.push(isOwnFrame);
+  return () => void loading.splice(loading.lastIndexOf(isOwnFrame), 1);
+}
+
+export function isLoading(): boolean {
+  return loading.length > 0;
+}
+
+/** Makes a call whose value is only printed. */
+export function printed<T>(call: () => T): T {
+  printing++;
+  try {
+    return call();
+  } finally {
+    printing--;
+  }
+}
+
+/** Replaces the functions in this thread. A spec may keep one under another name, so this comes before it loads. */
+export function watchClocks(): void {
+  if (isWatching) return;
+  isWatching = true;
+  const sources: readonly (readonly [owner: object, prefix: string, names: readonly string[]])[] = [
+    [Math, "Math", ["random"]],
+    [Date, "Date", ["now"]],
+    [performance, "performance", ["now"]],
+    [process.hrtime, "process.hrtime", ["bigint"]],
+    [process, "process", ["uptime", "hrtime", "cpuUsage", "memoryUsage"]],
+    [globalThis.crypto, "crypto", ["randomUUID", "getRandomValues"]],
+    [crypto, "crypto", ["randomUUID", "randomBytes", "randomInt", "randomFillSync"]],
+  ];
+  const replace = (owner: object, name: string, value: unknown): void =>
+    void Object.defineProperty(owner, name, { value, configurable: true, writable: true });
+  for (const [owner, prefix, names] of sources)
+    for (const name of names) {
+      const apply = (target: Method, self: unknown, given: never[]): unknown => {
+        refuse(`${prefix}.${name}()`, apply);
+        return Reflect.apply(target, self, given);
+      };
+      replace(owner, name, new Proxy(Reflect.get(owner, name) as Method, { apply }));
+    }
+  replace(globalThis, "Date", watchedDate());
+  syncBuiltinESMExports();
+}
+
+function watchedDate(): DateConstructor {
+  const construct = (target: DateConstructor, given: never[], of: unknown): object => {
+    if (given.length === 0) refuse("new Date()", construct);
+    return Reflect.construct(target, given, of === watched ? target : (of as typeof Date));
+  };
+  const apply = (target: DateConstructor): string => {
+    refuse("Date()", apply);
+    return target();
+  };
+  const watched: DateConstructor = new Proxy(Date, { construct, apply });
+  return watched;
+}
+
+function refuse(call: string, trap: Method): void {
+  const isEvaluating = currentAttempt() !== null;
+  if (printing > 0 || (!isEvaluating && loading.length === 0)) return;
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, trap);
+  // Built-in functions such as Array.from have no place.
+  const caller =
+    trace
+      .stack!.split("\n")
+      .slice(1)
+      .find((frame) => /:\d+:\d+\)?$/.test(frame)) ?? "";
+  if (isEvaluating && !/[( ]node:/.test(caller))
+    throw new RuleError(
+      `calls ${call}, so its result may not depend on the state alone; return every possible outcome, or keep time in a variable or in m.clock`,
+    );
+  if (!isEvaluating && loading.some((isOwnFrame) => isOwnFrame(caller)))
+    throw new RuleError(
+      `asks ${call} while the spec is loaded; each run and each thread would have a spec of its own: make it a parameter`,
+    );
+}

@@ -1,0 +1,105 @@
+/**
+ * The module that every bundle of a spec imports. lint/identity.ts and lint/printed-clocks.ts put calls of its exports into
+ * the spec. Importing it starts the guards that must be in place before the spec loads.
+ */
+import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
+import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
+import { isCompound, isObject } from "../../engine/identity/same.ts";
+import { RuleError } from "../../spec/errors.ts";
+import { Unordered } from "../../spec/unordered.ts";
+import { isLoading, watchClocks } from "./clocks.ts";
+
+export { printed } from "./clocks.ts";
+export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
+
+watchClocks();
+refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
+
+/** `a === b` */
+export function strict(a: unknown, b: unknown): boolean {
+  return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
+}
+
+/** `a == b` */
+export function loose(a: unknown, b: unknown): boolean {
+  // biome-ignore lint/suspicious/noDoubleEquals: this function stands for that operator.
+  return isObject(a) && isObject(b) ? identical(a, b) : a == b;
+}
+
+/** Stands for `Object` where `is` is taken from it. */
+export const objects: object = Object.create(Object, {
+  is: { value: (a: unknown, b: unknown): boolean => (isObject(a) ? identical(a, b) : Object.is(a, b)) },
+});
+
+/** The discriminant of a `switch`. It stands for itself where a case matches, and is a new object otherwise. */
+export class Switched {
+  readonly #value: unknown;
+
+  constructor(value: unknown) {
+    this.#value = value;
+  }
+
+  matching(test: unknown): this | null {
+    return strict(this.#value, test) ? this : null;
+  }
+}
+
+/** Stands around an object whose `includes`, `indexOf` or `lastIndexOf` is used. */
+export function searched(given: unknown): unknown {
+  return Array.isArray(given) && currentAttempt() !== null ? new Searched(given) : given;
+}
+
+type Search = "includes" | "indexOf" | "lastIndexOf";
+type Sought = [wanted: unknown, from?: number];
+
+class Searched {
+  readonly #items: readonly unknown[];
+
+  constructor(items: readonly unknown[]) {
+    this.#items = items;
+  }
+
+  /** `self` is an array after `Array.prototype.includes.call(array, x)`. */
+  static search(self: Searched | readonly unknown[], name: Search, given: Sought): unknown {
+    const items = self instanceof Searched ? self.#items : self;
+    const [wanted, ...rest] = given;
+    const method = Array.isArray(items) ? items[name] : Array.prototype[name];
+    if (!isValue(wanted)) return Reflect.apply(method, items, given);
+    if (name === "includes" && rest.length === 0) {
+      const all = Unordered.itemsOf(items);
+      return all.includes(wanted) ? identical(wanted, wanted) : all.some((item) => identical(item, wanted));
+    }
+    // A lazy array of answers, so that the native method decides where to start and in which direction to go.
+    const answers = new Proxy(
+      {},
+      {
+        has: () => true,
+        get: (_, key) => (key === "length" ? items.length : identical(items[Number(key)], wanted)),
+      },
+    );
+    return Reflect.apply(Array.prototype[name], answers, [true, ...rest]);
+  }
+
+  includes(...given: Sought): unknown {
+    return Searched.search(this, "includes", given);
+  }
+
+  indexOf(...given: Sought): unknown {
+    return Searched.search(this, "indexOf", given);
+  }
+
+  lastIndexOf(...given: Sought): unknown {
+    return Searched.search(this, "lastIndexOf", given);
+  }
+}
+
+/** Stands around an object whose `wasAltered` is used. The library answers by the identity of the values that were set. */
+export function altered(given: unknown): unknown {
+  if (currentAttempt() === null || !isCompound(given)) return given;
+  const { toSeq } = given as { readonly toSeq?: () => { some(test: (item: unknown) => boolean): boolean } };
+  if (toSeq?.call(given).some(isCompound) === true)
+    throw new RuleError(
+      "calls wasAltered() on a collection of records or other values, which compares them by identity; use same(before, after)",
+    );
+  return given;
+}

@@ -1,0 +1,156 @@
+/**
+ * JavaScript's Set, Map, WeakSet and WeakMap as a spec sees them. A key that is a record, a collection or a value object is
+ * compared as `===` compares it (engine/identity/comparisons.ts). All other keys work as they do natively.
+ */
+import { hash } from "immutable";
+import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
+import { holdsView } from "../../engine/record-view.ts";
+
+/** The keys of one table that are values, so that an equal one can be found. */
+class Keys {
+  readonly #byHash = new Map<number, object[]>();
+  /** Keys that hold views. Their hash would read every field, and they cannot be read after their attempt. */
+  #unhashed: object[] = [];
+
+  add(key: object): void {
+    if (holdsView(key)) this.#unhashed.push(key);
+    else this.#byHash.set(hash(key), [...(this.#byHash.get(hash(key)) ?? []), key]);
+  }
+
+  forgetViews(): void {
+    this.#unhashed = [];
+  }
+
+  candidatesFor(key: object): object[] {
+    const hashed = holdsView(key) ? [...this.#byHash.values()].flat() : (this.#byHash.get(hash(key)) ?? []);
+    return [...hashed, ...this.#unhashed];
+  }
+}
+
+/**
+ * A table that outlives an evaluation may be a constant or a cache. Its constant keys are those added while the spec loads,
+ * or by the attempt that created it. Keys that later attempts add are found by content only in that attempt.
+ */
+class Index {
+  readonly #creator = currentAttempt();
+  readonly #constant = new Keys();
+  #attempt: Attempt | null = this.#creator;
+  #recent = new Keys();
+
+  #enter(): Attempt | null {
+    const attempt = currentAttempt();
+    if (attempt !== this.#attempt) {
+      this.#attempt = attempt;
+      this.#recent = new Keys();
+      this.#constant.forgetViews();
+    }
+    return attempt;
+  }
+
+  /** Returns the stored key that counts as `key`, or null. */
+  find(key: object, isStored: (key: object) => boolean): object | null {
+    if (this.#enter() === null) return isStored(key) ? key : null;
+    const candidates = [...this.#constant.candidatesFor(key), ...this.#recent.candidatesFor(key)].filter(
+      isStored,
+    );
+    if (candidates.includes(key) && identical(key, key)) return key;
+    return candidates.find((candidate) => identical(candidate, key)) ?? null;
+  }
+
+  add(key: object): void {
+    const attempt = this.#enter();
+    (attempt === null || attempt === this.#creator ? this.#constant : this.#recent).add(key);
+  }
+}
+
+interface Table {
+  has(key: unknown): boolean;
+}
+type Method = (this: Table, key: unknown, item?: unknown) => unknown;
+type TableClass = (new (items?: never) => Table) & { readonly prototype: Table };
+
+const indexes = new WeakMap<Table, Index>();
+
+/** Stands for a key that the table does not have. */
+const MISSING = {};
+
+function comparingValues<Native extends object>(native: Native): Native {
+  const Base = native as unknown as TableClass;
+  const nativeHas = Base.prototype.has;
+  const indexOf = (table: Table): Index => {
+    if (!indexes.has(table)) indexes.set(table, new Index());
+    return indexes.get(table)!;
+  };
+  class Comparing extends Base {
+    constructor(items?: never) {
+      super(items);
+      // The index notes which attempt created the table.
+      indexOf(this);
+    }
+
+    static override [Symbol.hasInstance](value: unknown): boolean {
+      // biome-ignore lint/complexity/noThisInStatic: a spec's subclass must keep its own instanceof.
+      return Function.prototype[Symbol.hasInstance].call(this === Comparing ? Base : this, value);
+    }
+  }
+  const define = (name: string, value: Method): void => {
+    if (name in Base.prototype)
+      Object.defineProperty(Comparing.prototype, name, { value, writable: true, configurable: true });
+  };
+  for (const name of ["has", "get", "delete", "add", "set", "getOrInsert", "getOrInsertComputed"]) {
+    const original = Reflect.get(Base.prototype, name) as Method;
+    const adds = !["has", "get", "delete"].includes(name);
+    define(name, function (key, item) {
+      if (!isValue(key)) return original.call(this, key, item);
+      const index = indexOf(this);
+      const stored = index.find(key, (one) => nativeHas.call(this, one));
+      if (stored === null && adds) index.add(key);
+      return original.call(this, stored ?? (adds ? key : MISSING), item);
+    });
+  }
+  Object.defineProperty(Comparing, "name", { value: Base.name });
+  return Comparing as unknown as Native;
+}
+
+export const SpecSet: SetConstructor = comparingValues(Set);
+export const SpecMap: MapConstructor = comparingValues(Map);
+export const SpecWeakSet: WeakSetConstructor = comparingValues(WeakSet);
+export const SpecWeakMap: WeakMapConstructor = comparingValues(WeakMap);
+
+type AnySet = Set<unknown>;
+const keysOf = (set: AnySet): unknown[] => [...set.keys()];
+
+/** Node.js 22 has these. The native ones would bypass the methods above. */
+const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => unknown>> = {
+  union: (set, other) => new SpecSet([...set, ...keysOf(other)]),
+  intersection: (set, other) => new SpecSet([...set].filter((one) => other.has(one))),
+  difference: (set, other) => new SpecSet([...set].filter((one) => !other.has(one))),
+  symmetricDifference: (set, other) =>
+    new SpecSet([
+      ...[...set].filter((one) => !other.has(one)),
+      ...keysOf(other).filter((one) => !set.has(one)),
+    ]),
+  isSubsetOf: (set, other) => [...set].every((one) => other.has(one)),
+  isSupersetOf: (set, other) => keysOf(other).every((one) => set.has(one)),
+  isDisjointFrom: (set, other) => ![...set].some((one) => other.has(one)),
+};
+
+for (const [name, operation] of Object.entries(SET_OPERATIONS))
+  if (name in Set.prototype)
+    Object.defineProperty(SpecSet.prototype, name, {
+      value(this: AnySet, other: AnySet): unknown {
+        return operation(this, other);
+      },
+    });
+
+if ("groupBy" in Map)
+  Object.defineProperty(SpecMap, "groupBy", {
+    value(items: Iterable<unknown>, keyOf: (item: unknown, at: number) => unknown): Map<unknown, unknown[]> {
+      const groups = new SpecMap<unknown, unknown[]>();
+      for (const [at, item] of [...items].entries()) {
+        const key = keyOf(item, at);
+        if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+      }
+      return groups;
+    },
+  });
