@@ -196,7 +196,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/check/",
   "src/explore/server.ts",
   "src/guard/environment-reads.ts",
-  "src/guard/runtime/clocks.ts",
+  "src/guard/runtime/",
   "src/report/formats/html.ts",
   "src/search/checkpoint-file.ts",
   "src/search/checkpoint-writer.ts",

@@ -33,6 +33,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/compat/packaged.test.ts",
   "test/compat/stored/stored.test.ts",
   "test/engine/symmetry.test.ts",
+  "test/guard/identity.test.ts",
   "test/package.test.ts",
   "test/reference.test.ts",
   "test/report/ci-runs.test.ts",

@@ -32,8 +32,8 @@ export interface CheckOptions {
   /** Go on after a violation until every property is decided. */
   readonly continue?: boolean;
   /**
-   * False turns the audit of purity and symmetry off, and "sample" audits only some evaluations. "full" is the default for
-   * TypeScript; for TLA+ it also audits the formulas that dscheck compiled.
+   * By default every evaluation is audited for purity and symmetry. "full" tries all renamings for each, "sample" audits
+   * only some, and false none.
    */
   readonly audit?: boolean | "full" | "sample";
   /** False keeps the Sets and Maps of cells whole. */

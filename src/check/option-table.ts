@@ -194,7 +194,7 @@ export const OPTION_TABLE = {
       name: "audit",
       of: ["check"],
       value: "full|sample",
-      help: "check purity and symmetry on every cached evaluation (the default), or on a sample",
+      help: "audit every evaluation under all renamings, or only a sample of the evaluations",
     },
     off: { name: "no-audit", of: ["check"], help: "do not check that the spec is pure and symmetric" },
     decides: "search",

@@ -269,11 +269,10 @@ export class WorkerProgram {
     const renamings = auditRenamings(model, this.#parts.names);
     const plan = new AuditPlan({ tree: this.#tree, root: engine.spareRoot }, memory, engine.spareTables, {
       functionCount: Audit.functionCount(model),
+      isSample: options.audit === "sample",
       isCounted: (of) => of < model.actions.length,
       isFull:
-        options.audit !== "sample" ||
-        model.picksByOrder ||
-        remembersCalls(model, options.plans !== undefined),
+        options.audit === "full" || model.picksByOrder || remembersCalls(model, options.plans !== undefined),
     });
     this.#audit = new Audit(this.#auditContext(), renamings, plan, this.#brokenRules);
     this.#auditPlan = plan;

@@ -36,7 +36,9 @@ test("a comparison by identity has the search repeated on whole values, which fi
     ),
   );
   expect(report).toMatch(/VIOLATED.*Lacks/);
-  expect(report).toMatch(/Faster Sets and Maps were searched as whole values.*spec\.ts:8: Lacks: compares/);
+  expect(report).toMatch(
+    /Faster Sets and Maps were searched as whole values.*spec\.ts:8: Lacks: depends on the identity/,
+  );
 });
 
 test("a variable stays whole if a later value does not fit", () => {
@@ -76,14 +78,10 @@ test("so is one that keeps members in a mutable Set", () => {
   expect(report).toMatch(/VIOLATED.*Unseen/);
 });
 
-test("a comment in a range leaves it a range over one member at a time", () => {
-  const report = run(
-    specWith(`m.action("Look", {}, { x: (s) =>
-      // The even ones.
-      s.get(sent).filter(
-        /* By n. */ (x) => x.n % 2 === 0) }, (s) => s);`),
-  );
-  expect(report).toMatch(/ of \d\d? remembered runs.*2,048 distinct/);
+test("--no-split keeps a Set whole, with the same counts", () => {
+  const report = run(specWith(""), "--no-split");
+  expect(report).toContain("22,529 generated, 2,048 distinct");
+  expect(report).not.toContain("Split");
 });
 
 test("a default value that update() gets back stays out of the Map", () => {

@@ -155,26 +155,16 @@ describe("a search with split variables", () => {
     expect(runs).toBe(8);
   });
 
-  test("runs a range by member only if its filters can keep nothing from one member for the next", () => {
+  test("takes a range by member only if it is the whole collection", () => {
     const model = modelOf((m) => {
       m.scalarset("nodes", 2);
       const all = m.cell("all", Set<number>());
-      const isOdd = (x: number) => x % 2 === 1;
-      const counting = (seen: number[]) => (x: number) => seen.push(x) > 1;
-      const later = (set: Set<number>) => set.filter(counting([]));
       const ranges: ((s: State) => Iterable<number>)[] = [
-        (s) =>
-          s
-            .get(all)
-            .filter(isOdd)
-            .filterNot((x) => x > 3),
-        (s) => s.get(all).filter(counting([])),
-        (s) => later(s.get(all)) && s.get(all),
-        (s) => later(s.get(all)).filter(isOdd),
-        (s) => {
-          const seen: number[] = [];
-          return s.get(all).filter((x) => counting(seen)(x));
-        },
+        (s) => s.get(all),
+        (s) => s.get(all).filter((x) => x % 2 === 1),
+        (s) => s.get(all).filterNot((x) => x > 3),
+        (s) => s.get(all).filter(Boolean) && s.get(all),
+        (s) => s.get(all).keySeq().take(1),
       ];
       for (const [at, x] of ranges.entries()) m.action(`A${at}`, {}, { x }, (s) => s);
     });

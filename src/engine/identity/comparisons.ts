@@ -81,13 +81,14 @@ export function isValue(value: unknown): value is object {
   return (value as { readonly __ownerID?: object }).__ownerID === undefined;
 }
 
-/** Returns the answer to `a === b`. */
-export function identical(a: unknown, b: unknown): boolean {
+/** Returns the answer to `a === b`. `isMoot`: whether the caller would continue alike after both answers. */
+export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boolean {
   const attempt = current;
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
   if (isUpdatedView(a, b) || isUpdatedView(b, a)) return true;
-  if (attempt.copies !== null) return attempt.copies.areOne(a, b) || attempt.choose(a, b);
+  if (attempt.copies !== null)
+    return attempt.copies.areOne(a, b) || isMoot?.() === true || attempt.choose(a, b);
   requireCopies();
   return true;
 }

@@ -22,6 +22,7 @@ import { isUncertain } from "../../spec/uncertain-link.ts";
 import { isValueObject, unfinishedValue } from "../../spec/value.ts";
 import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../observe.ts";
 import { viewOf } from "../record-view.ts";
+import { allowingMistakenKeys } from "./mistaken-keys.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
 type Entry = [key: unknown, item: unknown];
@@ -88,7 +89,8 @@ export class Copies {
     const value = (location: number): unknown => {
       if (copies.has(location)) return copies.get(location);
       const part = parts.value(location);
-      const copy = copyOf(part, isCompound(part) ? this.#earlier.get(location)?.(part) : undefined);
+      const earlier = isCompound(part) ? this.#earlier.get(location)?.(part) : undefined;
+      const copy = allowingMistakenKeys(() => copyOf(part, earlier));
       copies.set(location, copy);
       if (isCompound(copy) && !isUncertain(copy)) {
         this.#earlier.set(location, () => copy);

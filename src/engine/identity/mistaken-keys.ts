@@ -1,5 +1,5 @@
 /**
- * Refuses to find one value in a Set or Map in place of another. Immutable.js takes records of two types with equal fields
+ * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with equal fields
  * for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report a member that it
  * does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
  */
@@ -10,7 +10,19 @@ import { recordTypeOf } from "../../spec/record-types.ts";
 type Method = (this: object, first: unknown, second?: unknown) => unknown;
 
 let isLookingUp = false;
+let isAllowed = false;
 let isWatching = false;
+
+/** Calls a function that compares the types of what it finds by itself. */
+export function allowingMistakenKeys<T>(call: () => T): T {
+  const outer = isAllowed;
+  isAllowed = true;
+  try {
+    return call();
+  } finally {
+    isAllowed = outer;
+  }
+}
 
 function replace(prototype: object, name: string, wrap: (original: Method) => Method): void {
   const value = wrap(Reflect.get(prototype, name) as Method);
@@ -30,9 +42,12 @@ export function refuseMistakenKeys(isInSpec: () => boolean): void {
   if (isWatching) return;
   isWatching = true;
   // Sets, OrderedSets and OrderedMaps keep their keys in a Map.
-  for (const name of ["get", "set", "remove", "delete"])
+  for (const [prototype, name] of [
+    ...["get", "set", "remove", "delete"].map((name) => [ImmutableMap.prototype, name] as const),
+    ...["includes", "contains", "keyOf", "lastKeyOf"].map((name) => [List.prototype, name] as const),
+  ])
     replace(
-      ImmutableMap.prototype,
+      prototype,
       name,
       (original) =>
         function (key, other) {
@@ -54,10 +69,10 @@ export function refuseMistakenKeys(isInSpec: () => boolean): void {
           const isEqual = original.call(this, other);
           if (isEqual !== true || !isLookingUp) return isEqual;
           const [ours, theirs] = [typeOf(this), typeOf(other)];
-          if (ours === theirs || ours === null || theirs === null || !isInSpec()) return true;
+          if (ours === theirs || ours === null || theirs === null || isAllowed || !isInSpec()) return true;
           const [a, b] = [ours, theirs].map(nameOf).sort();
           throw new RuleError(
-            `uses values of the types ${a} and ${b} as members of one Set or keys of one Map, and Immutable.js takes them for equal; give them a field that tells them apart`,
+            `adds or looks for a value in a collection that has an equal one of another type (${a} and ${b}), and Immutable.js takes one for the other; give them a field that tells them apart`,
           );
         },
     );

@@ -20,6 +20,7 @@ import { recordTypeOf } from "../../spec/record-types.ts";
 import { isValueObject } from "../../spec/value.ts";
 import { viewOf } from "../record-view.ts";
 import { sameByChanges } from "../split/collection-view.ts";
+import { allowingMistakenKeys } from "./mistaken-keys.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 type AnyCollection = Collection<unknown, unknown>;
@@ -55,7 +56,7 @@ function compare(a: object, b: object, areSame: Equality): boolean {
   if (isRecord(a) || isRecord(b))
     return isRecord(a) && isRecord(b) && compareRecords(a as never, b as never, areSame);
   if (isCollection(a) && isCollection(b))
-    return sameByChanges(a, b, areSame) ?? compareCollections(a, b, areSame);
+    return sameByChanges(a, b, areSame) ?? allowingMistakenKeys(() => compareCollections(a, b, areSame));
   if (!isValueObject(a) || !isValueObject(b)) return false;
   const fields = Object.keys(a);
   return (

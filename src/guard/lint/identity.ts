@@ -4,7 +4,7 @@
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import { type Node, type NodeOf, partsOf } from "./syntax.ts";
 
 /** The name under which a bundle imports guard/runtime/index.ts. */
 export const RUNTIME = "__dscheck";
@@ -22,6 +22,8 @@ const WRAPPERS: ReadonlyMap<string | null, string> = new Map([
   ["lastIndexOf", "searched"],
   ["wasAltered", "altered"],
 ]);
+
+const ASSERTIONS: readonly unknown[] = ["assert", "assert/strict", "node:assert", "node:assert/strict"];
 
 const TABLES: readonly (string | null)[] = ["Set", "Map", "WeakSet", "WeakMap"];
 
@@ -43,8 +45,16 @@ export const identity: Rule = (module) => {
       const call = OPERATORS[node.operator];
       if (call === undefined || isPrimitive(module, node.left) || isPrimitive(module, node.right)) return;
       const start = tokenAfter(module, node.left.end);
-      edits.wrap(node, call, ")");
       edits.replace({ start, end: start + node.operator.length }, ",");
+      const outer = module.parentOf(node)!;
+      if (outer.type !== "LogicalExpression" || !isShortcut(module, outer, node))
+        return edits.wrap(node, call, ")");
+      const next = tokenAfter(module, node.end);
+      edits.wrap(outer, `${RUNTIME}.shortcut(`, `, ${outer.operator === "||"})`);
+      edits.replace({ start: next, end: next + 2 }, ", () =>");
+    },
+    ImportDeclaration({ source }) {
+      if (ASSERTIONS.includes(source.value)) edits.append(`${RUNTIME}.watchAssertions();`);
     },
     SwitchStatement(node) {
       const tests = node.cases.flatMap(({ test }) => test ?? []);
@@ -68,6 +78,39 @@ export const identity: Rule = (module) => {
     },
   };
 };
+
+/** Whether a comparison begins `a === b || rest` or `a !== b && rest`, where `rest` has no effects. */
+function isShortcut(
+  module: ParsedModule,
+  outer: NodeOf<"LogicalExpression">,
+  test: NodeOf<"BinaryExpression">,
+): boolean {
+  return (
+    outer.left === test &&
+    outer.start === test.start &&
+    ["===||", "!==&&"].includes(test.operator + outer.operator) &&
+    hasNoEffects(module, outer.right)
+  );
+}
+
+const READING = [
+  "Identifier",
+  "Literal",
+  "MemberExpression",
+  "BinaryExpression",
+  "LogicalExpression",
+  "ChainExpression",
+];
+
+function hasNoEffects(module: ParsedModule, node: Node): boolean {
+  const isEquality = (callee: Node): boolean =>
+    propertyName(callee) === "equals" || ["is", "same"].includes(module.importOf(callee)?.name ?? "");
+  const isReading =
+    READING.includes(node.type) ||
+    (node.type === "UnaryExpression" && node.operator !== "delete") ||
+    (node.type === "CallExpression" && isEquality(node.callee));
+  return isReading && partsOf(node).every((part) => hasNoEffects(module, part));
+}
 
 /** Whether the syntax shows that a value is no object. */
 function isPrimitive(module: ParsedModule, node: Node): boolean {

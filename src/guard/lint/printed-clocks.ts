@@ -23,6 +23,8 @@ const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
 /** Functions without effects, which only convert a value. */
 const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt"];
 
+const CONSTANTS = ["Literal", "UnaryExpression", "ObjectExpression"];
+
 export const printedClocks: Rule = (module) => {
   const visit = (call: NodeOf<"CallExpression" | "NewExpression">): void => {
     if (!isClock(module, call) || !new Flow(module).isOnlyPrinted(call)) return;
@@ -84,6 +86,8 @@ class Flow {
       case "CallExpression":
       case "NewExpression":
         return this.#isPrintedByCall(parent, node);
+      case "LogicalExpression":
+        return (parent.right === node || this.#isPrintOrNote(parent.right)) && this.isOnlyPrinted(parent);
       case "IfStatement":
         return (
           this.#onlyPrints(parent.consequent) && (!parent.alternate || this.#onlyPrints(parent.alternate))
@@ -114,7 +118,7 @@ class Flow {
     const { callee } = call;
     // A method of the value itself, such as toFixed(1).
     if (callee === node)
-      return call.arguments.every(({ type }) => type === "Literal") && this.isOnlyPrinted(call);
+      return call.arguments.every(({ type }) => CONSTANTS.includes(type)) && this.isOnlyPrinted(call);
     if (this.#isPrint(call)) return true;
     const root = rootNameOf(this.#module, callee) ?? "";
     if (CONVERSIONS.includes(root) || isClock(this.#module, call)) return this.isOnlyPrinted(call);
@@ -165,8 +169,19 @@ class Flow {
   /** Whether a statement does nothing but print, and assign variables that are only printed. */
   #onlyPrints(statement: Node): boolean {
     if (statement.type === "BlockStatement") return statement.body.every((one) => this.#onlyPrints(one));
-    if (statement.type !== "ExpressionStatement") return false;
-    const { expression } = statement;
+    if (statement.type === "ReturnStatement") return !statement.argument && this.#skipsOnlyPrints(statement);
+    return statement.type === "ExpressionStatement" && this.#isPrintOrNote(statement.expression);
+  }
+
+  /** For `if (...) return;` directly in the body of a function. */
+  #skipsOnlyPrints(exit: Node): boolean {
+    const test = this.#module.parentOf(exit)!;
+    const body = this.#module.parentOf(test)!;
+    if (body.type !== "BlockStatement" || !isFunction(this.#module.parentOf(body)!)) return false;
+    return body.body.slice(body.body.indexOf(test as never) + 1).every((one) => this.#onlyPrints(one));
+  }
+
+  #isPrintOrNote(expression: Node): boolean {
     if (expression.type === "AssignmentExpression") return this.#isPrintedVariable(expression.left);
     return expression.type === "CallExpression" && this.#isPrint(expression);
   }

@@ -3,7 +3,7 @@
  * cache would keep one of the possible results, and the others would never be explored.
  *
  * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls that a
- * package makes while the spec loads.
+ * package makes for itself while the spec loads.
  */
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
@@ -63,6 +63,7 @@ export function watchClocks(): void {
       replace(owner, name, new Proxy(Reflect.get(owner, name) as Method, { apply }));
     }
   replace(globalThis, "Date", watchedDate());
+  replace(Date.prototype, "constructor", Date);
   syncBuiltinESMExports();
 }
 
@@ -85,16 +86,16 @@ function refuse(call: string, trap: Method): void {
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, trap);
   // Built-in functions such as Array.from have no place.
-  const caller =
-    trace
-      .stack!.split("\n")
-      .slice(1)
-      .find((frame) => /:\d+:\d+\)?$/.test(frame)) ?? "";
+  const frames = trace.stack!.split("\n").filter((frame) => /:\d+:\d+\)?$/.test(frame));
+  const [caller = ""] = frames;
+  // A package that draws a number for the spec counts as the spec. `__require` is how a bundle loads a package.
+  const isDrawn = call === "Math.random()" && !frames.some((frame) => frame.includes("__require"));
+  const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))
     throw new RuleError(
       `calls ${call}, so its result may not depend on the state alone; return every possible outcome, or keep time in a variable or in m.clock`,
     );
-  if (!isEvaluating && loading.some((isOwnFrame) => isOwnFrame(caller)))
+  if (!isEvaluating && loading.some((isOwnFrame) => callers.some(isOwnFrame)))
     throw new RuleError(
       `asks ${call} while the spec is loaded; each run and each thread would have a spec of its own: make it a parameter`,
     );

@@ -2,6 +2,7 @@
  * The module that every bundle of a spec imports. lint/identity.ts and lint/printed-clocks.ts put calls of its exports into
  * the spec. Importing it starts the guards that must be in place before the spec loads.
  */
+import { createRequire, syncBuiltinESMExports } from "node:module";
 import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
 import { isCompound, isObject } from "../../engine/identity/same.ts";
@@ -18,6 +19,27 @@ refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
 /** `a === b` */
 export function strict(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
+}
+
+/**
+ * `a === b || rest()` if `stops` is true, and `a !== b && rest()` if it is false. `rest` has no effects. If it gives the value
+ * that the comparison would stop with, the answer does not matter, and the evaluation needs no second attempt.
+ */
+export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean): unknown {
+  return (isObject(a) && isObject(b) ? identical(a, b, () => rest() === stops) : a === b) ? stops : rest();
+}
+
+/** Makes the assertions of Node.js compare as `===` does in a spec. Called by bundles that import them. */
+export function watchAssertions(): void {
+  const assert = createRequire(import.meta.url)("node:assert") as { readonly strict: object };
+  for (const owner of [assert, assert.strict])
+    for (const name of ["equal", "notEqual", "strictEqual", "notStrictEqual"]) {
+      const original = Reflect.get(owner, name) as (...given: unknown[]) => void;
+      Reflect.set(owner, name, (...given: unknown[]) =>
+        original(...(isValue(given[0]) && identical(given[0], given[1]) ? given.with(1, given[0]) : given)),
+      );
+    }
+  syncBuiltinESMExports();
 }
 
 /** `a == b` */
@@ -46,7 +68,7 @@ export class Switched {
 
 /** Stands around an object whose `includes`, `indexOf` or `lastIndexOf` is used. */
 export function searched(given: unknown): unknown {
-  return Array.isArray(given) && currentAttempt() !== null ? new Searched(given) : given;
+  return Array.isArray(given) ? new Searched(given) : given;
 }
 
 type Search = "includes" | "indexOf" | "lastIndexOf";

@@ -53,7 +53,7 @@ class Index {
     const candidates = [...this.#constant.candidatesFor(key), ...this.#recent.candidatesFor(key)].filter(
       isStored,
     );
-    if (candidates.includes(key) && identical(key, key)) return key;
+    if (isStored(key) && identical(key, key)) return key;
     return candidates.find((candidate) => identical(candidate, key)) ?? null;
   }
 

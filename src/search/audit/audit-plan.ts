@@ -1,6 +1,6 @@
 /**
- * Chooses the runs of a spec's functions that are audited, so that the audit costs little and does not depend on which
- * worker runs what.
+ * Chooses the evaluations that are audited under all renamings, so that the choice does not depend on which worker evaluates
+ * what. The others get the short audit (audit.ts), or none with `--audit sample`.
  *
  * A run that read interchangeable ids in an order is always audited (see spec/order-reads.ts), and so is every run of a
  * spec that did so while it declared its model. Of the other runs these are audited: the first five hundred, and the
@@ -64,6 +64,8 @@ export class AuditPlan {
   readonly #functionCount: number;
   readonly #isCounted: (of: number) => boolean;
   readonly #isFull: boolean;
+  /** Whether evaluations that are not chosen go unaudited. */
+  readonly isSample: boolean;
 
   static tableWords(functionCount: number): number {
     return AUDITED + 2 * (TOTALS + functionCount);
@@ -78,6 +80,7 @@ export class AuditPlan {
       readonly functionCount: number;
       readonly isCounted: (of: number) => boolean;
       readonly isFull: boolean;
+      readonly isSample: boolean;
     },
   ) {
     this.#tree = trees.tree;
@@ -87,6 +90,7 @@ export class AuditPlan {
     this.#functionCount = options.functionCount;
     this.#isCounted = options.isCounted;
     this.#isFull = options.isFull;
+    this.isSample = options.isSample;
   }
 
   /**
@@ -109,7 +113,8 @@ export class AuditPlan {
   /** Serial, at the end. */
   get share(): AuditedShare {
     const { tables } = this.#memory;
-    return { runs: tables[this.#tableAt + RUNS]!, audited: tables[this.#tableAt + AUDITED]! };
+    const runs = tables[this.#tableAt + RUNS]!;
+    return { runs, audited: this.isSample ? tables[this.#tableAt + AUDITED]! : runs };
   }
 
   /** Counts a run, unless one with the same content was counted before. Returns whether to audit it. */

@@ -11,7 +11,11 @@
  * values are found there, the function runs and is audited anew. A function whose renamed runs never read other places
  * has been shown to be symmetric in every state that agrees with its audited runs.
  *
- * audit-plan.ts chooses the runs. Broken rules are reported when the level ends (broken-rules.ts).
+ * audit-plan.ts chooses the runs that are audited in this way, among them all that read ids in an order. Every other run gets
+ * a short audit: it is repeated once on reversed collections, and once with the order of all ids reversed. That exchanges
+ * the first and the last of any ids. If a result differs, the run is audited like a chosen one.
+ *
+ * Broken rules are reported when the level ends (broken-rules.ts).
  */
 
 import type { BrokenRules } from "../../engine/broken-rules.ts";
@@ -80,11 +84,13 @@ export class Audit {
   /** False when the search is over: runs that only explain its result need no audit. */
   isActive = true;
   readonly #context: AuditContext;
-  readonly #plan: Pick<AuditPlan, "isChosen">;
+  readonly #plan: Pick<AuditPlan, "isChosen" | "isSample">;
   readonly #brokenRules: BrokenRules;
   readonly #renamings: readonly Renaming[];
   /** The renamings for runs that read ids in an order; made for the first such run. */
   #renamingsOfOrder: readonly Renaming[] | null = null;
+  /** Reverses the order of each set of interchangeable ids; null without symmetry. */
+  readonly #reversal: Renaming | null;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
   /** By function: runs that are repeated at the end of the search. */
   readonly #kept: RepeatableRun[][];
@@ -102,12 +108,15 @@ export class Audit {
   constructor(
     context: AuditContext,
     renamings: readonly Renaming[],
-    plan: Pick<AuditPlan, "isChosen">,
+    plan: Pick<AuditPlan, "isChosen" | "isSample">,
     brokenRules: BrokenRules,
   ) {
     const { model, parts, transitions } = context;
     this.#context = context;
     this.#renamings = renamings;
+    const { names } = parts;
+    const to = names.positionOf.map((position, name) => names.sizes[names.setOf[name]!]! - 1 - position);
+    this.#reversal = names.order > 1 ? new Renaming(model, names, { rank: names.rank(to), to }) : null;
     this.#plan = plan;
     this.#brokenRules = brokenRules;
     this.#kept = Array.from({ length: Audit.functionCount(model) }, () => []);
@@ -178,7 +187,8 @@ export class Audit {
 
   #look<Made>(run: AuditedRun<Made>, readsOrder: boolean): readonly Read[] {
     const { of, places, content } = run;
-    if (!this.#plan.isChosen({ of, places, content, readsOrder })) return NOTHING;
+    const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
+    if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(run))) return NOTHING;
     const renamings = readsOrder ? this.#renamingsForOrder : this.#renamings;
     const renamed: RenamedRun<Made>[] = [];
     if (this.#isShown(run, renamings, renamed)) return NOTHING;
@@ -194,6 +204,14 @@ export class Audit {
     for (const [at, one] of renamed.entries())
       shown.set(one.input(), hashOfText(run.toldUnder(renamings[at]!)));
     return NOTHING;
+  }
+
+  #passesShortAudit<Made>(run: AuditedRun<Made>): boolean {
+    if (!(run.hasSameEffectAgain?.() ?? run.isRepeatable())) return false;
+    if (this.#reversal === null) return true;
+    const renamed = run.under(this.#reversal);
+    const again = renamed.make();
+    return again !== null && renamed.told(again.made) === run.toldUnder(this.#renamings[0]!);
   }
 
   /**

@@ -81,18 +81,23 @@ export class AuditedAction implements AuditedRun<Run> {
   }
 
   reversedReads(): readonly Read[] {
-    return this.#context.transitions.observe(this.#instance, this.#message, this.#ids, "reversed").reads;
+    return this.#again("reversed").reads;
   }
 
   isRepeatable(): boolean {
-    const { transitions } = this.#context;
-    const again = (values: ObservedValues): Run =>
-      transitions.observe(this.#instance, this.#message, this.#ids, values);
-    this.#effect ??= this.#effectOf(this.made);
     return (
-      this.#effectOf(again("whole, reversed")) === this.#effect &&
-      this.#told(again("reversed"), this.#ids, null) === this.#told(this.made, this.#ids, null)
+      this.hasSameEffectAgain() &&
+      this.#told(this.#again("reversed"), this.#ids, null) === this.#told(this.made, this.#ids, null)
     );
+  }
+
+  hasSameEffectAgain(): boolean {
+    this.#effect ??= this.#effectOf(this.made);
+    return this.#effectOf(this.#again("whole, reversed")) === this.#effect;
+  }
+
+  #again(values: ObservedValues): Run {
+    return this.#context.transitions.observe(this.#instance, this.#message, this.#ids, values);
   }
 
   /**

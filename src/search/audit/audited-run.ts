@@ -88,6 +88,8 @@ export interface RepeatableRun {
 export interface AuditedRun<Made> extends RepeatableRun {
   readonly reads: readonly Read[];
   readonly made: Made;
+  /** A cheaper part of `isRepeatable`, where there is one. */
+  hasSameEffectAgain?(): boolean;
   /** Returns what the run reads if unordered collections are filled in the opposite order. */
   reversedReads?(): readonly Read[];
   under(renaming: Renaming): RenamedRun<Made>;

@@ -15,7 +15,7 @@ class DisagreementError extends Error {
 }
 
 /** A plan that audits every run. */
-const ALL = { isChosen: () => true };
+const ALL = { isChosen: () => true, isSample: false };
 
 /**
  * Audits all functions of the spec in the state. If one of them is not pure or not symmetric, it has more than one

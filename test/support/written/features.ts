@@ -16,6 +16,7 @@ export const FEATURES: Readonly<Record<string, RegExp>> = {
   "m.perPair": /s\.(get|set|update)\(pair/,
   "m.change": /s\.apply/,
   "s.sync": /s\.sync/,
+  same: /same\(/,
   anyOf: /anyOf\(\[/,
   "a network of clients": /s\.spend\(sends\)\.send\(requests/,
   "s.sendIfNew": /sendIfNew/,

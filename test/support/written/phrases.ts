@@ -43,6 +43,8 @@ function looks(dice: Dice, { numbers }: Design, me: string): string[] {
     `${me}.toObject().${field}`,
     `${me}.withMutations((all) => all.set("phase", 1)).term`,
     `Number(${me}.equals(Server()))`,
+    `Number(same(${me}.set("${field}", 1), ${me}))`,
+    `Number(${me} === Server() || same(${me}, Server()))`,
     `Number(${me}.hashCode() === Server().hashCode())`,
     `(({ phase, ...rest }) => phase + rest.term)(${me}.toObject())`,
   ];

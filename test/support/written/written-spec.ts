@@ -83,7 +83,7 @@ class Writer {
     const isWide = this.#design.numbers.length > 1;
     const fields = "term: 0, phase: 0, ref: null, held: null, seen: Set()";
     return [
-      'import { anyOf, defineSpec, value } from "dscheck";',
+      'import { anyOf, defineSpec, same, value } from "dscheck";',
       'import { is, Record, Set } from "immutable";',
       "",
       ...(isWide

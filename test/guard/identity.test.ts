@@ -1,0 +1,168 @@
+/** Comparisons of values, clocks and look-alike records in specs that are bundled and searched as the command does. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type BundledSpec, bundledText } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
+
+const AMBIGUOUS = "compares two equal values by identity";
+
+/**
+ * Each expression is evaluated once by an action and once by an invariant, in a state where both nodes are alike. The second
+ * column is its value, or a part of the message that refuses it.
+ */
+const FORMS: readonly (readonly [expression: string, answer: boolean | string])[] = [
+  // Different contents.
+  ["me.accepted === OTHER", false],
+  ["me.log === me.log.pop()", false],
+  ['me.set("term", 1) === me', false],
+  ["[...me.log].includes(OTHER)", false],
+  // Known to be one value.
+  ["s.get(server, a).accepted === me.accepted", true],
+  ["me.log.first() === me.log.get(0)", true],
+  ['me.set("term", 0) === me', true],
+  ['me.update("seen", (seen) => seen.add(value({ ballot: 0 }))) === me', true],
+  ["me.seen.add(NONE) === me.seen", true],
+  ["me.seen.clear() === ISet()", true],
+  ["s.get(best) === s.get(best)", true],
+  ["s.get(server, a).log.toArray().includes(me.log.last())", true],
+  // Ambiguous, with the same result for both answers.
+  ["me.accepted === NONE || is(me.accepted, NONE)", true],
+  ["memoized(me.accepted) === 0 && memoized(you.accepted) === 0 && memoized(me) === 0", true],
+  ["Array(12).fill(0).every(() => ((x) => x === NONE || x.ballot === 0)(value({ ballot: 0 })))", true],
+  ["lazily(NONE) === 1", true],
+  // Ambiguous.
+  ["me.accepted === NONE || me.term === 1", AMBIGUOUS],
+  ["(assert.notStrictEqual(me.accepted, NONE), true)", AMBIGUOUS],
+  ["me.accepted === NONE", AMBIGUOUS],
+  ["me.accepted != you.accepted", AMBIGUOUS],
+  ["me === you", AMBIGUOUS],
+  ["s.get(best) === NONE", AMBIGUOUS],
+  ["me.log.first() === me.log.last()", AMBIGUOUS],
+  ["me !== you && me.accepted === NONE", AMBIGUOUS],
+  ["Object.is(me.accepted, NONE)", AMBIGUOUS],
+  ["(() => { switch (me.accepted) { case NONE: return true; default: return false; } })()", AMBIGUOUS],
+  ["me.log.toArray()?.includes(NONE)", AMBIGUOUS],
+  ["[...me.log].lastIndexOf(NONE) === 1", AMBIGUOUS],
+  ["Array.prototype.indexOf.call([NONE], me.accepted) === 0", AMBIGUOUS],
+  ["new Set(me.log).size === 2", AMBIGUOUS],
+  ["NAMES.has(me.accepted)", AMBIGUOUS],
+  ["new WeakSet([NONE]).has(me.accepted)", AMBIGUOUS],
+  ["me.log.asMutable().set(0, NONE).wasAltered()", "calls wasAltered()"],
+  // same()
+  ["same(me.accepted, NONE) && same(me, you) && same(me.seen, ISet([NONE]))", true],
+  ["same(Yes(), No()) || same(List([1]), Stack([1])) || same(IMap([[1, Yes()]]), IMap([[1, No()]]))", false],
+  ["same(me.accepted, { ballot: 0 })", "gives same() an array, a plain object"],
+  // Records that Immutable.js takes for equal.
+  ["is(Yes(), No())", true],
+  ["ISet([Yes()]).add(No()).size === 2", "(No and Yes)"],
+  ["IMap([[value({ of: Yes() }), 1]]).has(value({ of: No() }))", "(No and Yes)"],
+  ["ISet([List([1])]).has(Stack([1]))", "(List and Stack)"],
+  ["List([Yes()]).indexOf(No()) === 0", "(No and Yes)"],
+  ["same(ISet([Yes()]), ISet([No()]))", false],
+  // Clocks.
+  ["Math.random() < 2", "calls Math.random()"],
+  ["random() < 2", "calls Math.random()"],
+  ["new Date().getTime() > 0", "calls new Date()"],
+  ["(() => { try { return performance.now() > 0; } catch { return true; } })()", "calls performance.now()"],
+  ["(() => { const t = Date.now(); console.assert(true, t); return t > 0; })()", "calls Date.now()"],
+  [
+    "(() => { const t = Date.now(); console.assert(true, (Date.now() - t).toFixed(1)); return true; })()",
+    true,
+  ],
+  ["new Date(0).getTime() === 0", true],
+];
+
+const HEAD = `import { defineSpec, integer, flag, same, value } from "dscheck";
+import assert from "node:assert";
+import { is, List, Map as IMap, Record, Set as ISet, Stack } from "immutable";
+const [NONE, OTHER] = [value({ ballot: 0 }), value({ ballot: 1 })];
+const Server = Record({ term: 0, accepted: NONE, log: List([NONE, NONE]), seen: ISet([NONE]) }, "Server");
+const [Yes, No] = [Record({ term: 0 }, "Yes"), Record({ term: 0 }, "No")];
+const NAMES = new Map([[NONE, "none"]]), memo = new Map(), { random } = Math;
+const table = new Map(), lazily = (x) => (table.size > 0 ? table : table.set(NONE, 1)).get(x);
+const memoized = (x) => { if (!memo.has(x)) memo.set(x, 0); return memo.get(x); };
+export default defineSpec({ name: "forms",
+  parameters: { form: integer({ default: 0, meaning: "form" }), acts: flag({ default: false, meaning: "in an action" }) },
+  model(m, p) {
+    const nodes = m.orderedIds("node", 2), [a, b] = nodes.members;
+    const server = m.perNode("server", nodes, Server()), best = m.cell("best", NONE), seen = m.cell("seen", false);
+    const forms = [`;
+
+let spec: BundledSpec;
+beforeAll(async () => {
+  spec = await bundledText(`${HEAD}
+${FORMS.map(([expression]) => `(s, me, you) => ${expression},`).join("\n")}
+    ];
+    const answer = (s) => forms[p.form](s, s.get(server, a), s.get(server, b));
+    m.action("Look", (s) => s.set(seen, p.acts && answer(s)));
+    m.invariant("False", (s) => !(p.acts ? s.get(seen) : answer(s)));
+  } });`);
+});
+afterAll(() => spec.dispose());
+
+// CI takes the two kinds of function in turns.
+const CASES = FORMS.flatMap(([expression, answer], form) =>
+  (IS_FULL ? [true, false] : [form % 2 === 0]).map((acts) => ({
+    expression,
+    answer,
+    form,
+    acts,
+  })),
+);
+
+test.each(CASES)("$expression gives $answer (in an action: $acts)", async ({ answer, form, acts }) => {
+  const { failure, violations } = await spec.search({ deadlock: false }, { form, acts });
+  if (typeof answer === "string") expect(failure?.message).toContain(answer);
+  else expect([failure, violations.length]).toEqual([null, Number(answer)]);
+});
+
+async function searched(body: string) {
+  const own = await bundledText(`import { defineSpec, same, value } from "dscheck";
+import { List, Record } from "immutable";
+export default defineSpec({ name: "own", parameters: {}, model(m) {
+  const nodes = m.scalarset("node", 2), NONE = value({ n: 0 });
+  ${body}
+} });`);
+  try {
+    return await own.search({ deadlock: false });
+  } finally {
+    own.dispose();
+  }
+}
+
+test("an unchanged field is one value in both states of a step", async () => {
+  const { failure, violations, states } = await searched(`
+    const me = m.perNode("me", nodes, Record({ term: 0, log: List([NONE]) }, "Me")());
+    m.action("Up", { i: nodes }, (s, { i }) => s.update(me, i, (x) => x.set("term", 1)));
+    m.stepProperty("Kept", { i: nodes }, (s, t, { i }) => s.get(me, i).log === t.get(me, i).log);`);
+  expect([failure, violations, states.distinct]).toEqual([null, [], 3]);
+});
+
+test("a message that stays in the network is one value with its entry in the mailbox", async () => {
+  const { failure, violations } = await searched(`
+    const net = m.network("net", nodes, { kind: "set" }), seen = m.cell("seen", false);
+    m.action("Send", { i: nodes }, (s, { i }) => s.send(net, { type: "A", from: i, to: i }));
+    m.receive("Take", net, (s, x) => s.set(seen, s.mailbox(net, x.to).some((_, y) => y === x)), { keep: true });
+    m.invariant("Unseen", (s) => !s.get(seen));`);
+  expect([failure, violations.length]).toEqual([null, 1]);
+});
+
+test.each([
+  [
+    "a history",
+    'const h = m.history("h", NONE, (old, e) => value({ n: Number(old === e) })); m.action("A", (s) => s.record(h, NONE));',
+  ],
+  [
+    "m.initial",
+    'const x = m.cell("x", NONE); m.initial((s) => s.set(x, value({ n: Number(s.get(x) === NONE) }))); m.action("A", (s) => s);',
+  ],
+])("an ambiguous comparison is refused in %s", async (_, body) => {
+  expect((await searched(body)).failure?.message).toContain(AMBIGUOUS);
+});
+
+test("same() of an update reads only the field that it changes", async () => {
+  const { audit, states } = await searched(`
+    const r = m.cell("r", Record({ a: 0, b: 0 }, "R")());
+    for (const f of ["a", "b"])
+      m.action(f, (s) => { const me = s.get(r), next = me.set(f, Math.min(me[f] + 1, 9)); return !same(next, me) && s.set(r, next); });`);
+  expect([states.distinct, audit]).toEqual([100, { runs: 20, audited: 20 }]);
+});

@@ -1,0 +1,85 @@
+/** The rewriting of identity must keep the meaning of all code that compares no values of a state. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { identity, RUNTIME } from "../../src/guard/lint/identity.ts";
+import { lint } from "../../src/guard/lint/lint.ts";
+import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
+import { applyRules } from "../../src/guard/lint/rule.ts";
+import * as runtime from "../../src/guard/runtime/index.ts";
+
+function resultOf(code: string): unknown {
+  const [a, b] = [{}, {}];
+  try {
+    return new Function(RUNTIME, "a", "b", "list", "none", `${code}\nreturn result;`)(
+      runtime,
+      a,
+      b,
+      [a, 1],
+      null,
+    );
+  } catch (error) {
+    return (error as Error).name;
+  }
+}
+
+function rewritten(code: string): string {
+  const module = new ParsedModule(code, []);
+  applyRules(module, [identity]);
+  return module.edits.apply().text;
+}
+
+const { expression } = fc.letrec<{ expression: string }>((tie) => {
+  const of = (make: (x: string, y: string) => string) =>
+    fc.tuple(tie("expression"), tie("expression")).map(([x, y]) => make(x, y));
+  return {
+    expression: fc.oneof(
+      { maxDepth: 4 },
+      fc.constantFrom("a", "b", "null", "1", "NaN", "!a", "undefined", '"1"'),
+      ...["===", "!==", "==", "!=", "&&", "||", "/* === */ ===", "!==\n"].map((sign) =>
+        of((x, y) => `${x} ${sign} ${y}`),
+      ),
+      of((x, y) => `(${x}, ${y})`),
+      of((x, y) => `Object.is(${x}, ${y})`),
+      of((x, y) => `[${x}].includes(${y})`),
+      of((x, y) => `(list)["indexOf"](${x}, Number(${y}))`),
+      of((x) => `none?.all.lastIndexOf(${x})`),
+      of((x, y) => `new Set([${x}]).has(${y})`),
+      of((x) => `(new Map([[${x}, 1]]) instanceof { Map }.Map)`),
+      of(
+        (x, y) =>
+          `(() => { out: switch (${x}) { default: return 0; case ${y}: case b: break out; } return 1; })()`,
+      ),
+    ),
+  };
+});
+
+test("a rewritten expression has the same value and the same lines", () => {
+  const holds = fc.property(expression, (one) => {
+    const code = `const result = ${one};`;
+    const made = rewritten(code);
+    expect([resultOf(made), made.split("\n").length]).toEqual([resultOf(code), code.split("\n").length]);
+  });
+  fc.assert(holds, { seed: 1, numRuns: 400 });
+});
+
+test.each([
+  ["console.log(new Date().toISOString());", true],
+  ["const t = performance.now(); console.log(Math.round(t) + 1);", true],
+  ["const now = () => Date.now(); console.log(now());", true],
+  ["function log(...all) { console.error(...[1], all); } log(Date.now());", true],
+  ["let last = 0; if (Math.random() < 0.1) { last = 1; console.log(last); }", true],
+  [
+    "let last = 0; function log() { const now = Date.now(); if (now - last < 5) return; last = now; console.log(1); }",
+    true,
+  ],
+  ["function f() { if (Math.random() < 0.5) return; use(); }", false],
+  ["let lost = false; if (Math.random() < 0.1) lost = true; use(lost);", false],
+  ["const now = () => Date.now(); use(now());", false],
+  ["const box = {}; box.at = Date.now(); use(box);", false],
+  ["function f(box) { box.at = Date.now(); }", false],
+  ["const all = []; all.push(Math.random()); use(all);", false],
+  ["Math.random() < 0.5 && use();", false],
+])("in %s the value is only printed: %s", (code, isPrinted) => {
+  const linted = lint(code, []);
+  expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);
+});
