@@ -30,6 +30,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["Array(12).fill(0).every(() => ((x) => x === NONE || x.ballot === 0)(value({ ballot: 0 })))", true],
   ["lazily(NONE) === 1", true],
   // Ambiguous.
+  ["(answers.a ??= me.accepted === NONE)", AMBIGUOUS],
   ["me.accepted === NONE || me.term === 1", AMBIGUOUS],
   ["(assert.notStrictEqual(me.accepted, NONE), true)", AMBIGUOUS],
   ["me.accepted === NONE", AMBIGUOUS],
@@ -78,7 +79,7 @@ const [NONE, OTHER] = [value({ ballot: 0 }), value({ ballot: 1 })];
 const Server = Record({ term: 0, accepted: NONE, log: List([NONE, NONE]), seen: ISet([NONE]) }, "Server");
 const [Yes, No] = [Record({ term: 0 }, "Yes"), Record({ term: 0 }, "No")];
 const NAMES = new Map([[NONE, "none"]]), memo = new Map(), { random } = Math;
-const table = new Map(), lazily = (x) => (table.size > 0 ? table : table.set(NONE, 1)).get(x);
+const answers = {}, table = new Map(), lazily = (x) => (table.size > 0 ? table : table.set(NONE, 1)).get(x);
 const memoized = (x) => { if (!memo.has(x)) memo.set(x, 0); return memo.get(x); };
 export default defineSpec({ name: "forms",
   parameters: { form: integer({ default: 0, meaning: "form" }), acts: flag({ default: false, meaning: "in an action" }) },

@@ -466,8 +466,9 @@ test("a full audit finds what is wrong for one value of a thousand", () => {
       );
     };
   const wrong = [800, 850, 900];
-  const found = (audit: true | "full"): number =>
+  const found = (audit: true | "full" | "sample"): number =>
     wrong.filter((at) => told(declare(at), { audit }).includes("action Lead is not symmetric")).length;
   expect(found("full")).toBe(wrong.length);
-  expect(found(true)).toBeLessThan(wrong.length);
+  expect(found(true)).toBe(wrong.length);
+  expect(found("sample")).toBeLessThan(wrong.length);
 });

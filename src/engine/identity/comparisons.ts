@@ -32,6 +32,9 @@ export class Attempt {
   readonly copies: Copies | null;
   /** Set by the first attempt if its result may depend on identity. */
   cause: Error | null = null;
+  /** Whether it has compared equal values at all, and whether any two of them were different objects. */
+  hasCompared = false;
+  hasComparedCopies = false;
   readonly choices: Choice[];
   #used = 0;
   #answers: Map<object, Map<object, boolean>> | null = null;
@@ -40,6 +43,11 @@ export class Attempt {
   constructor(copies: Copies | null, choices: Choice[]) {
     this.copies = copies;
     this.choices = choices;
+  }
+
+  /** False if a comparison of the attempt before did not come again, because the spec has cached its answer. */
+  get hasUsedAll(): boolean {
+    return this.#used === this.choices.length;
   }
 
   /** Returns the answer for two equal values, the same one whenever the attempt compares them. */
@@ -87,6 +95,8 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
   if (isUpdatedView(a, b) || isUpdatedView(b, a)) return true;
+  attempt.hasCompared = true;
+  attempt.hasComparedCopies ||= a !== b;
   if (attempt.copies !== null)
     return attempt.copies.areOne(a, b) || isMoot?.() === true || attempt.choose(a, b);
   requireCopies();
@@ -132,6 +142,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   watchUpdates();
   let last = new Attempt(new Copies(), []);
   const result = run(last);
+  if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
   for (let count = 1; ; count++) {
     const at = last.choices.findLastIndex(({ answer }) => answer);
     if (at === -1) return result;
@@ -139,7 +150,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
     last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
     const other = run(last);
-    if (!agree(result, other)) throw refusal(AMBIGUOUS, stack);
+    if (!last.hasUsedAll || !agree(result, other)) throw refusal(AMBIGUOUS, stack);
     drop(other);
   }
 }

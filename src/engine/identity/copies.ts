@@ -23,7 +23,7 @@ import { isValueObject, unfinishedValue } from "../../spec/value.ts";
 import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../observe.ts";
 import { viewOf } from "../record-view.ts";
 import { allowingMistakenKeys } from "./mistaken-keys.ts";
-import { haveSameContent, isCompound } from "./same.ts";
+import { haveSameContent, isCompound, storedKeys } from "./same.ts";
 
 type Entry = [key: unknown, item: unknown];
 
@@ -39,13 +39,16 @@ export function copyOf(value: unknown, earlier?: unknown): unknown {
   if (isValueObject(value)) return Object.freeze(fields(value, unfinishedValue()));
   if (isRecord(value)) return Reflect.construct(value.constructor, [fields(value.toObject(), {})]);
   const entries = entriesOf(value);
+  const keys = isMap(earlier) || isSet(earlier) ? storedKeys(earlier) : undefined;
   if (isMap(value)) {
-    const keys = isMap(earlier) ? earlier.map((_, key) => key) : undefined;
     const copies = entries.map(([key, item]): Entry => [copyOf(key, keys?.get(key)), inner(item, key)]);
     return isOrdered(value) ? OrderedMap(copies) : ImmutableMap(copies);
   }
+  if (isSet(value)) {
+    const members = entries.map(([member]) => copyOf(member, keys?.get(member)));
+    return isOrdered(value) ? OrderedSet(members) : ImmutableSet(members);
+  }
   const items = entries.map(([key, item]) => inner(item, key));
-  if (isSet(value)) return isOrdered(value) ? OrderedSet(items) : ImmutableSet(items);
   return isStack(value) ? Stack(items) : List(items);
 }
 
@@ -59,7 +62,7 @@ function entriesOf(collection: object): Entry[] {
 function memberOf(container: unknown, key: unknown): unknown {
   if (isValueObject(container)) return typeof key === "string" ? container[key] : undefined;
   if (isRecord(container)) return container.get(key as never);
-  if (!isCollection(container)) return undefined;
+  if (!isCollection(container) || isSet(container)) return undefined;
   return (isList(container) || isStack(container)) && typeof key !== "number"
     ? undefined
     : container.get(key as never);

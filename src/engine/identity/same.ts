@@ -5,6 +5,7 @@
  */
 import {
   type Collection,
+  Map as ImmutableMap,
   type Record as ImmutableRecord,
   isCollection,
   isIndexed,
@@ -88,10 +89,15 @@ function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equalit
       return areSame(key, theirKey) && areSame(item, theirItem);
     });
   }
-  // A Set gives its own member for an equal one. A Map has no such method, so its keys are put into a table.
-  const isMap = isKeyed(a as unknown);
-  const keys = isMap ? b.map((_, key) => key) : b;
+  const [isMap, keys] = [isKeyed(a as unknown), storedKeys(b)];
   return a.every(
-    (item, key) => b.has(key) && areSame(key, keys.get(key)) && (!isMap || areSame(item, b.get(key))),
+    (item, key) => keys.has(key) && areSame(key, keys.get(key)) && (!isMap || areSame(item, b.get(key))),
   );
+}
+
+/** Returns a table that gives, for any key of a Map or member of a Set, the equal one that the collection holds. */
+export function storedKeys(collection: AnyCollection): ImmutableMap<unknown, unknown> {
+  return ImmutableMap<unknown, unknown>().withMutations((keys) => {
+    collection.every((_, key) => keys.set(key, key) === keys);
+  });
 }
