@@ -6,6 +6,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import cases, { CASE_NAMES } from "../fixtures/engine-cases.ts";
 import lateReads from "../fixtures/late-reads.ts";
+import needsIgnored from "../fixtures/needs-ignored.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { exploreOnCluster, type Tasks } from "../support/cluster.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
@@ -47,6 +48,17 @@ describe("what a check has not read yet in a process that begins in the middle",
     expect(lasting(found)).toEqual(lasting(explore(model, { secondOpinion: false })));
   });
 });
+
+test.each(["invariant", "budget", "step"] as const)(
+  "%s: a cluster keeps the ignored messages that a check needs",
+  async (form) => {
+    const [onCluster, inMemory] = [needsIgnored.instantiate({ form }), needsIgnored.instantiate({ form })];
+    const found = await exploreOnCluster(onCluster, {}, COLD);
+    expect(found.violations.map(({ property }) => property)).toEqual(["Holds"]);
+    expect(lasting(found)).toEqual(lasting(explore(inMemory, { secondOpinion: false })));
+    expect(onCluster.ignoreOff).toEqual(inMemory.ignoreOff);
+  },
+);
 
 test("random specs, with and without symmetry, ending at the first violation and going on", {
   timeout: 600_000,

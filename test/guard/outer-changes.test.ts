@@ -1,9 +1,29 @@
 /** Variables that outlive the evaluations that change them. */
-import { fileURLToPath } from "node:url";
-import { describe, expect, test } from "vitest";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
 import { bundledText } from "../support/engine.ts";
 
-const MEMOIZE = fileURLToPath(new URL("../../node_modules/lodash-es/memoize.js", import.meta.url));
+const directory = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-package-")));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+/** A package with a cache for its callers' functions, and one that only the package itself uses. */
+const PACKAGE = join(directory, "node_modules/helpers/index.js");
+mkdirSync(join(PACKAGE, ".."), { recursive: true });
+writeFileSync(
+  PACKAGE,
+  `export function memoize(compute) {
+  const results = new Map();
+  return (key) => {
+    if (!results.has(key)) results.set(key, compute(key));
+    return results.get(key);
+  };
+}
+const namesOf = memoize((path) => path.split("."));
+export const get = (object, path) => namesOf(path).reduce((inner, name) => inner[name], object);
+`,
+);
 
 /** What is said of a spec with some lines before it, and a guard. */
 async function told(before: string, guard: string): Promise<readonly string[]> {
@@ -72,7 +92,7 @@ describe("a closure is reported", () => {
     ["a generator", "const ask = ((ids) => () => ids.next())((function* () {})());", "ask()", "ids"],
     [
       "memoize of a package",
-      `import memoize from ${JSON.stringify(MEMOIZE)}; const ask = memoize(() => true);`,
+      `import { memoize } from ${JSON.stringify(PACKAGE)}; const ask = memoize(() => true);`,
       "ask(1)",
       "memoize",
     ],
@@ -112,7 +132,7 @@ describe("is no mistake", () => {
     ["an optional chain", "const none = null;", "none?.list.push(1).size === undefined"],
     [
       "a package's own cache",
-      `import get from ${JSON.stringify(MEMOIZE.replace("memoize", "get"))};`,
+      `import { get } from ${JSON.stringify(PACKAGE)};`,
       'get({ a: { b: 1 } }, "a.b")',
     ],
     ["a field of the same name", "const isOpen = 1;", "({ isOpen: 0 }).isOpen++ === isOpen - 1"],

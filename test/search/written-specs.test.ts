@@ -11,13 +11,18 @@ const FIRST = 1;
 const COUNT = 20;
 
 test("searches of written specs find what the oracles find", { timeout: 1_800_000 }, async () => {
-  const { searched, refused, verdicts } = await sampled(FIRST, (count) => count < COUNT);
+  const { searched, refused, verdicts, ignoreOffReasons, reducedCount } = await sampled(
+    FIRST,
+    (count) => count < COUNT,
+  );
   expect(refused).toBeLessThan(COUNT / 8);
   for (const [feature, written] of Object.entries(FEATURES))
     expect(
       searched.some((text) => written.test(text)),
       feature,
     ).toBe(true);
+  expect(ignoreOffReasons).toContainEqual(expect.stringMatching(/^invariant \w+ reads the network$/));
+  expect(reducedCount).toBeGreaterThan(0);
   expect([...verdicts].sort()).toEqual(["holds", "reached", "undecided", "unreached", "vacuous", "violated"]);
 });
 

@@ -5,6 +5,7 @@ import type { Counted, Progressed } from "../../src/check/spark/counted.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
+import { IgnoreOffWanted } from "../../src/engine/ignore-off.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { takeBrokenRule } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model.ts";
@@ -79,6 +80,15 @@ export async function exploreOnCluster(
   given: Partial<SearchOptions>,
   tasks: Tasks,
 ): Promise<Explored> {
+  try {
+    return await exploreOnce(model, given, tasks);
+  } catch (error) {
+    if (!(error instanceof IgnoreOffWanted)) throw error;
+    return exploreOnCluster(model.switchIgnoreOff(error.wanted), given, tasks);
+  }
+}
+
+async function exploreOnce(model: Model, given: Partial<SearchOptions>, tasks: Tasks): Promise<Explored> {
   const options = { ...DEFAULTS, ...given, audit: false as const, workers: 1 };
   takeBrokenRule();
   const head = new Coordinator(model, options, reusedMemory(model, 5));

@@ -1,10 +1,13 @@
 /** What a search must find in a written spec: what the oracles find, however it is made. */
 import { expect } from "vitest";
+import { ignoringSearch } from "../../../src/check/ignoring-search.ts";
+import { offForTemporal } from "../../../src/engine/ignore-off.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
 import { isTemporal } from "../../../src/spec/definitions.ts";
+import type { IgnoreOff } from "../../../src/spec/ignoring.ts";
 import type { Model } from "../../../src/spec/model.ts";
 import { expectOutcomes, expectTraces } from "../agreement.ts";
-import { bundledText, type Explored, explore } from "../engine.ts";
+import { bundledText, DEFAULTS, type Explored, explore } from "../engine.ts";
 import { FairOracle } from "../fair-oracle.ts";
 import { oracleOf } from "../oracle.ts";
 import { lasting, onDisk, resumed, resumedOnDisk } from "../resumption.ts";
@@ -17,6 +20,8 @@ export interface Compared {
   /** How deep all searches of the spec look; null to the end. */
   readonly depthMax: number | null;
   readonly verdicts: readonly string[];
+  /** Where the searches without temporal properties kept ignored messages. */
+  readonly ignoreOff: readonly IgnoreOff[];
 }
 
 const verdictsOf = ({ properties }: Explored): Record<string, string> =>
@@ -37,10 +42,10 @@ function compareTemporal(model: Model): readonly string[] {
   return Object.values(expected);
 }
 
-/** Throws an assertion error where a search finds something else, and the search's own where it refuses the spec. */
-export function compare(text: string): Compared {
-  const model = modelOfText(text);
+/** Compares all but temporal properties. If a search switches `m.ignore` off, the oracle is built again for the larger model. */
+function compareSafety(model: Model): Omit<Compared, "ignoreOff"> {
   const { oracle, depthMax } = oracleOf(model, STATES_MAX);
+  const reducedCount = model.ignores.length;
   const properties = oracle.properties.map(({ name }) => name);
   const verdicts: string[] = [];
   for (const [symmetry, keepGoing] of [
@@ -50,12 +55,24 @@ export function compare(text: string): Compared {
   ] as const) {
     const options = { symmetry, keepGoing, depthMax, deadlock: symmetry !== keepGoing };
     const found = explore(model, { ...options, properties, audit: !keepGoing });
+    if (model.ignores.length < reducedCount) return compareSafety(model);
     expectOutcomes(found, oracle.expected(options));
     expectTraces(found.violations, oracle);
     verdicts.push(...Object.values(verdictsOf(found)));
   }
-  if (depthMax === null) verdicts.push(...compareTemporal(model));
   return { depthMax, verdicts };
+}
+
+/** Throws an assertion error where a search finds something else, and the search's own where it refuses the spec. */
+export function compare(text: string): Compared {
+  const model = modelOfText(text);
+  const safety = compareSafety(model);
+  const ignoreOff = [...model.ignoreOff];
+  // The oracle of temporal properties always has all messages.
+  const wanted = offForTemporal(model, null);
+  const { depthMax } = wanted.length === 0 ? safety : oracleOf(model.switchIgnoreOff(wanted), STATES_MAX);
+  const temporal = depthMax === null ? compareTemporal(model) : [];
+  return { depthMax, verdicts: [...safety.verdicts, ...temporal], ignoreOff };
 }
 
 /** A search on disk, and one that another process goes on with at a level or within it, find what one in memory finds. */
@@ -75,14 +92,17 @@ export function compareResumed(text: string, depthMax: number | null, depth: num
 /** Any number of threads finds the same as one, and as a search in this thread. */
 export async function compareThreads(text: string, depthMax: number | null): Promise<void> {
   const options = { keepGoing: true, deadlock: false, depthMax };
-  const { properties, levels, actions } = explore(modelOfText(text), options);
+  const model = modelOfText(text);
+  const { properties, levels, actions } = explore(model, options);
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
   const spec = await bundledText(text);
+  const search = (workers: number): Promise<SearchResult> =>
+    ignoringSearch({ ...DEFAULTS, ...options, workers }, {}, (given) => spec.search(given));
   try {
-    const alone = await spec.search(options);
+    const alone = await search(1);
+    expect(alone.ignoreOff ?? []).toEqual(model.ignoreOff);
     expect(alone).toMatchObject({ failure: null, properties, levels, coverage: { actions } });
-    for (const workers of [2, 3])
-      expect(same(await spec.search({ ...options, workers }))).toEqual(same(alone));
+    for (const workers of [2, 3]) expect(same(await search(workers))).toEqual(same(alone));
   } finally {
     spec.dispose();
   }

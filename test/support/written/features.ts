@@ -13,6 +13,7 @@ export const FEATURES: Readonly<Record<string, RegExp>> = {
   isDown: /environment\.isDown/,
   isCut: /environment\.isCut/,
   "m.ignore": /m\.ignore/,
+  "s.unignored with m.ignore": /m\.ignore.*s\.unignored/s,
   "m.perPair": /s\.(get|set|update)\(pair/,
   "m.change": /s\.apply/,
   "s.sync": /s\.sync/,

@@ -16,6 +16,8 @@ export interface Design {
   readonly isSynced: boolean;
   readonly hasHistory: boolean;
   readonly hasFaults: boolean;
+  /** How properties read the network. */
+  readonly propertiesRead: "mailbox" | "unignored";
 }
 
 /** What is bound where an expression stands. */
@@ -86,7 +88,9 @@ export function test(dice: Dice, design: Design, scope: Scope): string {
       `s.get(pointer) === ${i}`,
       `s.get(server, ${i}).held === ${dice.one(scope.held)}`,
     );
-    if (scope.isProperty || dice.chance(1, 4)) all.push(`!s.mailbox(net, ${i}).isEmpty()`);
+    // A property that reads the mailbox switches m.ignore off. One that reads the unignored messages leaves it on.
+    const read = scope.isProperty ? design.propertiesRead : "mailbox";
+    if (scope.isProperty || dice.chance(1, 4)) all.push(`!s.${read}(net, ${i}).isEmpty()`);
     if (own.length > 1) all.push(`is(s.get(server, ${own[0]}), s.get(server, ${own[1]}))`);
     if (design.hasFaults) all.push(`environment.isDown(s, ${i})`, `environment.isCut(s, ${j}, ${i})`);
   }

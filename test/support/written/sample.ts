@@ -63,12 +63,17 @@ export interface Sample {
   readonly searched: readonly string[];
   readonly refused: number;
   readonly verdicts: ReadonlySet<string>;
+  /** Why searches switched `m.ignore` off, and how many specs have it and kept it on. */
+  readonly ignoreOffReasons: readonly string[];
+  readonly reducedCount: number;
 }
 
 /** Compares specs from a seed on, as long as `goesOn` says of their number. */
 export async function sampled(first: number, goesOn: (count: number) => boolean): Promise<Sample> {
   const searched: string[] = [];
   const verdicts = new Set<string>();
+  const ignoreOffReasons: string[] = [];
+  let reducedCount = 0;
   let count = 0;
   for (; goesOn(count); count++) {
     const seed = first + count;
@@ -76,7 +81,9 @@ export async function sampled(first: number, goesOn: (count: number) => boolean)
     const compared = await comparedSeed(seed, text);
     if (compared === null) continue;
     searched.push(text);
+    ignoreOffReasons.push(...compared.ignoreOff.map(({ because }) => because));
+    if (text.includes("m.ignore") && compared.ignoreOff.length === 0) reducedCount++;
     for (const verdict of compared.verdicts) verdicts.add(verdict);
   }
-  return { searched, refused: count - searched.length, verdicts };
+  return { searched, refused: count - searched.length, verdicts, ignoreOffReasons, reducedCount };
 }

@@ -68,6 +68,7 @@ class Writer {
       isSynced,
       hasHistory: dice.chance(1, 3),
       hasFaults: this.#budgets.length > 0,
+      propertiesRead: seed % 3 === 1 ? "unignored" : "mailbox",
     };
   }
 
