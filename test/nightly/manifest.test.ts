@@ -1,16 +1,18 @@
 /**
  * Every row of the manifest within the size limit, against the reference search: verdict, distinct and generated states, depth and
  * trace length. Symmetry is computed by brute force. The textbook oracle decides temporal properties; it builds no lasso, so the
- * length of one is not compared.
+ * length of one is not compared. Where a check switches `m.ignore` off, the reference search keeps the same messages.
  */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
+import { ignoringSearch } from "../../src/check/ignoring-search.ts";
 import type { RecordedCheck } from "../../src/cli/ci/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/definitions.ts";
+import type { Model } from "../../src/spec/model.ts";
 import { Reference } from "../../src/walk/reference.ts";
-import { bundled } from "../support/engine.ts";
+import { bundled, DEFAULTS } from "../support/engine.ts";
 import { FairOracle } from "../support/fair-oracle.ts";
 import { Oracle } from "../support/oracle.ts";
 import { isCompared, STATES_MAX } from "../support/reference-rows.ts";
@@ -21,9 +23,7 @@ const specOf = async (row: RecordedCheck): Promise<Spec> =>
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
 /** Returns what the reference search finds for a row: the outcomes as `expect` writes them, and the counts. */
-async function referenceResult(row: RecordedCheck) {
-  const spec = await specOf(row);
-  const model = spec.instantiate(spec.resolve(row.parameters ?? {}));
+function referenceResult(row: RecordedCheck, model: Model) {
   const isChecked = ({ name }: PropertyDefinition): boolean => row.properties?.includes(name) ?? true;
   const permuter = new Oracle(model, { depthMax: 0, statesMax: Number.POSITIVE_INFINITY });
   const { violated, reached, distinctByDepth, generatedByDepth } = new Reference(model).run({
@@ -51,19 +51,23 @@ async function referenceResult(row: RecordedCheck) {
   };
 }
 
-/** Returns the counts of dscheck's own search for a row, or null if it exceeds the limit. */
-async function searchedCounts(row: RecordedCheck) {
+/** Returns the counts of dscheck's own search for a row and where it kept ignored messages, or null if it exceeds the limit. */
+async function searchResult(row: RecordedCheck) {
   const { symmetry = true, deadlock = true, properties = null } = row;
   const parameters = (await specOf(row)).resolve(row.parameters ?? {});
   const spec = await bundled(fileURLToPath(urlOf(row)));
   try {
     const options = { symmetry, deadlock, properties, statesMax: STATES_MAX + 1, audit: false };
-    const { states, levels, failure, verdict } = await spec.search(options, parameters);
+    const { states, levels, failure, verdict, ignoreOff } = await ignoringSearch(
+      { ...DEFAULTS, ...options },
+      {},
+      (given) => spec.search(given, parameters),
+    );
     expect(failure).toBeNull();
     const { distinct, generated } = states;
     return verdict === "stopped" || distinct > STATES_MAX
       ? null
-      : { distinct, generated, depth: levels.length - 1 };
+      : { counts: { distinct, generated, depth: levels.length - 1 }, ignoreOff };
   } finally {
     spec.dispose();
   }
@@ -76,15 +80,22 @@ const rows = manifest
   );
 
 test.for(rows)("%s %j, properties %j, symmetry %s", async ([, , , , row], { skip }) => {
-  const searched = row.counts?.distinct === undefined ? await searchedCounts(row) : {};
+  const spec = await specOf(row);
+  const model = spec.instantiate(spec.resolve(row.parameters ?? {}));
+  const needsSearch = row.counts?.distinct === undefined || model.ignores.length > 0;
+  const searched = needsSearch ? await searchResult(row) : undefined;
   if (searched === null) {
     expect(isCompared(row), "a row above the limit claims the origin reference").toBe(false);
     return skip("above the limit");
   }
-  const { outcomes, counts } = await referenceResult(row);
+  const { outcomes, counts } = referenceResult(row, model.switchIgnoreOff(searched?.ignoreOff));
   expect(outcomes).toContain(row.expect ?? "holds");
   const isLasso = counts.traceLength === null && row.counts?.traceLength !== undefined;
-  expect(counts).toMatchObject({ ...searched, ...row.counts, ...(isLasso ? { traceLength: null } : {}) });
+  expect(counts).toMatchObject({
+    ...searched?.counts,
+    ...row.counts,
+    ...(isLasso ? { traceLength: null } : {}),
+  });
   if (isLasso) expect(row.origin, "the length of a lasso is not compared").not.toBe("reference");
   else expect(row.origin, "the reference search confirms this row").not.toBe("recorded");
 });
