@@ -7,6 +7,7 @@ import { gzipSync, inflateRawSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ConformReport } from "../../src/cli/conform/conform-report.ts";
 import { sarifErrors } from "../report/readers.ts";
+import { sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -386,17 +387,19 @@ test("a log may be a pipe with a name", () => {
 scratch.write("action.ts", mapText("", 'x: { action: "Pas" },'));
 scratch.write("field.ts", mapText("", 'x: { action: "Pass", afer: () => ({}) },'));
 
-test.each([
-  ["good.log", 151, "no map given"],
-  ["good.log --map unseen.ts --merge", 151, "has no function machine"],
-  ["good.log --map map.ts --faults duplication=1", 151, "no rule for Duplicate"],
-  ["none.log --map map.ts", 151, "no such log"],
-  ["good.log --map map.ts --unseen 2", 151, "--unseen has no effect"],
-  ["good.log --map map.ts --skew 2", 151, "without --merge"],
-  ["good.log --map map.ts --report json=map.ts", 151, "would overwrite"],
-  ["good.log --map action.ts", 150, "did you mean Pass?"],
-  ["good.log --map field.ts", 150, "did you mean after?"],
-])("conform %s is refused in one line", (words, code, message) => {
+test.each(
+  sampleOf(3, [
+    ["good.log", 151, "no map given"],
+    ["good.log --map unseen.ts --merge", 151, "has no function machine"],
+    ["good.log --map map.ts --faults duplication=1", 151, "no rule for Duplicate"],
+    ["none.log --map map.ts", 151, "no such log"],
+    ["good.log --map map.ts --unseen 2", 151, "--unseen has no effect"],
+    ["good.log --map map.ts --skew 2", 151, "without --merge"],
+    ["good.log --map map.ts --report json=map.ts", 151, "would overwrite"],
+    ["good.log --map action.ts", 150, "did you mean Pass?"],
+    ["good.log --map field.ts", 150, "did you mean after?"],
+  ]),
+)("conform %s is refused in one line", (words, code, message) => {
   const ran = conform(words);
   expect(ran).toEqual({ code, stdout: "", stderr: expect.stringMatching(/^dscheck: .*\n$/) });
   expect(ran.stderr).toContain(message);

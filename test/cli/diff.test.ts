@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { DiffReport } from "../../src/cli/diff/behaviour-diff.ts";
+import { sampleOf } from "../support/full.ts";
 import { cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -127,17 +128,19 @@ export default defineSpec({
   scratch.write("texts/old/few.ts", few);
   scratch.write("texts/old/spec.ts", SPEC);
 
-  test.each<[string, string, string, string]>([
-    ["an invariant", "few(s.get(opened)), {", "few(0), {", "invariant Few"],
-    ["a premise", "s.get(opened) > 0 }", "s.get(opened) > 1 }", "invariant Few"],
-    ["a step property", ">= a.get(opened)", ">= 0", "step Up"],
-    ["a constraint", "< 9", "< 8", "constraint Small"],
-    ["a final test", "s.get(opened) === p.most", "s.get(opened) > 0", "final End"],
-    ["fairness", '"weak"', '"strong"', "fairness Open"],
-    ["an action", "? undefined : s.set", "? [] : s.set", "action Close"],
-    ["a helper beside the model", '=== "closed"', '!== "open"', "helper isShut"],
-    ["a helper in the model", "count + 1", "1 + count", "helper next"],
-  ])("%s is named", (_, before, after, told) => {
+  test.each<[string, string, string, string]>(
+    sampleOf(2, [
+      ["an invariant", "few(s.get(opened)), {", "few(0), {", "invariant Few"],
+      ["a premise", "s.get(opened) > 0 }", "s.get(opened) > 1 }", "invariant Few"],
+      ["a step property", ">= a.get(opened)", ">= 0", "step Up"],
+      ["a constraint", "< 9", "< 8", "constraint Small"],
+      ["a final test", "s.get(opened) === p.most", "s.get(opened) > 0", "final End"],
+      ["fairness", '"weak"', '"strong"', "fairness Open"],
+      ["an action", "? undefined : s.set", "? [] : s.set", "action Close"],
+      ["a helper beside the model", '=== "closed"', '!== "open"', "helper isShut"],
+      ["a helper in the model", "count + 1", "1 + count", "helper next"],
+    ]),
+  )("%s is named", (_, before, after, told) => {
     scratch.write("texts/new/few.ts", few);
     const report = json(
       ["texts/old/spec.ts", scratch.write("texts/new/spec.ts", change(before, after))],
@@ -496,17 +499,19 @@ describe("against a git revision", () => {
 });
 
 describe("wrong observations", () => {
-  test.each<[string[], string]>([
-    [["actoins"], '--observe: there is nothing named "actoins"; choose actions, action:, variable:'],
-    [["action"], "--observe action: write action:NAME, or several with commas"],
-    [["actions:Open"], "--observe actions:Open: actions takes no names"],
-    [["actions", "action:Open"], "--observe action:Open has no effect beside actions; remove one"],
-    [["action:Opne"], "--observe action:Opne: neither version has this action; did you mean Open?"],
-    [["variable:stat"], "has no such variable; did you mean state?"],
-    [["variable:state.depth"], "this field is in no reachable state"],
-    [["messages", "sent"], "--observe sent has no effect beside another --observe of the same messages"],
-    [["ends", "ends"], "--observe ends is given twice"],
-  ])("%s", (items, message) => {
+  test.each<[string[], string]>(
+    sampleOf(3, [
+      [["actoins"], '--observe: there is nothing named "actoins"; choose actions, action:, variable:'],
+      [["action"], "--observe action: write action:NAME, or several with commas"],
+      [["actions:Open"], "--observe actions:Open: actions takes no names"],
+      [["actions", "action:Open"], "--observe action:Open has no effect beside actions; remove one"],
+      [["action:Opne"], "--observe action:Opne: neither version has this action; did you mean Open?"],
+      [["variable:stat"], "has no such variable; did you mean state?"],
+      [["variable:state.depth"], "this field is in no reachable state"],
+      [["messages", "sent"], "--observe sent has no effect beside another --observe of the same messages"],
+      [["ends", "ends"], "--observe ends is given twice"],
+    ]),
+  )("%s", (items, message) => {
     const { code, stderr } = diff([DOOR, DOOR, ...items.flatMap((item) => ["--observe", item])]);
     expect(code).toBe(151);
     expect(stderr).toContain(message);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
+import { sampleOf } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -21,13 +22,15 @@ function counted(dot: string): { inside: number; outside: number; steps: number 
 }
 
 describe("the graph", () => {
-  test.each<[string, string[], { initial: number; constraint: boolean; scalarset: boolean }]>([
-    ["specs/classic/die-hard.ts", [], { initial: 1, constraint: false, scalarset: false }],
-    ["specs/classic/alternating-bit.ts", [], { initial: 8, constraint: true, scalarset: true }],
-    ["specs/classic/chang-roberts.ts", [], { initial: 8, constraint: false, scalarset: false }],
-    ["specs/classic/two-phase-commit.ts", [], { initial: 1, constraint: false, scalarset: true }],
-    ["test/fixtures/ping.ts", ["--faults", "loss=1"], { initial: 1, constraint: false, scalarset: true }],
-  ])("of %s %j has the states and steps that the check counts without symmetry", (spec, words, expected) => {
+  test.each<[string, string[], { initial: number; constraint: boolean; scalarset: boolean }]>(
+    sampleOf(2, [
+      ["specs/classic/die-hard.ts", [], { initial: 1, constraint: false, scalarset: false }],
+      ["specs/classic/alternating-bit.ts", [], { initial: 8, constraint: true, scalarset: true }],
+      ["specs/classic/chang-roberts.ts", [], { initial: 8, constraint: false, scalarset: false }],
+      ["specs/classic/two-phase-commit.ts", [], { initial: 1, constraint: false, scalarset: true }],
+      ["test/fixtures/ping.ts", ["--faults", "loss=1"], { initial: 1, constraint: false, scalarset: true }],
+    ]),
+  )("of %s %j has the states and steps that the check counts without symmetry", (spec, words, expected) => {
     const target = file("graph.dot");
     const counts = [spec, ...words, "--no-properties", "--no-deadlock", "--format", "json"];
     if (expected.scalarset) counts.push("--no-symmetry");

@@ -1,6 +1,7 @@
 /** Mistakes that TypeScript lets through, or that nobody asked it about: each is told with its line and what to do. */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
+import { sampleOf } from "../support/full.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -36,47 +37,48 @@ const THROWN_AWAY =
   "makes a state and throws it away; states do not change, so return the new one or go on from it";
 
 describe("a state that is thrown away is an error", () => {
-  test.each<[string, string]>([
-    [
-      "an action without return",
-      `m.action("A", {}, (s) => {
+  test.each<[string, string]>(
+    sampleOf(2, [
+      [
+        "an action without return",
+        `m.action("A", {}, (s) => {
         s.set(x, (s.get(x) + 1) % 3); // wrong
       });`,
-    ],
-    [
-      "an action that forgets it on one way",
-      `m.action("A", {}, (s) => {
+      ],
+      [
+        "an action that forgets it on one way",
+        `m.action("A", {}, (s) => {
         if (s.get(x) === 0) return s.set(x, 1);
         if (s.get(x) === 1) return;
         s.set(x, 0); // wrong
       });
       m.action("B", {}, (s) => (s.get(x) === 1 ? s.set(x, 2) : undefined));`,
-    ],
-    [
-      "one change among others",
-      `m.action("A", { i: nodes }, (s, { i }) => {
+      ],
+      [
+        "one change among others",
+        `m.action("A", { i: nodes }, (s, { i }) => {
         s.spend(sends)
           .set(server, i, Server({ term: 1 })); // wrong
         return s.set(x, 1);
       });`,
-    ],
-    [
-      "a constant that is named nowhere",
-      `m.action("A", {}, (s) => {
+      ],
+      [
+        "a constant that is named nowhere",
+        `m.action("A", {}, (s) => {
         const next = s.set(x, 1); // wrong
         return s;
       });`,
-    ],
-    [
-      "what a function given to forEach returns",
-      `m.action("A", {}, (s) => {
+      ],
+      [
+        "what a function given to forEach returns",
+        `m.action("A", {}, (s) => {
         List([1, 2]).forEach((n) => s.set(x, n)); // wrong
         return s;
       });`,
-    ],
-    [
-      "a helper's change, in a branch",
-      `const count = (s) => {
+      ],
+      [
+        "a helper's change, in a branch",
+        `const count = (s) => {
         if (s.get(x) < 3)
           s.update(x, (n) => { // wrong
             return n + 1;
@@ -84,8 +86,9 @@ describe("a state that is thrown away is an error", () => {
         return s;
       };
       m.action("A", {}, count);`,
-    ],
-  ])("%s", (_, model) => {
+      ],
+    ]),
+  )("%s", (_, model) => {
     const { code, error, line } = check(model);
     expect(error).toBe(`${line}: action A: ${THROWN_AWAY}`);
     expect(code).toBe(78);
@@ -151,80 +154,82 @@ describe("what cannot be part of a state is told with the line that put it there
 });
 
 describe("a broken rule is told with the line that broke it", () => {
-  test.each<[string, string, string]>([
-    [
-      "order among interchangeable ids",
-      `m.action("A", { i: nodes, j: nodes }, (s, { i, j }) => {
+  test.each<[string, string, string]>(
+    sampleOf(2, [
+      [
+        "order among interchangeable ids",
+        `m.action("A", { i: nodes, j: nodes }, (s, { i, j }) => {
         const next = s.set(x, 1);
         return i < j ? next : undefined; // wrong
       });`,
-      "action A: uses a model value of node as a number or with <",
-    ],
-    [
-      "a change of the state in an invariant",
-      `m.invariant("I", (s) =>
+        "action A: uses a model value of node as a number or with <",
+      ],
+      [
+        "a change of the state in an invariant",
+        `m.invariant("I", (s) =>
         s.set(x, 1).get(x) === 1, // wrong
       );`,
-      "I: changes x; a property looks at a state and cannot change it",
-    ],
-    [
-      "a field that a record does not have",
-      `m.action("A", { i: nodes }, (s, { i }) =>
+        "I: changes x; a property looks at a state and cannot change it",
+      ],
+      [
+        "a field that a record does not have",
+        `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => it.set("trem", 1))); // wrong`,
-      "action A: sets the field trem, which a Server does not have; did you mean term?",
-    ],
-    [
-      "the first of interchangeable ids",
-      `m.action("A", {}, (s) => // wrong
+        "action A: sets the field trem, which a Server does not have; did you mean term?",
+      ],
+      [
+        "the first of interchangeable ids",
+        `m.action("A", {}, (s) => // wrong
         s.set(x, nodes.members[0]));`,
-      "action A is not symmetric: it treats n1 and n2 differently",
-    ],
-    [
-      "a field that is merged, and that a record does not have",
-      `m.action("A", { i: nodes }, (s, { i }) =>
+        "action A is not symmetric: it treats n1 and n2 differently",
+      ],
+      [
+        "a field that is merged, and that a record does not have",
+        `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => it.merge({ trem: 1 }))); // wrong`,
-      "action A: sets the field trem, which a Server does not have; did you mean term?",
-    ],
-    [
-      "a field that is read, and nearly one that a record has",
-      `m.invariant("I", (s) => nodes.every((i) =>
+        "action A: sets the field trem, which a Server does not have; did you mean term?",
+      ],
+      [
+        "a field that is read, and nearly one that a record has",
+        `m.invariant("I", (s) => nodes.every((i) =>
         s.get(server, i).trem !== 1)); // wrong`,
-      "I: reads trem, which a Server does not have; did you mean term?",
-    ],
-    [
-      "an update without return",
-      `m.action("A", { i: nodes }, (s, { i }) =>
+        "I: reads trem, which a Server does not have; did you mean term?",
+      ],
+      [
+        "an update without return",
+        `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => { it.term + 1; })); // wrong`,
-      "action A: updates server by a function that returns nothing; did you forget return?",
-    ],
-    [
-      "the text of an interchangeable id",
-      `m.action("A", { i: nodes }, (s, { i }) =>
+        "action A: updates server by a function that returns nothing; did you forget return?",
+      ],
+      [
+        "the text of an interchangeable id",
+        `m.action("A", { i: nodes }, (s, { i }) =>
         s.set(x, \`\${i}\`)); // wrong`,
-      "action A: uses a model value of node as a string; members of a scalarset are interchangeable. Keep the id itself",
-    ],
-    [
-      "an arrangement of ids that have an order",
-      `const ranks = m.orderedIds("rank", 3);
+        "action A: uses a model value of node as a string; members of a scalarset are interchangeable. Keep the id itself",
+      ],
+      [
+        "an arrangement of ids that have an order",
+        `const ranks = m.orderedIds("rank", 3);
       m.initial((s, arrange) =>
         s.set(x, arrange(ranks)[0])); // wrong`,
-      "initial state: arranges rank, whose members have an order; return a state for each of rank.permutations()",
-    ],
-    [
-      "a variable that is declared in an action",
-      `m.action("A", {}, (s) =>
+        "initial state: arranges rank, whose members have an order; return a state for each of rank.permutations()",
+      ],
+      [
+        "a variable that is declared in an action",
+        `m.action("A", {}, (s) =>
         s.set(m.cell("late", 0), 1)); // wrong`,
-      "action A: declares the variable late while it runs; declare everything in model(m, p), outside",
-    ],
-    [
-      "an action that is declared in a property",
-      `m.invariant("I", () => {
+        "action A: declares the variable late while it runs; declare everything in model(m, p), outside",
+      ],
+      [
+        "an action that is declared in a property",
+        `m.invariant("I", () => {
         m.action("Late", {}, () => undefined); // wrong
         return true;
       });`,
-      "I: declares the action Late while it runs",
-    ],
-  ])("%s", (_, model, message) => {
+        "I: declares the action Late while it runs",
+      ],
+    ]),
+  )("%s", (_, model, message) => {
     const { error, line } = check(model);
     expect(error).toContain(`${line}: ${message}`);
   });
@@ -233,95 +238,99 @@ describe("a broken rule is told with the line that broke it", () => {
 describe("what throws is told with the line that threw", () => {
   const TICK = 'm.action("Tick", {}, (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : undefined));';
 
-  test.each<[string, string, string]>([
-    [
-      "an action",
-      `m.action("A", {}, (s) => {
+  test.each<[string, string, string]>(
+    sampleOf(2, [
+      [
+        "an action",
+        `m.action("A", {}, (s) => {
         const none = s.get(x) === 1 ? null : { term: 1 };
         return none.term === 0 ? s.set(x, 5) : undefined; // wrong
       });`,
-      "Action A threw after 1 step",
-    ],
-    [
-      "an assertion in a helper",
-      `const small = (n) =>
+        "Action A threw after 1 step",
+      ],
+      [
+        "an assertion in a helper",
+        `const small = (n) =>
         assert(n < 1, "it is small"); // wrong
       m.action("A", {}, (s) => small(s.get(x)));`,
-      "An assertion in action A failed after 1 step",
-    ],
-    [
-      "an invariant",
-      `m.invariant("I", (s) =>
+        "An assertion in action A failed after 1 step",
+      ],
+      [
+        "an invariant",
+        `m.invariant("I", (s) =>
         s.get(x) === 1 ? null.term : true); // wrong`,
-      "Property I threw after 1 step",
-    ],
-    [
-      "the premise of an invariant",
-      `m.invariant("I", () => true, { premise: (s) =>
+        "Property I threw after 1 step",
+      ],
+      [
+        "the premise of an invariant",
+        `m.invariant("I", () => true, { premise: (s) =>
         s.get(x) === 1 ? null.term : false }); // wrong`,
-      "The premise of I threw after 1 step",
-    ],
-    [
-      "a constraint",
-      `m.constraint("C", (s) =>
+        "The premise of I threw after 1 step",
+      ],
+      [
+        "a constraint",
+        `m.constraint("C", (s) =>
         s.get(x) === 1 ? null.term : true); // wrong`,
-      "Constraint C threw after 1 step",
-    ],
-  ])("%s", (_, model, headline) => {
+        "Constraint C threw after 1 step",
+      ],
+    ]),
+  )("%s", (_, model, headline) => {
     const { path, line } = specWith(`${TICK}\n${model}`);
     expect(dscheck([path]).stdout.replaceAll(/\s+/g, " ")).toContain(`${headline} (${path}:${line})`);
   });
 
-  test.each<[string, string, string]>([
-    [
-      "what appends to a history",
-      `const log = m.history("log", 0, (n, event) =>
+  test.each<[string, string, string]>(
+    sampleOf(2, [
+      [
+        "what appends to a history",
+        `const log = m.history("log", 0, (n, event) =>
         event.term.size); // wrong
       m.action("A", {}, (s) => s.record(log, { at: 1 }));`,
-      "history log: append threw",
-    ],
-    [
-      "a history whose function forgets return",
-      `const log = m.history("log", 0, (n, more) => { n + more; }); // wrong
+        "history log: append threw",
+      ],
+      [
+        "a history whose function forgets return",
+        `const log = m.history("log", 0, (n, more) => { n + more; }); // wrong
       m.action("A", {}, (s) => s.record(log, 1));
       m.invariant("I", (s) => !(s.get(log) > 1));`,
-      "history log: append returns nothing; did you forget return?",
-    ],
-    [
-      "a declared change that forgets return",
-      `const grow = m.change(x, (n, more) => { n + more; }); // wrong
+        "history log: append returns nothing; did you forget return?",
+      ],
+      [
+        "a declared change that forgets return",
+        `const grow = m.change(x, (n, more) => { n + more; }); // wrong
       m.action("A", {}, (s) => s.apply(grow, 1));
       m.invariant("I", (s) => !(s.get(x) > 1));`,
-      "change of x: its function returns nothing; did you forget return?",
-    ],
-    [
-      "a declared change whose result the action reads",
-      `const grow = m.change(x, (n, more) => { n + more; });
+        "change of x: its function returns nothing; did you forget return?",
+      ],
+      [
+        "a declared change whose result the action reads",
+        `const grow = m.change(x, (n, more) => { n + more; });
       m.action("A", {}, (s) => (
         s.apply(grow, 1).get(x) > 1 ? s : undefined)); // wrong`,
-      "action A: reads x after a change of it whose function returns nothing; did you forget return?",
-    ],
-    [
-      "a variable that is set to what a function without return gives",
-      `const next = (n) => { n + 1; };
+        "action A: reads x after a change of it whose function returns nothing; did you forget return?",
+      ],
+      [
+        "a variable that is set to what a function without return gives",
+        `const next = (n) => { n + 1; };
       m.action("A", {}, (s) =>
         s.set(x, next(s.get(x)))); // wrong`,
-      "action A: sets x to undefined, which it never starts as; did a function forget return? For no value use null",
-    ],
-    [
-      "a field that is updated by a function without return",
-      `m.action("A", { i: nodes }, (s, { i }) =>
+        "action A: sets x to undefined, which it never starts as; did a function forget return? For no value use null",
+      ],
+      [
+        "a field that is updated by a function without return",
+        `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (me) => me.update("log", (log) => { log.size + 1; }))); // wrong`,
-      "action A: sets the field log of a Server to undefined; did a function forget return?",
-    ],
-    [
-      "a declared change",
-      `const grow = m.change(x, (n) =>
+        "action A: sets the field log of a Server to undefined; did a function forget return?",
+      ],
+      [
+        "a declared change",
+        `const grow = m.change(x, (n) =>
         null.term); // wrong
       m.action("A", {}, (s) => s.apply(grow, 1));`,
-      "change of x threw",
-    ],
-  ])("%s", (_, model, message) => {
+        "change of x threw",
+      ],
+    ]),
+  )("%s", (_, model, message) => {
     const { error, line } = check(`${TICK}\n${model}`);
     expect(error).toContain(`${line}: ${message}`);
   });
@@ -677,15 +686,17 @@ describe("a clock or a random number while a spec is loaded", () => {
   const loading = (before: string, model = "") =>
     dscheck([scratch.write("chance.ts", specText({ before, model }))]);
 
-  test.each([
-    ["Math.random()", "const quick = Math.random() < 0.5;"],
-    ["Date.now()", "const late = Date.now() % 2;"],
-    ["new Date()", "const day = new Date().getDay();"],
-    ["performance.now()", "const fast = performance.now() < 100;"],
-    ["process.hrtime.bigint()", "const odd = process.hrtime.bigint() % 2n;"],
-    ["crypto.randomUUID()", 'import { randomUUID } from "node:crypto"; const id = randomUUID();'],
-    ["Math.random()", "let quick = false; try { quick = Math.random() < 0.5; } catch {}"],
-  ])("is refused with its line: %s", (asked, before) => {
+  test.each(
+    sampleOf(3, [
+      ["Math.random()", "const quick = Math.random() < 0.5;"],
+      ["Date.now()", "const late = Date.now() % 2;"],
+      ["new Date()", "const day = new Date().getDay();"],
+      ["performance.now()", "const fast = performance.now() < 100;"],
+      ["process.hrtime.bigint()", "const odd = process.hrtime.bigint() % 2n;"],
+      ["crypto.randomUUID()", 'import { randomUUID } from "node:crypto"; const id = randomUUID();'],
+      ["Math.random()", "let quick = false; try { quick = Math.random() < 0.5; } catch {}"],
+    ]),
+  )("is refused with its line: %s", (asked, before) => {
     const { code, stderr } = loading(before);
     expect(stderr).toContain(`chance.ts:2: asks ${asked} while the spec is loaded`);
     expect(code).toBe(150);

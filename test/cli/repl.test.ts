@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options.ts";
+import { sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "./binary.ts";
 
 const DIE_HARD = join(ROOT, "specs/classic/die-hard.ts");
@@ -191,22 +192,24 @@ describe("expressions", () => {
     expect(all.slice(3)).toEqual(["0", "5"]);
   });
 
-  test.each([
-    [
-      "value = 3",
-      "value is of the spec, and an expression cannot change it; take a step, or use another name",
-    ],
-    ["s.set(value, 3)", "an expression cannot change the state; take a step"],
-    ["vaule", "there is no vaule here; did you mean value?"],
-    ["1 +", "1 +: Unexpected end of file"],
-    ["if (value) 3", "if (value) 3: is no expression"],
-    [
-      "await value",
-      "await value: await is only valid in async functions and the top level bodies of modules",
-    ],
-    ["value.x.y", "TypeError: Cannot read properties of undefined (reading 'y')"],
-    ["NoJump", "NoJump is about steps, not about one state; it is told when a step violates it"],
-  ])("%s is one line", (text, line) => {
+  test.each(
+    sampleOf(2, [
+      [
+        "value = 3",
+        "value is of the spec, and an expression cannot change it; take a step, or use another name",
+      ],
+      ["s.set(value, 3)", "an expression cannot change the state; take a step"],
+      ["vaule", "there is no vaule here; did you mean value?"],
+      ["1 +", "1 +: Unexpected end of file"],
+      ["if (value) 3", "if (value) 3: is no expression"],
+      [
+        "await value",
+        "await value: await is only valid in async functions and the top level bodies of modules",
+      ],
+      ["value.x.y", "TypeError: Cannot read properties of undefined (reading 'y')"],
+      ["NoJump", "NoJump is about steps, not about one state; it is told when a step violates it"],
+    ]),
+  )("%s is one line", (text, line) => {
     expect(failure(["small.ts"], [text])).toBe(line);
   });
 });

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { sampleOf } from "../support/full.ts";
 import { cleanEnvironment, dscheck, ROOT, runModule, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -188,40 +189,42 @@ describe("replay()", () => {
     });
   });
 
-  test.each<[string, string, number, string]>([
-    ["an unknown option", "{ step: [] }", 151, "replay() has no option step; did you mean steps?"],
-    ["no steps", "{ initial: 1 }", 151, "steps: undefined is not a list of actions"],
-    [
-      "a wrong step",
-      "{ initial: 1, steps: [3] }",
-      151,
-      'steps[0]: 3 is not an action, such as "Timeout(n1)"',
-    ],
-    [
-      "a wrong choice",
-      '{ initial: 1, steps: [{ action: "A", choice: "x" }] }',
-      151,
-      'steps[0].choice: "x" is not a place, from 1',
-    ],
-    [
-      "an unknown parameter",
-      "{ set: { x: 1 }, initial: 1, steps: [] }",
-      151,
-      "drops has no parameter x; there are nodes, limit, loss, bug",
-    ],
-    [
-      "a wrong claim",
-      '{ steps: [], expect: "wins" }',
-      151,
-      'expect: "wins" is no claim; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
-    ],
-    [
-      "a step that is not enabled",
-      '{ initial: 1, steps: ["Take(n1->n2)"] }',
-      1,
-      "step 1, Take(n1->n2), is not enabled in the initial state; enabled: Put(n1, n2) or Put(n2, n1)",
-    ],
-  ])("rejects %s", (_, options, code, message) => {
+  test.each<[string, string, number, string]>(
+    sampleOf(2, [
+      ["an unknown option", "{ step: [] }", 151, "replay() has no option step; did you mean steps?"],
+      ["no steps", "{ initial: 1 }", 151, "steps: undefined is not a list of actions"],
+      [
+        "a wrong step",
+        "{ initial: 1, steps: [3] }",
+        151,
+        'steps[0]: 3 is not an action, such as "Timeout(n1)"',
+      ],
+      [
+        "a wrong choice",
+        '{ initial: 1, steps: [{ action: "A", choice: "x" }] }',
+        151,
+        'steps[0].choice: "x" is not a place, from 1',
+      ],
+      [
+        "an unknown parameter",
+        "{ set: { x: 1 }, initial: 1, steps: [] }",
+        151,
+        "drops has no parameter x; there are nodes, limit, loss, bug",
+      ],
+      [
+        "a wrong claim",
+        '{ steps: [], expect: "wins" }',
+        151,
+        'expect: "wins" is no claim; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
+      ],
+      [
+        "a step that is not enabled",
+        '{ initial: 1, steps: ["Take(n1->n2)"] }',
+        1,
+        "step 1, Take(n1->n2), is not enabled in the initial state; enabled: Put(n1, n2) or Put(n2, n1)",
+      ],
+    ]),
+  )("rejects %s", (_, options, code, message) => {
     expect(evaluate(options)).toEqual({ code, message });
   });
 });

@@ -3,6 +3,7 @@ import { chmodSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { expectPortable } from "../../src/check/spark/portable-node.ts";
+import { sampleOf } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -11,30 +12,36 @@ afterAll(() => scratch.remove());
 const JUGS = "specs/classic/die-hard.ts";
 const CLUSTER = ["--master", "local-cluster[2,1,1024]", "--storage", "file:///levels"];
 
-test.each([
-  [[JUGS, "--storage", "file:///levels"], 151, "dscheck spark needs --master, such as --master yarn"],
-  [[JUGS, "--master", "yarn"], 151, "dscheck spark needs --storage, such as --storage hdfs:///dscheck/raft"],
-  [[JUGS, "--master", "yarn", "--storage", "levels"], 151, "--storage levels: write a URL"],
-  [[JUGS, ...CLUSTER, "--partitions", "0"], 151, "--partitions: 0 is no whole number from 1 to 999999"],
-  [[JUGS, ...CLUSTER, "--conf", "spark.cores"], 151, "--conf spark.cores: write NAME=VALUE"],
-  [[JUGS, ...CLUSTER, "--node", "nowhere"], 151, "--node nowhere: there is no such file"],
-  [[JUGS, ...CLUSTER, "--simulate"], 151, "--simulate has no effect on spark; it is an option of check"],
-  [
-    [JUGS, ...CLUSTER, "--checkpoint", "kept"],
-    151,
-    "--checkpoint has no effect on spark; it is an option of check",
-  ],
-  [
-    ["specs/etcd-pre-vote.ts", ...CLUSTER],
-    151,
-    "can be decided only with all states in one memory, not on Spark; choose other properties with --property",
-  ],
-  [
-    [JUGS, ...CLUSTER],
-    153,
-    "spark-submit is not found; run this where Spark is installed, or set SPARK_HOME",
-  ],
-])("%j", (words, code, message) => {
+test.each(
+  sampleOf(3, [
+    [[JUGS, "--storage", "file:///levels"], 151, "dscheck spark needs --master, such as --master yarn"],
+    [
+      [JUGS, "--master", "yarn"],
+      151,
+      "dscheck spark needs --storage, such as --storage hdfs:///dscheck/raft",
+    ],
+    [[JUGS, "--master", "yarn", "--storage", "levels"], 151, "--storage levels: write a URL"],
+    [[JUGS, ...CLUSTER, "--partitions", "0"], 151, "--partitions: 0 is no whole number from 1 to 999999"],
+    [[JUGS, ...CLUSTER, "--conf", "spark.cores"], 151, "--conf spark.cores: write NAME=VALUE"],
+    [[JUGS, ...CLUSTER, "--node", "nowhere"], 151, "--node nowhere: there is no such file"],
+    [[JUGS, ...CLUSTER, "--simulate"], 151, "--simulate has no effect on spark; it is an option of check"],
+    [
+      [JUGS, ...CLUSTER, "--checkpoint", "kept"],
+      151,
+      "--checkpoint has no effect on spark; it is an option of check",
+    ],
+    [
+      ["specs/etcd-pre-vote.ts", ...CLUSTER],
+      151,
+      "can be decided only with all states in one memory, not on Spark; choose other properties with --property",
+    ],
+    [
+      [JUGS, ...CLUSTER],
+      153,
+      "spark-submit is not found; run this where Spark is installed, or set SPARK_HOME",
+    ],
+  ]),
+)("%j", (words, code, message) => {
   const ran = dscheck(["spark", ...words, "--quiet"], undefined, {
     PATH: dirname(process.execPath),
     SPARK_HOME: scratch.directory,

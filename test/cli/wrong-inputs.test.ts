@@ -4,6 +4,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
+import { sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, ROOT, Scratch, specText } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -19,109 +20,125 @@ function fails(words: readonly string[], code: number, line: string): void {
 }
 
 describe("the command line", () => {
-  test.each<[string, string[], string]>([
-    ["no argument", [], "no spec file given; write dscheck FILE, or see dscheck --help"],
-    [
-      "a command without a spec",
-      ["describe"],
-      "no spec file given; write dscheck describe FILE, or see dscheck --help",
-    ],
-    ["two specs", [TEN, COUNTERS], `unexpected argument ${COUNTERS}; check takes one spec file`],
-    [
-      "suite with a spec that has no row",
-      ["suite", TEN],
-      `no recorded model is of a spec named ${TEN}; dscheck suite alone has them all`,
-    ],
-    ["a request for help that is no option", ["help"], "there is no command help; write dscheck --help"],
-    ["a misspelt command", ["descripe", TEN], "there is no command descripe; did you mean describe?"],
-    [
-      "a misspelt option",
-      [TEN, "--max-state", "5"],
-      "there is no option --max-state; did you mean --max-states?",
-    ],
-    ["an unknown option", [TEN, "--frobnicate"], "there is no option --frobnicate; see dscheck --help"],
-    ["an unknown short option", [TEN, "-x"], "there is no option -x; see dscheck --help"],
-    [
-      "a prototype's name as an option",
-      [TEN, "--constructor", "1"],
-      "there is no option --constructor; see dscheck --help",
-    ],
-    [
-      "an option of another command",
-      [TEN, "--all"],
-      "--all has no effect on check; it is an option of suite",
-    ],
-    ["an option twice", [COUNTERS, "--nodes", "1", "--nodes", "2"], "--nodes is given 2 times; give it once"],
-    ["an option without its value", [COUNTERS, "--nodes"], "--nodes needs a value: --nodes N"],
-    [
-      "a value for a switch",
-      [TEN, "--quiet=loudly"],
-      "--quiet takes no value; leave it out for the opposite",
-    ],
-    ["false for a switch", [TEN, "--quiet=false"], "--quiet takes no value; leave it out for the opposite"],
-    [
-      "an unknown format",
-      [TEN, "--format", "xml"],
-      '--format: there is no format "xml"; choose text or json',
-    ],
-    [
-      "an unknown report",
-      [TEN, "--report", "hmtl=x"],
-      '--report: there is no kind "hmtl"; did you mean html?',
-    ],
-    [
-      "an unknown report, nothing like a known one",
-      [TEN, "--report", "powerpoint=x"],
-      '--report: there is no kind "powerpoint"; there are text, json, html, itf, tlc, shiviz, junit, sarif, github, markdown, mermaid, scenario, vitest, script',
-    ],
-    [
-      "a report without a file",
-      [TEN, "--report", "json"],
-      "--report json: write KIND=FILE, such as json=report.json",
-    ],
-    [
-      "a report in no directory",
-      [TEN, "--report", "json=no/where/x"],
-      "--report json=no/where/x: the directory no/where does not exist",
-    ],
-    ["a report over a directory", [TEN, "--report", "json=test"], "--report json=test: test is a directory"],
-    [
-      "one file for two reports",
-      [TEN, "--report", "json=x", "--report", "text=./x"],
-      "--report: ./x is given twice",
-    ],
-  ])("%s", (_, words, line) => fails(words, 151, line));
+  test.each<[string, string[], string]>(
+    sampleOf(3, [
+      ["no argument", [], "no spec file given; write dscheck FILE, or see dscheck --help"],
+      [
+        "a command without a spec",
+        ["describe"],
+        "no spec file given; write dscheck describe FILE, or see dscheck --help",
+      ],
+      ["two specs", [TEN, COUNTERS], `unexpected argument ${COUNTERS}; check takes one spec file`],
+      [
+        "suite with a spec that has no row",
+        ["suite", TEN],
+        `no recorded model is of a spec named ${TEN}; dscheck suite alone has them all`,
+      ],
+      ["a request for help that is no option", ["help"], "there is no command help; write dscheck --help"],
+      ["a misspelt command", ["descripe", TEN], "there is no command descripe; did you mean describe?"],
+      [
+        "a misspelt option",
+        [TEN, "--max-state", "5"],
+        "there is no option --max-state; did you mean --max-states?",
+      ],
+      ["an unknown option", [TEN, "--frobnicate"], "there is no option --frobnicate; see dscheck --help"],
+      ["an unknown short option", [TEN, "-x"], "there is no option -x; see dscheck --help"],
+      [
+        "a prototype's name as an option",
+        [TEN, "--constructor", "1"],
+        "there is no option --constructor; see dscheck --help",
+      ],
+      [
+        "an option of another command",
+        [TEN, "--all"],
+        "--all has no effect on check; it is an option of suite",
+      ],
+      [
+        "an option twice",
+        [COUNTERS, "--nodes", "1", "--nodes", "2"],
+        "--nodes is given 2 times; give it once",
+      ],
+      ["an option without its value", [COUNTERS, "--nodes"], "--nodes needs a value: --nodes N"],
+      [
+        "a value for a switch",
+        [TEN, "--quiet=loudly"],
+        "--quiet takes no value; leave it out for the opposite",
+      ],
+      ["false for a switch", [TEN, "--quiet=false"], "--quiet takes no value; leave it out for the opposite"],
+      [
+        "an unknown format",
+        [TEN, "--format", "xml"],
+        '--format: there is no format "xml"; choose text or json',
+      ],
+      [
+        "an unknown report",
+        [TEN, "--report", "hmtl=x"],
+        '--report: there is no kind "hmtl"; did you mean html?',
+      ],
+      [
+        "an unknown report, nothing like a known one",
+        [TEN, "--report", "powerpoint=x"],
+        '--report: there is no kind "powerpoint"; there are text, json, html, itf, tlc, shiviz, junit, sarif, github, markdown, mermaid, scenario, vitest, script',
+      ],
+      [
+        "a report without a file",
+        [TEN, "--report", "json"],
+        "--report json: write KIND=FILE, such as json=report.json",
+      ],
+      [
+        "a report in no directory",
+        [TEN, "--report", "json=no/where/x"],
+        "--report json=no/where/x: the directory no/where does not exist",
+      ],
+      [
+        "a report over a directory",
+        [TEN, "--report", "json=test"],
+        "--report json=test: test is a directory",
+      ],
+      [
+        "one file for two reports",
+        [TEN, "--report", "json=x", "--report", "text=./x"],
+        "--report: ./x is given twice",
+      ],
+    ]),
+  )("%s", (_, words, line) => fails(words, 151, line));
 
-  test.each<[string, string[], string]>([
-    ["no workers", ["--workers", "0"], "--workers: 0 is out of range; choose 1 to 1024"],
-    ["half a worker", ["--workers", "1.5"], '--workers: "1.5" is not a whole number'],
-    ["a word for a number", ["--max-states", "many"], '--max-states: "many" is not a whole number'],
-    ["no states", ["--max-states", "0"], "--max-states: 0 is out of range; choose 1 or more"],
-    ["a negative depth", ["--max-depth", "-1"], "--max-depth: -1 is out of range; choose 0 or more"],
-    ["no time", ["--max-seconds", "0"], '--max-seconds: "0" is not a number of seconds above 0'],
-    [
-      "a word for time",
-      ["--max-seconds", "soon"],
-      '--max-seconds: "soon" is not a number of seconds above 0',
-    ],
-    [
-      "an unknown unit of memory",
-      ["--max-memory", "4potatoes"],
-      '--max-memory: "4potatoes" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
-    ],
-    [
-      "more than all memory",
-      ["--max-memory", "101%"],
-      '--max-memory: "101%" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
-    ],
-    ["no memory", ["--max-memory", "0"], '--max-memory: "0" leaves no memory to run in'],
-    ["an unknown outcome", ["--expect", "hold"], '--expect: there is no outcome "hold"; did you mean holds?'],
-    [
-      "a name for an outcome that has none",
-      ["--expect", "holds:InRange"],
-      "--expect holds:InRange: write holds, holds-without-warnings, deadlock, violated, unreached, stopped, violated:NAME or unreached:NAME",
-    ],
-  ])("%s", (_, words, line) => fails([TEN, ...words], 151, line));
+  test.each<[string, string[], string]>(
+    sampleOf(3, [
+      ["no workers", ["--workers", "0"], "--workers: 0 is out of range; choose 1 to 1024"],
+      ["half a worker", ["--workers", "1.5"], '--workers: "1.5" is not a whole number'],
+      ["a word for a number", ["--max-states", "many"], '--max-states: "many" is not a whole number'],
+      ["no states", ["--max-states", "0"], "--max-states: 0 is out of range; choose 1 or more"],
+      ["a negative depth", ["--max-depth", "-1"], "--max-depth: -1 is out of range; choose 0 or more"],
+      ["no time", ["--max-seconds", "0"], '--max-seconds: "0" is not a number of seconds above 0'],
+      [
+        "a word for time",
+        ["--max-seconds", "soon"],
+        '--max-seconds: "soon" is not a number of seconds above 0',
+      ],
+      [
+        "an unknown unit of memory",
+        ["--max-memory", "4potatoes"],
+        '--max-memory: "4potatoes" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
+      ],
+      [
+        "more than all memory",
+        ["--max-memory", "101%"],
+        '--max-memory: "101%" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
+      ],
+      ["no memory", ["--max-memory", "0"], '--max-memory: "0" leaves no memory to run in'],
+      [
+        "an unknown outcome",
+        ["--expect", "hold"],
+        '--expect: there is no outcome "hold"; did you mean holds?',
+      ],
+      [
+        "a name for an outcome that has none",
+        ["--expect", "holds:InRange"],
+        "--expect holds:InRange: write holds, holds-without-warnings, deadlock, violated, unreached, stopped, violated:NAME or unreached:NAME",
+      ],
+    ]),
+  )("%s", (_, words, line) => fails([TEN, ...words], 151, line));
 
   test("more memory than the machine has", () => {
     const { code, stdout, stderr } = dscheck([TEN, "--max-memory", "4096TiB"]);
@@ -134,119 +151,131 @@ describe("the command line", () => {
 });
 
 describe("options without effect", () => {
-  test.each<[string, string[], string]>([
-    ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter nodes"],
-    ["--no-symmetry", [TEN, "--no-symmetry"], "--no-symmetry has no effect: ten declares no scalarset"],
-    [
-      "--faults on another parameter",
-      [COUNTERS, "--faults", "limit=1"],
-      "--faults: the parameter limit of counters is not a fault; use --set",
-    ],
-    [
-      "--faults on an unknown fault",
-      [COUNTERS, "--faults", "crush=1"],
-      "--faults: counters has no fault crush; did you mean crash?",
-    ],
-    [
-      "--faults on a spec without faults",
-      [TEN, "--faults", "loss=1"],
-      "ten cannot have the fault loss: it has no nodes",
-    ],
-    [
-      "--expect on describe",
-      ["describe", TEN, "--expect", "holds"],
-      "--expect has no effect on describe; it is an option of check and spark",
-    ],
-    [
-      "--workers on describe",
-      ["describe", TEN, "--workers", "2"],
-      "--workers has no effect on describe; it is an option of check, resume, suite, explore, diff, ci, reproduce, mutate and conform",
-    ],
-    [
-      "--full-states with --quiet",
-      [TEN, "--quiet", "--full-states"],
-      "--full-states has no effect with --quiet; remove one",
-    ],
-    [
-      "--property with --no-properties",
-      [TEN, "--no-properties", "--property", "InRange"],
-      "--property has no effect with --no-properties; remove one",
-    ],
-    [
-      "--audit with --no-audit",
-      [TEN, "--no-audit", "--audit", "full"],
-      "--audit has no effect with --no-audit; remove one",
-    ],
-    [
-      "--audit with anything but full",
-      [TEN, "--audit", "all"],
-      '--audit: there is no "all"; write --audit full, or --no-audit',
-    ],
-    [
-      "--expect deadlock with --no-deadlock",
-      [TEN, "--no-deadlock", "--expect", "deadlock"],
-      "--expect deadlock cannot be met with --no-deadlock; remove one",
-    ],
-    [
-      "--expect of a property that is not checked",
-      [COUNTERS, "--property", "Small", "--expect", "violated:Slow"],
-      "--expect violated:Slow cannot be met: Slow is not among the properties that are checked",
-    ],
-    [
-      "--expect unreached without anything reachable",
-      [TEN, "--expect", "unreached"],
-      "--expect unreached cannot be met: ten declares nothing reachable that is checked",
-    ],
-  ])("%s", (_, words, line) => fails(words, 151, line));
+  test.each<[string, string[], string]>(
+    sampleOf(3, [
+      ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter nodes"],
+      ["--no-symmetry", [TEN, "--no-symmetry"], "--no-symmetry has no effect: ten declares no scalarset"],
+      [
+        "--faults on another parameter",
+        [COUNTERS, "--faults", "limit=1"],
+        "--faults: the parameter limit of counters is not a fault; use --set",
+      ],
+      [
+        "--faults on an unknown fault",
+        [COUNTERS, "--faults", "crush=1"],
+        "--faults: counters has no fault crush; did you mean crash?",
+      ],
+      [
+        "--faults on a spec without faults",
+        [TEN, "--faults", "loss=1"],
+        "ten cannot have the fault loss: it has no nodes",
+      ],
+      [
+        "--expect on describe",
+        ["describe", TEN, "--expect", "holds"],
+        "--expect has no effect on describe; it is an option of check and spark",
+      ],
+      [
+        "--workers on describe",
+        ["describe", TEN, "--workers", "2"],
+        "--workers has no effect on describe; it is an option of check, resume, suite, explore, diff, ci, reproduce, mutate and conform",
+      ],
+      [
+        "--full-states with --quiet",
+        [TEN, "--quiet", "--full-states"],
+        "--full-states has no effect with --quiet; remove one",
+      ],
+      [
+        "--property with --no-properties",
+        [TEN, "--no-properties", "--property", "InRange"],
+        "--property has no effect with --no-properties; remove one",
+      ],
+      [
+        "--audit with --no-audit",
+        [TEN, "--no-audit", "--audit", "full"],
+        "--audit has no effect with --no-audit; remove one",
+      ],
+      [
+        "--audit with anything but full",
+        [TEN, "--audit", "all"],
+        '--audit: there is no "all"; write --audit full, or --no-audit',
+      ],
+      [
+        "--expect deadlock with --no-deadlock",
+        [TEN, "--no-deadlock", "--expect", "deadlock"],
+        "--expect deadlock cannot be met with --no-deadlock; remove one",
+      ],
+      [
+        "--expect of a property that is not checked",
+        [COUNTERS, "--property", "Small", "--expect", "violated:Slow"],
+        "--expect violated:Slow cannot be met: Slow is not among the properties that are checked",
+      ],
+      [
+        "--expect unreached without anything reachable",
+        [TEN, "--expect", "unreached"],
+        "--expect unreached cannot be met: ten declares nothing reachable that is checked",
+      ],
+    ]),
+  )("%s", (_, words, line) => fails(words, 151, line));
 });
 
 describe("parameters and properties", () => {
-  test.each<[string, string[], string]>([
-    ["an unknown parameter", ["--set", "limmit=3"], "counters has no parameter limmit; did you mean limit?"],
-    [
-      "a prototype's name as a parameter",
-      ["--set", "__proto__=3"],
-      "counters has no parameter __proto__; there are nodes, limit, crash, loud, bug",
-    ],
-    ["a parameter without a value", ["--set", "limit"], "--set limit: write name=value"],
-    ["no nodes", ["--nodes", "0"], "parameter nodes: 0 is out of range; choose 1 to 4"],
-    ["too many nodes", ["--nodes", "5"], "parameter nodes: 5 is out of range; choose 1 to 4"],
-    ["a negative number of nodes", ["--nodes", "-1"], "parameter nodes: -1 is out of range; choose 1 to 4"],
-    ["a word for a number", ["--nodes", "three"], 'parameter nodes: "three" is not a whole number'],
-    ["neither true nor false", ["--set", "loud=maybe"], 'parameter loud: "maybe" is neither true nor false'],
-    [
-      "none of the choices",
-      ["--set", "bug=big"],
-      'parameter bug: "big" is not one of none, invariant, step, deadlock, assertion, action-throws, property-throws, unreached, vacuous, impure',
-    ],
-    [
-      "a fault without a count",
-      ["--faults", "crash"],
-      "--faults crash: write fault=count, or several with commas",
-    ],
-    ["too many faults", ["--faults", "crash=4"], "parameter crash: 4 is out of range; choose 0 to 3"],
-    [
-      "a parameter twice",
-      ["--nodes", "2", "--set", "nodes=2"],
-      "the parameter nodes is given twice (--nodes, --set)",
-    ],
-    [
-      "an unknown property",
-      ["--property", "Smal"],
-      "--property: counters has no property Smal; did you mean Small?",
-    ],
-    ["a property twice", ["--property", "Small", "--property", "Small"], "--property Small is given twice"],
-    [
-      "an unknown property in --expect",
-      ["--expect", "violated:Smal"],
-      "--expect violated:Smal: counters has nothing named Smal that can be violated; did you mean Small?",
-    ],
-    [
-      "an invariant as unreached",
-      ["--expect", "unreached:Small"],
-      "--expect unreached:Small: counters has nothing named Small that can be unreached; there are AllDone, Nine",
-    ],
-  ])("%s", (_, words, line) => fails([COUNTERS, ...words], 151, line));
+  test.each<[string, string[], string]>(
+    sampleOf(3, [
+      [
+        "an unknown parameter",
+        ["--set", "limmit=3"],
+        "counters has no parameter limmit; did you mean limit?",
+      ],
+      [
+        "a prototype's name as a parameter",
+        ["--set", "__proto__=3"],
+        "counters has no parameter __proto__; there are nodes, limit, crash, loud, bug",
+      ],
+      ["a parameter without a value", ["--set", "limit"], "--set limit: write name=value"],
+      ["no nodes", ["--nodes", "0"], "parameter nodes: 0 is out of range; choose 1 to 4"],
+      ["too many nodes", ["--nodes", "5"], "parameter nodes: 5 is out of range; choose 1 to 4"],
+      ["a negative number of nodes", ["--nodes", "-1"], "parameter nodes: -1 is out of range; choose 1 to 4"],
+      ["a word for a number", ["--nodes", "three"], 'parameter nodes: "three" is not a whole number'],
+      [
+        "neither true nor false",
+        ["--set", "loud=maybe"],
+        'parameter loud: "maybe" is neither true nor false',
+      ],
+      [
+        "none of the choices",
+        ["--set", "bug=big"],
+        'parameter bug: "big" is not one of none, invariant, step, deadlock, assertion, action-throws, property-throws, unreached, vacuous, impure',
+      ],
+      [
+        "a fault without a count",
+        ["--faults", "crash"],
+        "--faults crash: write fault=count, or several with commas",
+      ],
+      ["too many faults", ["--faults", "crash=4"], "parameter crash: 4 is out of range; choose 0 to 3"],
+      [
+        "a parameter twice",
+        ["--nodes", "2", "--set", "nodes=2"],
+        "the parameter nodes is given twice (--nodes, --set)",
+      ],
+      [
+        "an unknown property",
+        ["--property", "Smal"],
+        "--property: counters has no property Smal; did you mean Small?",
+      ],
+      ["a property twice", ["--property", "Small", "--property", "Small"], "--property Small is given twice"],
+      [
+        "an unknown property in --expect",
+        ["--expect", "violated:Smal"],
+        "--expect violated:Smal: counters has nothing named Smal that can be violated; did you mean Small?",
+      ],
+      [
+        "an invariant as unreached",
+        ["--expect", "unreached:Small"],
+        "--expect unreached:Small: counters has nothing named Small that can be unreached; there are AllDone, Nine",
+      ],
+    ]),
+  )("%s", (_, words, line) => fails([COUNTERS, ...words], 151, line));
 
   test("parameters that are wrong together have a code of their own", () =>
     fails(
@@ -387,21 +416,23 @@ describe("spec files", () => {
     ),
   );
 
-  test.each<[string, string, string]>([
-    ["a negative budget", 'm.budget("b", 1 - 2);', "the budget b has limit -1; give a whole number from 0"],
-    ["half a fault", 'm.faultBudget("b", 0.5);', "the budget b has limit 0.5; give a whole number from 0"],
-    ["a bound that is no number", 'm.bound("b", NaN);', "the bound b has limit NaN; give a number"],
-    [
-      "an unknown kind of network",
-      'm.network("n", m.scalarset("node", 2), { kind: "bagg" });',
-      "the network n: there is no kind bagg; did you mean bag?",
-    ],
-    [
-      "a network between a number of nodes",
-      'm.network("n", 3, { kind: "bag" });',
-      "n needs an id set; make one with m.scalarset() or m.orderedIds()",
-    ],
-  ])("a model with %s", (_, model, line) => written(specText({ model }), (path) => `${path}:9: ${line}`));
+  test.each<[string, string, string]>(
+    sampleOf(2, [
+      ["a negative budget", 'm.budget("b", 1 - 2);', "the budget b has limit -1; give a whole number from 0"],
+      ["half a fault", 'm.faultBudget("b", 0.5);', "the budget b has limit 0.5; give a whole number from 0"],
+      ["a bound that is no number", 'm.bound("b", NaN);', "the bound b has limit NaN; give a number"],
+      [
+        "an unknown kind of network",
+        'm.network("n", m.scalarset("node", 2), { kind: "bagg" });',
+        "the network n: there is no kind bagg; did you mean bag?",
+      ],
+      [
+        "a network between a number of nodes",
+        'm.network("n", 3, { kind: "bag" });',
+        "n needs an id set; make one with m.scalarset() or m.orderedIds()",
+      ],
+    ]),
+  )("a model with %s", (_, model, line) => written(specText({ model }), (path) => `${path}:9: ${line}`));
 
   test("a persistent field that no record has", () =>
     written(

@@ -12,6 +12,7 @@ import { defineSpec, type OrderedId, type State, value } from "../../src/index.t
 import type { Model } from "../../src/spec/model.ts";
 import { NETWORK_KINDS } from "../../src/spec/networks/index.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
+import { IS_FULL } from "../support/full.ts";
 
 type Node = OrderedId<"node">;
 type Dice = (sides: number) => number;
@@ -25,7 +26,7 @@ interface Event {
 }
 
 const ACTIONS = ["A", "B", "C", "Take"];
-const SEEDS = Number(process.env.DSCHECK_RANDOM ?? 300);
+const SEEDS = Number(process.env.DSCHECK_RANDOM ?? (IS_FULL ? 300 : 150));
 
 function diceOf(seed: number): Dice {
   let state = Math.imul(seed, 0x9e3779b1);

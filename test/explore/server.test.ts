@@ -12,6 +12,7 @@ import type {
   StatusAnswer,
 } from "../../src/explore/api.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { sampleOf } from "../support/full.ts";
 import { explore, type Running } from "./running.ts";
 
 const DIE_HARD = join("specs", "classic", "die-hard.ts");
@@ -270,26 +271,32 @@ describe("the command", () => {
     await open.end();
   });
 
-  test.each<[readonly string[], number, string]>([
-    [["--port", "70000"], 151, '--port: "70000" is not a port; choose 1 to 65535, or 0 for any that is free'],
-    [
-      ["--at", "zero"],
-      151,
-      '--at: "zero" is not a path; copy what stands behind the # of a link, such as 0.2.1',
-    ],
-    [["--at", "0.9"], 151, "--at 0.9: there is no choice 9 after step 0, only 6: the path ends there"],
-    [
-      ["--at", "0.1-00000000"],
-      151,
-      "--at 0.1-00000000: this path leads to another state of die-hard here; the link is from another version of the spec, or from other parameters",
-    ],
-    [["--max-depth", "3"], 151, "--max-depth has no effect on explore; it is an option of check and spark"],
-    [
-      ["--host", "host.invalid"],
-      151,
-      "--host host.invalid: is no address of this machine; leave it out for 127.0.0.1",
-    ],
-  ])("refuses %j", (words, code, message) => {
+  test.each<[readonly string[], number, string]>(
+    sampleOf(2, [
+      [
+        ["--port", "70000"],
+        151,
+        '--port: "70000" is not a port; choose 1 to 65535, or 0 for any that is free',
+      ],
+      [
+        ["--at", "zero"],
+        151,
+        '--at: "zero" is not a path; copy what stands behind the # of a link, such as 0.2.1',
+      ],
+      [["--at", "0.9"], 151, "--at 0.9: there is no choice 9 after step 0, only 6: the path ends there"],
+      [
+        ["--at", "0.1-00000000"],
+        151,
+        "--at 0.1-00000000: this path leads to another state of die-hard here; the link is from another version of the spec, or from other parameters",
+      ],
+      [["--max-depth", "3"], 151, "--max-depth has no effect on explore; it is an option of check and spark"],
+      [
+        ["--host", "host.invalid"],
+        151,
+        "--host host.invalid: is no address of this machine; leave it out for 127.0.0.1",
+      ],
+    ]),
+  )("refuses %j", (words, code, message) => {
     expect(dscheck(["explore", DIE_HARD, ...words])).toEqual({
       code,
       stdout: "",

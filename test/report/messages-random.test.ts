@@ -11,6 +11,7 @@ import type { Addressed } from "../../src/spec/variables.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 import type { TraceStep } from "../../src/walk/trace.ts";
 import { traceStep } from "../../src/walk/trace-step.ts";
+import { IS_FULL } from "../support/full.ts";
 
 type Node = ModelValue<"node">;
 interface Letter extends Addressed {
@@ -88,7 +89,7 @@ describe.each(KINDS)("on a %s network", (kind) => {
         for (const { sentAt, receivedAt, lostAt } of copies)
           for (const end of [receivedAt, lostAt]) if (end !== null) expect(end).toBeGreaterThan(sentAt);
       }),
-      { numRuns: 60 },
+      { numRuns: IS_FULL ? 60 : 20 },
     ));
 
   test("each step that a node takes for a message has its delivery, and no other step has one", () =>
@@ -99,6 +100,6 @@ describe.each(KINDS)("on a %s network", (kind) => {
         const took = trace.filter(({ actionName }) => actionName === "Take" || actionName === "Answer");
         expect(delivered.sort((a, b) => a - b)).toEqual(took.map(({ step }) => step));
       }),
-      { numRuns: 60 },
+      { numRuns: IS_FULL ? 60 : 20 },
     ));
 });

@@ -52,7 +52,7 @@ describe("one worker", () => {
           }
         }
       }),
-      parameters(MORE || 40, false),
+      parameters(MORE || (IS_FULL ? 40 : 20), false),
     );
   });
 });
@@ -82,7 +82,7 @@ describe("worker threads", () => {
           }
         }
       }),
-      parameters(Math.ceil(MORE / 10) || (IS_FULL ? 6 : 3), true),
+      parameters(Math.ceil(MORE / 10) || (IS_FULL ? 6 : 2), true),
     );
   });
 });

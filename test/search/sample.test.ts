@@ -48,7 +48,7 @@ test("what is found is a run of the spec and a violation of it; where nothing is
       if (outcomes.isSampled) seen.sampled++;
       else expect(outcomes).toMatchObject({ violations: explore(oracle.model, options).violations });
     }),
-    { seed: SEED, numRuns: 40 },
+    { seed: SEED, numRuns: IS_FULL ? 40 : 20 },
   );
   // All that is to be told apart was there.
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);

@@ -2,13 +2,14 @@
 import { describe, expect, test } from "vitest";
 import { firstFailure } from "../nightly/comparison.ts";
 import { CLIENTS, RAFT } from "../nightly/raft.ts";
+import { sampleOf } from "../support/full.ts";
 
 describe.each([RAFT, CLIENTS])("$spec.name", ({ spec, bugs }) => {
   test("every seeded bug that it offers is tried here", () => {
     expect(spec.parameters.bug).toMatchObject({ choices: ["none", ...Object.keys(bugs)] });
   });
 
-  test.each(Object.entries(bugs))("bug=%s violates a property, with %j", (bug, values) => {
+  test.each(sampleOf(2, Object.entries(bugs)))("bug=%s violates a property, with %j", (bug, values) => {
     expect(firstFailure(spec, { ...values, bug })).not.toBeNull();
   });
 });
