@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isLasting } from "../../src/cli/ci/result-cache.ts";
 import { failedInput } from "../../src/report/failed-run.ts";
 import { result } from "../report/results.ts";
+import { IS_FULL } from "../support/full.ts";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";
 import { BAD, type CheckDocument, config, OUTSIDE, Repository, type SarifText } from "./ci-repository.ts";
 import { type ActionRun, DEFAULT_COMMAND, runAction } from "./github-runner.ts";
@@ -143,21 +144,19 @@ describe("the cache of results", () => {
     'import { env } from "node:process";\nexport const LIMIT = "MY_" + NAME in env ? 1 : 2;',
     'export const LIMIT = Object.keys(process.env).includes("MY_" + NAME) ? 1 : 2;',
   ];
-  test.each(process.env.DSCHECK_FULL === "1" ? READS : READS.slice(0, 1))(
-    "sees a variable with a computed name: %s",
-    (code) => {
-      repository.write("specs/limits.ts", `const NAME = "limit".toUpperCase();\n${code}\n`);
-      const verdict = (environment: NodeJS.ProcessEnv): unknown[] => {
-        const { checks } = JSON.parse(repository.ci(["--format", "json"], environment).stdout) as {
-          checks: CheckDocument[];
-        };
-        return [checks[1]!.cached, checks[1]!.verdict];
+  test.each(IS_FULL ? READS : READS.slice(0, 1))("sees a variable with a computed name: %s", (code) => {
+    repository.write("specs/limits.ts", `const NAME = "limit".toUpperCase();\n${code}\n`);
+    const verdict = (environment: NodeJS.ProcessEnv): unknown[] => {
+      const { checks } = JSON.parse(repository.ci(["--format", "json"], environment).stdout) as {
+        checks: CheckDocument[];
       };
-      expect(verdict({})).toEqual([false, "holds"]);
-      expect(verdict({})).toEqual([true, "holds"]);
-      expect(verdict({ MY_LIMIT: "1" })).toEqual([false, "violated"]);
-    },
-  );
+      return [checks[1]!.cached, checks[1]!.verdict];
+    };
+    expect(verdict({})).toEqual([false, "holds"]);
+    expect(verdict({})).toEqual([true, "holds"]);
+    expect(verdict({ MY_LIMIT: "1" })).toEqual([false, "violated"]);
+    repository.write("specs/limits.ts", "export const LIMIT = 3;\n");
+  });
 
   test("does not answer to another version of dscheck, or to another build of it", () => {
     const copy = join(scratch.directory, "copy");
