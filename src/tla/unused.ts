@@ -4,7 +4,8 @@ import { type Place, TlaError } from "./errors.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
-import { termsIn, variablesOf } from "./temporal/closed.ts";
+import { variablesOf } from "./temporal/closed.ts";
+import { termsIn } from "./terms/term.ts";
 
 export function unusedIn(program: Program, config: SourceText): Remark[] {
   const { alias, subscript, variables, init, next, invariants, constraints, actionConstraints, properties } =

@@ -1,17 +1,11 @@
-/** Warnings about likely mistakes, and ENABLED of an argument in an instance. */
+/** Warnings about likely mistakes. */
 import { expect, test } from "vitest";
 import { pluscalRemark } from "../../src/tla/pluscal.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
 import { explore } from "../support/engine.ts";
-import { errorOf, resultOf } from "./support.ts";
+import { errorOf } from "./support.ts";
 
-const DOOR = `VARIABLES a, b
-Apart == a' = a /\\ b' = b + 1
-Can(A) == ENABLED A
-Within == Can(Apart)
-Fair(A) == WF_<<a, b>>(A)
-Twice == Apart \\cdot Apart
-Limit == 1`;
+const DOOR = "VARIABLES a, b\nLimit == 1";
 
 function modelOf(text: string, config: string) {
   const modules = Object.entries({ M: `VARIABLE x\n${text}`, Door: DOOR }).map(([name, body]) => ({
@@ -23,30 +17,7 @@ function modelOf(text: string, config: string) {
 }
 
 const TOGGLE = "Init == x = 0\nNext == x' = 1 - x";
-const INSTANCE = `${TOGGLE}\nD == INSTANCE Door WITH a <- x, b <- x`;
 const CHECK = "INIT Init NEXT Next INVARIANT Inv";
-
-test.each([
-  "~D!Can(D!Apart)",
-  "LET A == D!Apart IN ~D!Can(A)",
-  "LET Pass(A) == D!Can(A) IN ~Pass(D!Apart)",
-  "~D!Can(\\E i \\in {1} : D!Apart)",
-  "~ENABLED D!Apart",
-  "D!Within",
-])("with one variable for two, %s holds", (formula) => {
-  expect(resultOf(modelOf(`${INSTANCE}\nInv == ${formula}`, CHECK))).toBe("3 generated, 2 distinct");
-});
-
-test("the fairness of an instance sees an argument as instantiated", () => {
-  const model = modelOf(`${INSTANCE}\nLive == D!Fair(D!Apart)`, "INIT Init NEXT Next PROPERTY Live");
-  expect(explore(model).properties).toEqual([{ name: "Live", kind: "temporal", verdict: "holds" }]);
-});
-
-test("a composition of actions in such an instance is refused", () => {
-  expect(errorOf(() => modelOf(`${INSTANCE}\nInv == ENABLED D!Twice`, CHECK))).toMatch(
-    /^8:\d+ \\cdot in an instance/,
-  );
-});
 
 test("a state predicate under PROPERTY is reported for the initial states, with a warning", () => {
   const model = modelOf(

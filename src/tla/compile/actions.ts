@@ -7,8 +7,10 @@
  * the search. The parameter `then` holds the statements to run for each solution.
  */
 
+import { BeyondLimits } from "../errors.ts";
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
+import { sharingIn, unrepresentedIn } from "../terms/shared-variables.ts";
 import { expand, unfold } from "../terms/substitute.ts";
 import {
   isOperation,
@@ -28,15 +30,35 @@ const OPEN_STEP = "an operand of \\cdot that leaves a variable open";
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
-    const own = term.own ?? [];
-    const writer = new ActionWriter(unit, { kind: "enabled", own });
-    const variables = unit.refer(unit.linker.variables);
-    const found =
-      term.operator === "ENABLED"
-        ? writer.write(term.args[0]!, "return true;")
-        : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
-    return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
+    const sharing = term.operator === "ENABLED" ? sharingIn(term) : null;
+    if (sharing === null) return solved(unit, term);
+    const refused = refusal(
+      unit,
+      term,
+      `ENABLED or fairness in an instance is not supported here: the instance and an argument from outside both prime ${sharing.variable.name}, which TLA+ treats as two variables; write the formula outside the instance`,
+    );
+    return `(${solved(unit, term)}||${expressionWriter(unit).truth(sharing.weaker)}&&${refused})`;
   });
+}
+
+/** Returns an expression that refuses the spec when it is evaluated. */
+function refusal(unit: Unit, { place }: Term, message: string): string {
+  const refuse = (): never => {
+    throw Object.assign(new BeyondLimits(message), { at: place });
+  };
+  return `${unit.refer(refuse)}()`;
+}
+
+/** Returns the expression for ENABLED or `\cdot`. */
+function solved(unit: Unit, term: TermOf<"operator">): string {
+  const own = term.own ?? [];
+  const writer = new ActionWriter(unit, { kind: "enabled", own });
+  const variables = unit.refer(unit.linker.variables);
+  const found =
+    term.operator === "ENABLED"
+      ? writer.write(term.args[0]!, "return true;")
+      : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
+  return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
 }
 
 export class ActionWriter {
@@ -215,7 +237,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       case "apply":
         return this.#application(meant(a), b, then);
       case "\\cdot":
-        return this.#composition(a, b, then);
+        return this.#composition(term, then);
       default:
         return null;
     }
@@ -289,7 +311,13 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
   }
 
   /** `first \cdot second`: each step is solved by itself, and the last state is then assigned. */
-  #composition(first: Term, second: Term, then: string): string {
+  #composition(composition: TermOf<"operator">, then: string): string {
+    const lacking = unrepresentedIn(composition);
+    if (lacking !== null) {
+      const message = `\\cdot in an instance is not supported here: between the steps, ${lacking.name} of the instance is no variable of the spec; compose the actions outside the instance`;
+      return `${refusal(this.#unit, composition, message)};`;
+    }
+    const [first, second] = composition.args as [Term, Term];
     const { variables } = this.#unit.linker;
     const all = this.#unit.refer(variables);
     const [found, last, given] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];

@@ -2,8 +2,7 @@
 import type { Remark } from "../../spec/dialect.ts";
 import { noteSlip, SLIP_BITS } from "../../spec/slips.ts";
 import type { Place } from "../errors.ts";
-import { termsIn } from "../temporal/closed.ts";
-import { isOperation } from "../terms/term.ts";
+import { isOperation, termsIn } from "../terms/term.ts";
 import type { TlaAction } from "./tla-model.ts";
 
 const EXCEPT = "an EXCEPT that names a field or key which does not exist, and so changes nothing";

@@ -4,15 +4,7 @@ import { TlaError } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { substitute, unfolded } from "../terms/substitute.ts";
-import {
-  childrenOf,
-  isOperation,
-  type Local,
-  literal,
-  type Term,
-  type TermOf,
-  type Variable,
-} from "../terms/term.ts";
+import { isOperation, type Local, literal, type Term, type TermOf, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
 
@@ -65,15 +57,4 @@ export function variablesOf(given: Term): Variable[] | null {
   if (!isOperation(term, "tuple")) return null;
   const all = term.args.map(variablesOf);
   return all.every((some) => some !== null) ? all.flat() : null;
-}
-
-/** Returns some terms, and all that are within them or within what they use. */
-export function termsIn(...terms: readonly Term[]): Term[] {
-  const all = new Set(terms);
-  for (const one of all) {
-    for (const child of childrenOf(one)) all.add(child);
-    if (one.kind === "call") all.add(one.definition.body);
-    if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);
-  }
-  return [...all];
 }

@@ -2,6 +2,7 @@
 import { TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
+import { sharingIn } from "../terms/shared-variables.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { enablingOf, isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
@@ -108,14 +109,16 @@ export class FormulaReader {
     const [action, subscript] = term.args as readonly [Term, Term];
     const taken = this.#stepAtom(action, subscript);
     const { shortcut } = taken;
-    const enabled = this.#stateAtom(enablingOf(term));
+    const enabling = enablingOf(term);
+    const enabled = this.#stateAtom(enabling);
+    // Within an instance, ENABLED chooses next values for the variables of that module.
+    const isOfSpec = (term.own?.length ?? 0) === 0 && sharingIn(enabling) === null;
     return {
       name:
         this.#nameOf(action) ??
         `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
       strength: operator === "WF" ? "weak" : "strong",
-      // Within an instance, ENABLED chooses next values for the variables of that module.
-      enabled: shortcut === undefined || (term.own?.length ?? 0) > 0 ? enabled : { ...enabled, shortcut },
+      enabled: shortcut !== undefined && isOfSpec ? { ...enabled, shortcut } : enabled,
       taken,
     };
   }

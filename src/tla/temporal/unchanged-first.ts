@@ -5,8 +5,7 @@
 import { opened } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { childrenOf, isOperation, operation, type Term } from "../terms/term.ts";
-import { termsIn } from "./closed.ts";
+import { childrenOf, isOperation, operation, type Term, termsIn } from "../terms/term.ts";
 
 /** So many subterms of one formula are rewritten. Expanded, its definitions may have exponentially many. */
 const VISITS_MAX = 1000;

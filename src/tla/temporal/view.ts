@@ -6,9 +6,9 @@ import type { View } from "../../spec/dialect.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { childrenOf, isOperation, type Term, type TermOf, type Variable } from "../terms/term.ts";
+import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import { termsIn, variablesOf } from "./closed.ts";
+import { variablesOf } from "./closed.ts";
 import { locationsOf } from "./locations.ts";
 
 /** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */

@@ -10,6 +10,7 @@ export interface Facts {
   readonly free: ReadonlySet<Local>;
   /** The free parameters whose level would raise that of the term. */
   readonly carried: ReadonlySet<Local>;
+  /** Whether it has ENABLED or `\cdot`, which solve the actions that parameters stand for. */
   readonly hasEnabled: boolean;
 }
 
@@ -118,6 +119,7 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
     case "operator":
       if (term.operator === "ENABLED")
         return { ...facts, level: LEVEL.state, carried: NONE, hasEnabled: true };
+      if (term.operator === "\\cdot") return { ...atLeast(LEVEL.action), hasEnabled: true };
       if (TEMPORAL.includes(term.operator)) return atLeast(LEVEL.temporal);
       return OF_ACTIONS.includes(term.operator) ? atLeast(LEVEL.action) : facts;
     default:

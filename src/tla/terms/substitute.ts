@@ -1,4 +1,5 @@
 /** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
+import { bindsElsewhere, marked } from "./givers.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "./level.ts";
 import { type Definition, type Local, type Term, type TermOf, use } from "./term.ts";
 import { unmapped } from "./unmapped.ts";
@@ -54,7 +55,9 @@ export function expand(call: TermOf<"call">): Term {
 function argumentsOf({ definition, args, own }: TermOf<"call">): readonly Term[] {
   if (own === undefined || args.length === 0) return args;
   const { hasEnabled, level } = factsOf(definition.body);
-  return hasEnabled || level === LEVEL.temporal ? args.map((arg) => unmapped(arg, own, unfold)) : args;
+  if (!hasEnabled && level !== LEVEL.temporal) return args;
+  const instantiated = args.map((arg) => unmapped(arg, own, unfold));
+  return bindsElsewhere(definition, own) ? instantiated.map((arg) => marked(arg, own)) : instantiated;
 }
 
 function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, args: readonly Term[]): Term {

@@ -1,8 +1,9 @@
 /** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
 import { type Place, unsupported } from "../errors.ts";
-import { LEVEL, levelOf } from "./level.ts";
+import { bindsElsewhere } from "./givers.ts";
+import { isRecursive, LEVEL, levelOf } from "./level.ts";
 import { wrong } from "./scope.ts";
-import { childrenOf, isOperation, type Term } from "./term.ts";
+import { childrenOf, isOperation, type Term, type TermOf, termsIn } from "./term.ts";
 
 const accepted = new WeakSet<Term>();
 
@@ -17,11 +18,11 @@ export function expectSupported(formula: Term): void {
     if (term.kind === "unsupported") throw unsupported(place, term.construct, term.remedy);
     if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]!) > LEVEL.state)
       throw wrong(term.place, "an expression that has a prime is primed again");
-    if (isOperation(term, "\\cdot") && (term.own?.length ?? 0) > 0)
+    if (term.kind === "call" && hidesAction(term))
       throw unsupported(
         term.place,
-        "\\cdot in an instance that substitutes an expression for a variable, or one variable for two,",
-        "compose the actions outside the instance",
+        "an action as the argument of a RECURSIVE operator that uses the ENABLED or \\cdot of an instance",
+        "define the operator without recursion",
       );
     if (term.kind === "call") enter(term.definition.body, term.place);
     if (term.kind === "local" && term.local.meaning !== null) enter(term.local.meaning, term.place);
@@ -29,4 +30,12 @@ export function expectSupported(formula: Term): void {
   };
   enter(formula, formula.place);
   for (const term of seen) accepted.add(term);
+}
+
+/** A recursive call is not expanded, so an ENABLED within cannot see which module gave the action. */
+function hidesAction({ definition, args, own }: TermOf<"call">): boolean {
+  if (own === undefined || !args.some((arg) => levelOf(arg) === LEVEL.action)) return false;
+  return termsIn(definition.body).some(
+    (one) => one.kind === "call" && isRecursive(one.definition) && bindsElsewhere(one.definition, own),
+  );
 }

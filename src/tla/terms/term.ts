@@ -58,7 +58,11 @@ export type Operator =
 /** `filter` is `{x \in S : body}`, `map` is `{body : x \in S}`, `function` is `[x \in S |-> body]`. */
 export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | "\\AA" | "\\EE";
 
-export type Term = { readonly place: Place } & (
+/** The root module or an instance, as the list of its mapped variables. Each has a list of its own, so identity distinguishes them. */
+export type Giver = readonly Variable[];
+
+/** `givenBy`: see givers.ts. */
+export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
   | { readonly kind: "value"; readonly value: Value }
   | { readonly kind: "variable"; readonly variable: Variable }
   | { readonly kind: "local"; readonly local: Local; readonly args: readonly Term[] }
@@ -112,7 +116,7 @@ export function operation(operator: Operator, args: readonly Term[], place: Plac
 }
 
 /** Returns `ENABLED <<A>>_v` for `WF_v(A)` or `SF_v(A)`. */
-export function enablingOf(fairness: TermOf<"operator">): Term {
+export function enablingOf(fairness: TermOf<"operator">): TermOf<"operator"> {
   return { ...fairness, operator: "ENABLED", args: [operation("<<A>>_v", fairness.args, fairness.place)] };
 }
 
@@ -176,4 +180,15 @@ export function localsOf(term: Term): readonly Local[] {
     default:
       return [];
   }
+}
+
+/** Returns some terms, and all that are within them or within what they use. */
+export function termsIn(...terms: readonly Term[]): Term[] {
+  const all = new Set(terms);
+  for (const one of all) {
+    for (const child of childrenOf(one)) all.add(child);
+    if (one.kind === "call") all.add(one.definition.body);
+    if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);
+  }
+  return [...all];
 }

@@ -1,0 +1,110 @@
+/**
+ * Finds the ENABLED and `\cdot` of an instance that cannot be evaluated on the variables of the spec. With `p <- z` the evaluation has
+ * one next value for p and z. TLA+ has two, if the instance's text primes p and an argument from outside primes z.
+ * See Lamport, Specifying Systems, section 17.8.
+ */
+import { marked } from "./givers.ts";
+import { LEVEL, levelOf } from "./level.ts";
+import { unfold } from "./substitute.ts";
+import {
+  childrenOf,
+  type Definition,
+  type Giver,
+  isOperation,
+  literal,
+  operation,
+  type Term,
+  type TermOf,
+  termsIn,
+  type Variable,
+} from "./term.ts";
+
+export interface Sharing {
+  readonly variable: Variable;
+  /** An ENABLED of the conjuncts before the first that shares the variable. Where it is false, so is the whole in either meaning. */
+  readonly weaker: Term;
+}
+
+/** Returns null if an ENABLED means the same with one next value for each variable. If it is true so, it is true in TLA+. */
+export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
+  if (!hasMarks(enabled)) return null;
+  const { own = [], place } = enabled;
+  const uses = new Uses();
+  const conjuncts = conjunctsOf(enabled.args[0]!, own);
+  for (const [at, conjunct] of conjuncts.entries()) {
+    uses.add(conjunct, own, false);
+    if (uses.shared === null) continue;
+    const before = operation("and", [literal(true, place), ...conjuncts.slice(0, at)], place);
+    return { variable: uses.shared, weaker: { ...enabled, args: [before] } };
+  }
+  return null;
+}
+
+/** Returns a variable whose value between the steps of `\cdot` is not that of a variable of the spec, or null. */
+export function unrepresentedIn(composition: TermOf<"operator">): Variable | null {
+  const { own = [], args } = composition;
+  for (const one of termsIn(...args))
+    if (one.kind === "mapped" && own.includes(one.variable)) return one.variable;
+  if (!hasMarks(composition)) return null;
+  const uses = new Uses();
+  for (const arg of args) uses.add(arg, own, true);
+  return uses.shared;
+}
+
+function hasMarks({ args }: TermOf<"operator">): boolean {
+  return termsIn(...args).some(({ givenBy }) => givenBy !== undefined);
+}
+
+function conjunctsOf(term: Term, own: Giver): Term[] {
+  if (term.givenBy !== undefined) return [term];
+  if (isOperation(term, "and")) return term.args.flatMap((arg) => conjunctsOf(arg, own));
+  if (isOperation(term, "<<A>>_v")) {
+    const change = operation("~", [operation("UNCHANGED", [term.args[1]!], term.place)], term.place);
+    return [...conjunctsOf(term.args[0]!, own), change];
+  }
+  const inner = term.kind === "mapped" ? null : unfoldedBy(term, own);
+  return inner === null ? [term] : conjunctsOf(inner, own);
+}
+
+/** Unfolds a term once. The arguments of a call stay those of `giver`, also in the body of a LAMBDA from outside. */
+function unfoldedBy(term: Term, giver: Giver): Term | null {
+  return unfold(term.kind === "call" ? { ...term, args: term.args.map((arg) => marked(arg, giver)) } : term);
+}
+
+/** Collects the primed variables of terms, each with the module whose text primes it. */
+class Uses {
+  /** The first variable that two modules prime. */
+  shared: Variable | null = null;
+  readonly #givers = new Map<Variable, Giver>();
+  readonly #entered = new Set<Definition>();
+
+  add(term: Term, outer: Giver, isPrimed: boolean): void {
+    if (levelOf(term) < (isPrimed ? LEVEL.state : LEVEL.action)) return;
+    const giver = term.givenBy ?? outer;
+    if (term.kind === "variable" || (term.kind === "mapped" && giver.includes(term.variable))) {
+      if ((this.#givers.get(term.variable) ?? giver) !== giver) this.shared ??= term.variable;
+      this.#givers.set(term.variable, giver);
+      return;
+    }
+    const inner = unfoldedBy(term, giver);
+    if (inner !== null) this.add(inner, giver, isPrimed);
+    else if (term.kind === "call") this.#addRecursive(term, giver);
+    else
+      for (const [at, child] of childrenOf(term).entries())
+        this.add(child, giver, isPrimed || primes(term, at));
+  }
+
+  /** Counts every variable of the call as primed. */
+  #addRecursive({ definition, args }: TermOf<"call">, giver: Giver): void {
+    for (const arg of args) this.add(arg, giver, true);
+    if (this.#entered.has(definition)) return;
+    this.#entered.add(definition);
+    this.add(definition.body, giver, true);
+    this.#entered.delete(definition);
+  }
+}
+
+function primes(term: Term, at: number): boolean {
+  if (isOperation(term, "[A]_v") || isOperation(term, "<<A>>_v")) return at === 1;
+  return isOperation(term, "'") || isOperation(term, "UNCHANGED");
+}
