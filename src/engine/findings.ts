@@ -44,9 +44,12 @@ export class Findings {
    * would be broken, as bits.
    */
   readonly #temporalAt: number;
+  /** A flag for each likely mistake that a spec in TLA+ can meet. */
+  readonly slips: Int32Array;
+  readonly #slipsAt: number;
 
   static tableWords(model: Model): number {
-    return 4 * Checks.count(model) + model.actions.length + 1;
+    return 4 * Checks.count(model) + model.actions.length + 1 + (model.dialect?.slips.count ?? 0);
   }
 
   constructor(model: Model, checks: Checks, memory: SharedMemory, tablesAt: number) {
@@ -59,6 +62,9 @@ export class Findings {
     this.#actionErrorAt = tablesAt + 2 * checkCount;
     this.#deadlockAt = this.#actionErrorAt + model.actions.length;
     this.#temporalAt = this.#deadlockAt + 1;
+    this.#slipsAt = this.#temporalAt + 2 * checkCount;
+    this.slips = memory.tables.subarray(this.#slipsAt, tablesAt + Findings.tableWords(model));
+    model.dialect?.slips.noteIn(this.slips);
   }
 
   /**
@@ -73,6 +79,7 @@ export class Findings {
       { name: "action threw", at: this.#actionErrorAt, length: this.#model.actions.length },
       { name: "deadlock", at: this.#deadlockAt, length: 1 },
       { name: "temporal verdict", at: this.#temporalAt, length: 2 * checks },
+      ...(this.slips.length === 0 ? [] : [{ name: "slips", at: this.#slipsAt, length: this.slips.length }]),
     ];
   }
 

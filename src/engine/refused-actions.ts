@@ -5,7 +5,6 @@
  */
 import type { ActionDefinition } from "../spec/definitions.ts";
 import type { Model } from "../spec/model.ts";
-import { takeSlips } from "../spec/slips.ts";
 import type { NamedWords } from "./store/savepoint.ts";
 
 /**
@@ -14,8 +13,6 @@ import type { NamedWords } from "./store/savepoint.ts";
  * `missesMessage` in run-spec.ts.
  */
 const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
-/** The bits of spec/slips.ts follow those above. */
-const SLIPS_SHIFT = 4;
 /** Words for each action: the bits above, and the bounds that its runs hit and the budgets that they spent. */
 const WORDS = 2;
 
@@ -51,7 +48,6 @@ export class RefusedActions {
 
   /**
    * `steps`: the steps of each outcome. `limits`: the bounds that the run hit and the budgets that it spent, as bits.
-   * It also takes the slips of that run.
    */
   note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
     const at = this.#at + WORDS * action;
@@ -59,8 +55,7 @@ export class RefusedActions {
       KNOWN.ran |
       (steps.length > 0 ? KNOWN.hadOutcome : 0) |
       (steps.some(({ length }) => length > 0) ? KNOWN.wrote : 0) |
-      (missesMessage ? KNOWN.missed : 0) |
-      (takeSlips() << SLIPS_SHIFT);
+      (missesMessage ? KNOWN.missed : 0);
     // Other workers do not wait for these bits: they are read when the search is over, after a barrier.
     if ((this.#tables[at]! & known) !== known) Atomics.or(this.#tables, at, known);
     if ((this.#tables[at + 1]! & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
@@ -74,11 +69,6 @@ export class RefusedActions {
   /** Whether an action ever did something else because the message that it handles was not in the mailbox. */
   everMissedMessage({ ordinal }: ActionDefinition): boolean {
     return (this.#tables[this.#at + WORDS * ordinal]! & KNOWN.missed) !== 0;
-  }
-
-  /** Returns the bits of the likely mistakes that the evaluations of an action have met. */
-  slipsOf({ ordinal }: ActionDefinition): number {
-    return this.#tables[this.#at + WORDS * ordinal]! >>> SLIPS_SHIFT;
   }
 
   /** Returns why an action was enabled in no state, as the end of a sentence. */

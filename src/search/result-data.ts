@@ -136,9 +136,7 @@ export class ResultData {
       symmetry: parts.names.sets.map((set) => set.name),
       specWarnings:
         model.dialect !== null
-          ? model.actions
-              .flatMap((action) => model.dialect!.slipsOf(action.name, transitions.refused.slipsOf(action)))
-              .map((remark) => ({ kind: "field", ...remark }))
+          ? model.dialect.slips.remarksOf(findings.slips).map((remark) => ({ kind: "field", ...remark }))
           : specWarningsIn(
               values.declared,
               (kind) => this.#valuesOf(kind, told.isOnDisk),

@@ -36,8 +36,16 @@ export interface Dialect {
   readonly view: View | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
   readonly unused: readonly Remark[];
-  /** Returns the warnings for the bits that the evaluations of an action have noted; see slips.ts. */
-  readonly slipsOf: (action: string, bits: number) => readonly Remark[];
+  readonly slips: Slips;
+}
+
+/** The likely mistakes that show only during a search. */
+export interface Slips {
+  /** How many are possible. */
+  readonly count: number;
+  /** From now on, evaluations in this thread set a flag for each one that they meet. All workers share the `count` flags. */
+  noteIn(flags: Int32Array): void;
+  remarksOf(flags: Int32Array): readonly Remark[];
 }
 
 export interface Remark {

@@ -4,6 +4,10 @@ import { pluscalRemark } from "./pluscal.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { LEVEL, levelOf } from "./terms/level.ts";
+import { unfolded } from "./terms/substitute.ts";
+import { isOperation, type Term } from "./terms/term.ts";
+import { textOf } from "./values/text.ts";
+import { FiniteSet } from "./values/value.ts";
 
 export function mistakesIn(program: Program, modules: readonly SourceText[]): Remark[] {
   const { invariants, properties, conflicts } = program;
@@ -26,5 +30,24 @@ export function mistakesIn(program: Program, modules: readonly SourceText[]): Re
     location: place,
     message: `${name} is defined twice, and this definition is ignored; rename one of them`,
   }));
-  return [...modules.flatMap((module) => pluscalRemark(module) ?? []), ...twice, ...constant, ...initial];
+  const pluscal = modules.flatMap((module) => pluscalRemark(module) ?? []);
+  return [...pluscal, ...twice, ...constant, ...initial, ...smallSymmetrySets(program)];
+}
+
+function smallSymmetrySets(program: Program): Remark[] {
+  if (program.permutations === null) return [];
+  const { name, term } = program.permutations;
+  return operandsOf(term).flatMap((operand) => {
+    if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
+    const set = program.constant(operand.args[0]!);
+    if (!(set instanceof FiniteSet) || set.members.length > 1) return [];
+    const message = `SYMMETRY ${name} permutes ${textOf(set)}, which has fewer than two members, so that saves no states`;
+    return [{ name, message, location: term.place }];
+  });
+}
+
+/** Returns the operands of a union, or else the term. */
+function operandsOf(written: Term): Term[] {
+  const term = unfolded(written);
+  return isOperation(term, "\\cup") ? term.args.flatMap(operandsOf) : [term];
 }

@@ -1,20 +1,15 @@
 /**
  * Finds a PlusCal algorithm whose translation is missing or out of date. The translator's checksum of the translation is compared.
- * Its checksum of the algorithm is one of its own syntax tree, so this file compares words instead: it finds a new name or number in
- * the algorithm, but no other edit.
+ * Its checksum of the algorithm is one of its own syntax tree, so the expressions are compared instead; see pluscal-phrases.ts.
  */
 import type { Remark } from "../spec/dialect.ts";
+import { missingPhrase } from "./pluscal-phrases.ts";
 import type { SourceText } from "./sources.ts";
 
 export const UNTRANSLATED = "The PlusCal algorithm has no translation";
 
 const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
-const KEYWORDS: ReadonlySet<string> = new Set(
-  "TRUE assert await begin call define do either else elsif end fair goto if macro or print procedure process return skip then variable variables when while with".split(
-    " ",
-  ),
-);
 
 /** Returns a warning for the algorithm of a module; null if it has none, or if nothing is wrong. */
 export function pluscalRemark({ file, text: given }: SourceText): Remark | null {
@@ -35,25 +30,17 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
   const recorded = /sum\(tla\+?\)\s*=\s*"([0-9a-f]+)"/i.exec(marker)?.[1];
   if (recorded !== undefined && Number.parseInt(recorded, 16) !== crc32(translation.replaceAll("\n", "")))
     return remark("The translation of the PlusCal algorithm was edited after it was made");
-  const code = withoutMacros(codeOf(text.slice(header.index + header[0].length)));
-  // The translator appends to names that clash, and leaves out the labels if it needs no pc.
-  const known = wordsIn(translation);
-  const added = wordsIn(known.includes("pc") ? code : code.replace(/\w+\s*:(?!=)/g, "")).find(
-    (word) => !known.some((one) => one === word || one.startsWith(`${word}_`)),
-  );
-  if (added === undefined) return null;
-  return remark(`The translation of the PlusCal algorithm is out of date: it lacks ${added}`);
+  const code = codeOf(text.slice(header.index + header[0].length));
+  const added = missingPhrase(code, codeOf(translation));
+  if (added === null) return null;
+  return remark(`The translation of the PlusCal algorithm is out of date: it lacks \`${added}\``);
 }
 
 function isInBlockComment(before: string): boolean {
   return before.split("(*").length > before.split("*)").length && !/\\\*.*$/.test(before);
 }
 
-function wordsIn(code: string): string[] {
-  return [...new Set(code.match(/(?<![\\\w])\w+/g))].filter((word) => !KEYWORDS.has(word));
-}
-
-/** Returns the algorithm at the start of a text without its comments and strings, up to its end. */
+/** Returns the algorithm at the start of a text without its comments, up to its end. */
 function codeOf(text: string): string {
   const isBraced = /^\s*\{/.test(text);
   let [code, comments, braces] = ["", 0, 0];
@@ -66,24 +53,10 @@ function codeOf(text: string): string {
     else if (token.startsWith("end")) break;
     else if (token === "{") braces++;
     else if (token === "}") braces--;
-    code += token.length === 1 ? token : " ";
+    code += token.length === 1 || token.startsWith('"') ? token : " ";
     if (comments < 0 || (isBraced && token === "}" && braces === 0)) break;
   }
   return code;
-}
-
-/** Removes the definitions and the calls of macros: the translation has only what their calls use. */
-function withoutMacros(code: string): string {
-  let rest = code;
-  for (const [, name] of code.matchAll(/\bmacro\s+(\w+)\s*\(/g))
-    rest = rest.replace(new RegExp(`\\b${name}\\s*\\([^;]*`, "g"), (call, at: number, all: string) =>
-      /macro\s+$/.test(all.slice(0, at)) ? call : "",
-    );
-  // Macros stand before the procedures, the processes and the body.
-  const first = rest.search(/\bmacro\b/);
-  if (first < 0) return rest;
-  const after = rest.slice(first).search(/\b(?:procedure|process)\b/);
-  return rest.slice(0, first) + (after < 0 ? "" : rest.slice(first + after));
 }
 
 function crc32(text: string): number {

@@ -66,6 +66,8 @@ export class Program {
   readonly alias: Named | null;
   readonly checksDeadlock: boolean;
   readonly symmetry: Symmetry | null;
+  /** The formula under SYMMETRY. */
+  readonly permutations: Named | null;
   /** The place of a SYMMETRY that has only some permutations of its sets, and is therefore not applied. */
   readonly partialSymmetry: Place | null;
   readonly compiler: Compiler;
@@ -118,6 +120,7 @@ export class Program {
       },
     };
     const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);
+    this.permutations = symmetry ?? null;
     const plain = new Compiler(host, this.variables, null);
     this.symmetry = symmetry ? Symmetry.of(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
     this.partialSymmetry = symmetry && this.symmetry === null ? symmetry.place : null;
@@ -130,6 +133,15 @@ export class Program {
 
   get modelValues(): readonly string[] {
     return this.names.modelValues;
+  }
+
+  /** All formulas that a check evaluates. */
+  get formulas(): Term[] {
+    const { invariants, constraints, actionConstraints, properties } = this;
+    const named = [this.#modules.assumptions, invariants, constraints, actionConstraints, properties].flat();
+    return [this.init, this.next, ...this.temporal, ...named.map(({ term }) => term)].filter(
+      (term) => term !== null,
+    );
   }
 
   /** The definitions that are ignored because another module has defined their names. */
@@ -150,7 +162,7 @@ export class Program {
       for (const { name, place, term } of this.#modules.assumptions) {
         if (levelOf(term) > LEVEL.constant)
           throw new TlaError("meaning", place, "an ASSUME can speak of constants only");
-        if (!this.compiler.predicate(term)(NO_STATE, []))
+        if (!this.compiler.lastingMisses.watch(() => this.compiler.predicate(term)(NO_STATE, [])))
           throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
       }
       this.#isAssumed = true;

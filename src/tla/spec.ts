@@ -7,7 +7,6 @@ import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, TlaError } from "./errors.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { declareModel } from "./model/declare.ts";
-import { slipRemarks } from "./model/slips.ts";
 import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
@@ -89,7 +88,7 @@ function declare(
   { cut = true, properties = true }: TlaOptions,
 ): void {
   const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
-  if (properties) declareProperties(tla);
+  const trivial = properties ? declareProperties(tla) : [];
   completeConstraints(tla);
   if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
   model.dialect = {
@@ -98,7 +97,7 @@ function declare(
     partialSymmetry: program.partialSymmetry,
     modeAskedAt: program.modeAskedAt,
     view: viewOf(tla),
-    unused: [...mistakesIn(program, modules), ...unusedIn(program, config)],
-    slipsOf: (name, bits) => tla.actions.flatMap((one) => (one.name === name ? slipRemarks(one, bits) : [])),
+    unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
+    slips: tla.slips,
   };
 }

@@ -45,10 +45,99 @@ test.each([
   const model = modelOf(`Init == x = [count |-> 0]\nNext == ${next}`, "INIT Init NEXT Next");
   for (const audit of [false, "full"] as const) {
     const { specWarnings } = explore(model, { audit, deadlock: false });
-    expect(specWarnings.map(({ message, location }) => [message.split(" ")[4], location!.line])).toEqual(
+    expect(specWarnings.map(({ message, location }) => [message.split(" ")[1], location!.line])).toEqual(
       kinds.map((kind) => [kind, 5]),
     );
   }
+});
+
+const RECORD = "Init == x = [count |-> 0]\nNext == x' = [count |-> 1]";
+const MISS = "[x EXCEPT !.cuont = 1]";
+const FIXED = "[[count |-> 0] EXCEPT !.cuont = 1]";
+
+test.each([
+  ["Init", `Start == x = ${FIXED}`, "INIT Start NEXT Next"],
+  ["a constant", `Inv == x.count >= ${FIXED}.count`, CHECK],
+  ["an assumption", `ASSUME ${FIXED}.count = 0`, "INIT Init NEXT Next"],
+  ["an invariant", `Inv == x.count = 1 => ${MISS} = x`, CHECK],
+  ["a constraint", `Low == ${MISS}.count < 2`, "INIT Init NEXT Next CONSTRAINT Low"],
+  ["a step property", `P == [][${MISS} # x']_x`, "INIT Init NEXT Next PROPERTY P"],
+  ["a temporal property", `P == <>(${MISS} = x)`, "INIT Init NEXT Next PROPERTY P"],
+])("an EXCEPT of a missing field in %s has one warning", (_, text, config) => {
+  const { specWarnings } = explore(modelOf(`${RECORD}\n${text}`, config));
+  expect(specWarnings.map(({ name, location }) => [name, location!.line])).toEqual([["EXCEPT", 6]]);
+});
+
+test("an EXCEPT that an invariant never evaluates has no warning", () => {
+  const model = modelOf(`${RECORD}\nInv == x.count = 7 => ${MISS} = ${FIXED}`, CHECK);
+  expect(explore(model).specWarnings).toEqual([]);
+});
+
+test.each([
+  ["{a}", ["SYMMETRY Alike permutes {a}"]],
+  ["{a, b}", []],
+])("a symmetry set %s has the warnings %j", (set, messages) => {
+  const text = `${TOGGLE}\nINSTANCE TLC\nCONSTANTS S, T\nAlike == Permutations(S) \\cup Permutations(T)`;
+  const { unused } = modelOf(text, `INIT Init NEXT Next SYMMETRY Alike CONSTANTS S = ${set} T = {c, d}`)
+    .dialect!;
+  expect(unused.map(({ message }) => message.split(",")[0])).toEqual(messages);
+});
+
+test.each([
+  ["x = 1 ~> x = 1", "is a tautology"],
+  ["[](x = 1) => <>(x = 1)", "is a tautology"],
+  ["<>(x = 1) \\/ ~<>(x = 1)", "is a tautology"],
+  ["WF_x(Next)", "repeats the fairness of the SPECIFICATION"],
+  ["x = 0 ~> x = 1", undefined],
+  ["<>(x = 1) => [](x = 1)", undefined],
+  ["WF_x(x' = 1)", undefined],
+  ["[](x < 2) /\\ WF_x(Next)", undefined],
+])("the property %s: %s", (formula, reason) => {
+  const text = `${TOGGLE}\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nP == ${formula}`;
+  const [remark] = modelOf(text, "SPECIFICATION Spec PROPERTY P").dialect!.unused;
+  expect(remark?.message.replace(/^PROPERTY P (.*), so.*/, "$1")).toBe(reason);
+});
+
+test.each([
+  ["<>(x = 1)", "INIT Init NEXT Next", "INIT and NEXT have no fairness"],
+  ["<>(x = 1)", "SPECIFICATION Spec", "the SPECIFICATION has no fairness"],
+  ["<>(x = 1)", "SPECIFICATION Fair", undefined],
+  ["<>(x = 0)", "SPECIFICATION Spec", undefined],
+  ["[](x = 1 => [](x = 1))", "SPECIFICATION Spec", undefined],
+])("%s under %s: %s", (formula, config, cause) => {
+  const text = `${TOGGLE}\nSpec == Init /\\ [][Next]_x\nFair == Spec /\\ WF_x(Next)\nP == ${formula}`;
+  const [warning] = explore(modelOf(text, `${config} PROPERTY P`)).specWarnings;
+  expect(warning?.message.replace(/.*because (.*);.*/, "$1")).toBe(cause);
+});
+
+const COUNTERS = String.raw`(* --algorithm Counters {
+  variables total = 0, seen = [p \in P |-> [by |-> {}]];
+  macro Add(sum, amount) { sum := sum + amount * 2 }
+  macro Mark(p) { await seen[p].by = {} }
+  macro Unused() { total := 99 }
+  fair+ process (Worker \in P) variable mine = CHOOSE n \in 1..3 : n > 1; {
+    Work:+ if (mine < 5) seen[self].by := {"a: b"};
+    Report: Mark(self); Add(total, mine); goto Done
+  } } *)
+\* BEGIN TRANSLATION
+VARIABLES total, seen, pc, mine
+Init == /\ total = 0 /\ seen = [p \in P |-> [by |-> {}]]
+        /\ mine = [self \in P |-> CHOOSE n \in 1..3 : n > 1] /\ pc = [self \in P |-> "Work"]
+Work(self) == IF mine[self] < 5 THEN seen' = [seen EXCEPT ![self].by = {"a: b"}] ELSE UNCHANGED seen
+Report(self) == seen[self].by = {} /\ total' = total + mine[self] * 2 /\ pc' = [pc EXCEPT ![self] = "Done"]
+Worker(self) == Work(self) \/ Report(self)
+\* END TRANSLATION`;
+
+test.each([
+  ["mine < 5", "(mine<5) (* small *)", undefined],
+  ["mine < 5", "mine <= 5", "mine <= 5"],
+  ["sum + amount", "sum - amount", "-"],
+  ["total = 0,", "total = 1 + 1,", "1 + 1"],
+  ['"a: b"', '"a: c"', '"a: c"'],
+  ["Report:", "Finish:", "Finish"],
+])("PlusCal: after %s becomes %s, the translation lacks %s", (before, after, phrase) => {
+  const remark = pluscalRemark({ file: "M.tla", text: COUNTERS.replace(before, after) });
+  expect(remark?.message.replace(/.*lacks `(.*)`.*/, "$1")).toBe(phrase);
 });
 
 const algorithm = (step: number): string => `(* --algorithm A { variable n = 0; { n := ${step} } } *)`;
@@ -57,7 +146,7 @@ const translation = (marker: string): string =>
 
 test.each([
   [algorithm(1), "has no translation"],
-  [`${algorithm(2)}\n${translation("")}`, "is out of date: it lacks 2"],
+  [`${algorithm(2)}\n${translation("")}`, "is out of date: it lacks `2`"],
   [
     `${algorithm(1)}\n${translation('(chksum(pcal) = "1" /\\ chksum(tla) = "1")')}`,
     "was edited after it was made",

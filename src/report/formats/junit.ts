@@ -183,7 +183,12 @@ function casesOf(input: ReportInput): Case[] {
   return cases;
 }
 
-function propertyCase({ name, kind, verdict, why }: PropertyResult, input: ReportInput): Case {
+function propertyCase(property: PropertyResult, input: ReportInput): Case {
+  const made = caseByVerdict(property, input);
+  return property.isInitial ? { ...made, name: `${made.name} (initial states only)` } : made;
+}
+
+function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: ReportInput): Case {
   const { run, result, expected } = input;
   const violation = result.violations.find((one) => one.property === name && one.kind !== "action-error");
   if (violation !== undefined) return violationCase(name, violation, input);

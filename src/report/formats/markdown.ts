@@ -95,7 +95,11 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     const place = run.declared.properties.find((property) => property.name === name)?.location ?? null;
     const reached = steps.get(name) ?? null;
     const told =
-      verdict === "reached" && reached !== null ? `reached in ${plural(reached, "step")}` : verdict;
+      verdict === "reached" && reached !== null
+        ? `reached in ${plural(reached, "step")}`
+        : verdict === "holds" && isInitial
+          ? "holds initially"
+          : verdict;
     const loud = verdict === "violated" || verdict === "unreached";
     return [
       code(name),

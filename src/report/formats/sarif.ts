@@ -168,11 +168,13 @@ export function categoryId(category: string): string {
 /** The properties that were checked. */
 function propertyRules({ run, result }: ReportInput): Rule[] {
   const checked = new Set(result.properties.map(({ name }) => name));
+  const initial = new Set(result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name));
   return run.declared.properties
     .filter(({ name }) => checked.has(name))
     .map(({ name, kind, meaning }) => {
       const what = kind === "step" ? "step property" : isTemporal(kind) ? "temporal property" : kind;
-      const full = meaning === "" ? `${what} ${name}` : meaning;
+      const described = meaning === "" ? `${initial.has(name) ? "property" : what} ${name}` : meaning;
+      const full = initial.has(name) ? `${described} (initial states only)` : described;
       return rule(propertyRule(run.spec, name), name, full, "error");
     });
 }

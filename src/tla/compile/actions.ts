@@ -7,7 +7,7 @@
  * the search. The parameter `then` holds the statements to run for each solution.
  */
 
-import { BeyondLimits } from "../errors.ts";
+import { BeyondLimits, type Place } from "../errors.ts";
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
 import { sharingIn, unrepresentedIn } from "../terms/shared-variables.ts";
@@ -229,7 +229,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       case "\\subseteq":
         return this.#assignment(term, then);
       case "UNCHANGED":
-        return this.#unchanged(a, then);
+        return this.#unchanged(a, then, place);
       case "[A]_v":
         return this.write(operation("or", [a, operation("UNCHANGED", [b], place)], place), then);
       case "<<A>>_v":
@@ -279,7 +279,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     return `{${start}for(const ${one} of ${choices}){if(${isNew})n.assign(${index},${one});${end}}}`;
   }
 
-  #unchanged(written: Term, then: string): string {
+  #unchanged(written: Term, then: string, place: Place): string {
     const itemsOf = (one: Term): Term[] => {
       const term = this.#plain(one);
       return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [term];
@@ -288,11 +288,11 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     if (items.every((item) => item.kind === "variable")) {
       const kept = this.#unit.fresh();
       const variables = this.#unit.refer(items.map(({ variable }) => variable));
-      const miss = this.#mode.kind === "next" ? `else missed(${this.#unit.refer(written.place)});` : "";
+      const miss = this.#mode.kind === "next" ? `else missed(${this.#unit.refer(place)});` : "";
       return `{const ${kept}=[];if(n.keepAll(${variables},${kept})){${then}}${miss}n.retractAll(${kept});}`;
     }
     return items.reduceRight((rest, item) => {
-      if (item.kind === "variable") return this.#unchanged(item, rest);
+      if (item.kind === "variable") return this.#unchanged(item, rest, place);
       return this.write(operation("=", [operation("'", [item], item.place), item], item.place), rest);
     }, then);
   }

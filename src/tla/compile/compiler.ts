@@ -11,7 +11,7 @@ import { expectSupported } from "../terms/supported.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { DefinedFunction } from "../values/functions.ts";
 import { Lazy, LazySet, type Result } from "../values/lazy.ts";
-import { watchingMisses } from "../values/misses.ts";
+import { LastingMisses } from "../values/misses.ts";
 import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import type { Value } from "../values/value.ts";
@@ -43,6 +43,7 @@ export class Compiler implements Linker {
   readonly host: Host;
   readonly variables: readonly Variable[];
   readonly isTraced: boolean;
+  readonly lastingMisses = new LastingMisses();
   readonly #symmetry: Symmetry | null;
   readonly #operators = new WeakMap<Definition, Code>();
   readonly #actions: { readonly definition: Definition; readonly mode: Mode; readonly code: Code }[] = [];
@@ -175,11 +176,10 @@ export class Compiler implements Linker {
     return code;
   }
 
-  /** A constant is computed once in a thread, so its misses belong to no action. */
   constant(term: Term): Constant {
     const constant =
       this.#constants.get(term) ??
-      new Constant(() => watchingMisses(null, () => this.#compute(term)), this.#symmetry);
+      new Constant(() => this.lastingMisses.watch(() => this.#compute(term)), this.#symmetry);
     this.#constants.set(term, constant);
     return constant;
   }

@@ -5,7 +5,6 @@ import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 import { takeOrderRead } from "../../spec/order-reads.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
-import { takeSlips } from "../../spec/slips.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
@@ -19,12 +18,12 @@ import type { Named, Program } from "../program.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
-import { watchingMisses } from "../values/misses.ts";
+import { collectingMisses } from "../values/misses.ts";
 import { textOf } from "../values/text.ts";
 import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
 import { Division } from "./division.ts";
 import type { Piece } from "./pieces.ts";
-import { slipListener } from "./slips.ts";
+import { SlipTable } from "./slips.ts";
 import { columnsOf } from "./split.ts";
 import { type Survey, surveyOf } from "./survey.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
@@ -48,12 +47,14 @@ class Declaration implements TlaModel {
   readonly model: Model;
   readonly program: Program;
   readonly actions: readonly TlaAction[];
+  readonly slips: SlipTable;
   readonly #layout: Layout;
   readonly #division: Division;
 
   constructor(model: Model, program: Program, { cut = true, apart }: DeclareOptions) {
     this.model = model;
     this.program = program;
+    this.slips = new SlipTable(program);
     const survey = surveyOf(program);
     this.actions = survey.actions;
     const sets = program.orbits.map((orbit) =>
@@ -135,7 +136,19 @@ class Declaration implements TlaModel {
   }
 
   #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
-    return asserting(() => accessing(this.#layout, before, after, ({ frame }) => compiled(frame, values)));
+    return this.#evaluate(before, after, ({ frame }) => compiled(frame, values));
+  }
+
+  #evaluate<T>(before: StateView, after: StateView | null, run: (access: Access) => T): T {
+    // Only the last attempt counts: one that is repeated for a misfit has seen wrong values.
+    let misses: Place[] = [];
+    const watched = (access: Access): T => {
+      misses = [];
+      return collectingMisses(misses, run, access);
+    };
+    const result = asserting(() => accessing(this.#layout, before, after, watched));
+    for (const place of misses) this.slips.noteAt(place);
+    return result;
   }
 
   #initial(survey: Survey): void {
@@ -156,9 +169,7 @@ class Declaration implements TlaModel {
     const areAllValid =
       valid.reduce((sum, { size }) => sum + size, 0) ===
       columns.reduce((count, [, { length }]) => count * length, 1);
-    const onMiss = slipListener(action);
     this.model.action(name, ranges, (state, bound) => {
-      takeSlips();
       const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]!);
       const at = choice[0] as number;
       const row = parameters.map((parameter) => this.fromStored(bound[parameter.name]));
@@ -166,16 +177,10 @@ class Declaration implements TlaModel {
       if (!areAllValid && !valid[at]!.has(codeOf(tupleOf(row)))) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        // An evaluation that is repeated for a misfit has seen wrong values.
-        takeSlips();
-        watchingMisses(onMiss, () =>
-          pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0),
-        );
+        pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         return steps;
       };
-      return asserting(() => accessing(this.#layout, state, null, stepsFrom)).map((step) =>
-        taken(this.#layout, state, step),
-      );
+      return this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));
     });
   }
 

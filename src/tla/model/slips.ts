@@ -1,41 +1,61 @@
-/** Numbers the places in an action at which an evaluation can meet a likely mistake (see spec/slips.ts), and words the warnings. */
-import type { Remark } from "../../spec/dialect.ts";
-import { noteSlip, SLIP_BITS } from "../../spec/slips.ts";
+/**
+ * The likely mistakes that show only during evaluation. Each possible one has a number, which is the same in every thread, and a flag in
+ * the table that workers share. A memoized evaluation would meet the same ones as the first, so the cache loses none.
+ */
+import type { Remark, Slips } from "../../spec/dialect.ts";
 import type { Place } from "../errors.ts";
+import type { Program } from "../program.ts";
 import { isOperation, termsIn } from "../terms/term.ts";
-import type { TlaAction } from "./tla-model.ts";
 
-const EXCEPT = "an EXCEPT that names a field or key which does not exist, and so changes nothing";
-const UNCHANGED = "an UNCHANGED of a variable that the same step changes, so that the step is impossible";
+const EXCEPT = "An EXCEPT names a field or key that does not exist, so it changes nothing";
+const UNCHANGED = "An UNCHANGED names a variable that the same step changes, so the step is impossible";
 
-/** The places beyond this number share one bit. */
-const LAST = SLIP_BITS - 1;
+export class SlipTable implements Slips {
+  readonly #program: Program;
+  readonly #remarks: Remark[] = [];
+  readonly #numbers = new Map<Place, number>();
+  /** Null until a search begins. */
+  #flags: Int32Array | null = null;
 
-function sitesOf({ term }: TlaAction): [Place, string][] {
-  const sites = new Map<Place, string>();
-  for (const one of termsIn(term)) {
-    if (one.kind === "except") sites.set(one.place, EXCEPT);
-    if (isOperation(one, "UNCHANGED")) sites.set(one.args[0]!.place, UNCHANGED);
+  constructor(program: Program) {
+    this.#program = program;
+    // A module that has several instances is read several times.
+    const byText = new Map<string, number>();
+    for (const term of termsIn(...program.formulas)) {
+      if (term.kind !== "except" && !isOperation(term, "UNCHANGED")) continue;
+      const { place } = term;
+      const [name, message] = term.kind === "except" ? ["EXCEPT", EXCEPT] : ["UNCHANGED", UNCHANGED];
+      const text = `${name} ${place.file}:${place.line}`;
+      if (!byText.has(text)) byText.set(text, this.add({ name, message, location: place }));
+      this.#numbers.set(place, byText.get(text)!);
+    }
   }
-  return [...sites];
-}
 
-/** Returns the function that notes a miss of an action. */
-export function slipListener(action: TlaAction): (place: Place) => void {
-  let bits: Map<Place, number> | undefined;
-  return (place) => {
-    bits ??= new Map(sitesOf(action).map(([site], at) => [site, Math.min(at, LAST)]));
-    const bit = bits.get(place);
-    if (bit !== undefined) noteSlip(bit);
-  };
-}
+  get count(): number {
+    return this.#remarks.length;
+  }
 
-export function slipRemarks(action: TlaAction, bits: number): Remark[] {
-  if (bits === 0) return [];
-  const { name, place } = action;
-  const sites: [Place, string][] = sitesOf(action).slice(0, LAST);
-  sites.push([place, `${EXCEPT}; or ${UNCHANGED}`]);
-  return sites
-    .filter((_, at) => (bits & (1 << (at === sites.length - 1 ? LAST : at))) !== 0)
-    .map(([location, what]) => ({ name, location, message: `Action ${name} evaluates ${what}` }));
+  /** Returns the number of a new possible warning. Call it only while the model is declared. */
+  add(remark: Remark): number {
+    return this.#remarks.push(remark) - 1;
+  }
+
+  note(number: number): void {
+    // No worker waits for a flag: the flags are read when the search is over, after a barrier.
+    if (this.#flags?.[number] === 0) Atomics.store(this.#flags, number, 1);
+  }
+
+  noteIn(flags: Int32Array): void {
+    this.#flags = flags;
+    this.#program.compiler.lastingMisses.forwardTo((place) => this.noteAt(place));
+  }
+
+  remarksOf(flags: Int32Array): Remark[] {
+    return this.#remarks.filter((_, number) => flags[number] !== 0);
+  }
+
+  noteAt(place: Place): void {
+    const number = this.#numbers.get(place);
+    if (number !== undefined) this.note(number);
+  }
 }

@@ -39,7 +39,9 @@ export function surveyOf(program: Program): Survey {
   const solve = program.compiler.solver(init, [], "initial");
   const first = (count: number): Values[] => {
     const states: Values[] = [];
-    solve(null, [], (built) => states.push(valuesIn(program, built)) >= count);
+    program.compiler.lastingMisses.watch(() =>
+      solve(null, [], (built) => states.push(valuesIn(program, built)) >= count),
+    );
     return states;
   };
   // An error is told when the search meets it.

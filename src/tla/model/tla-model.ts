@@ -6,6 +6,7 @@ import type { Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
 import type { Value } from "../values/value.ts";
+import type { SlipTable } from "./slips.ts";
 
 /** The parameter by which an action or an invariant is divided for speed. It means nothing to a reader. */
 export const PIECE = "#piece";
@@ -29,6 +30,7 @@ export interface TlaModel {
   readonly model: Model;
   readonly program: Program;
   readonly actions: readonly TlaAction[];
+  readonly slips: SlipTable;
   /** Compiles a term of one state. The function takes the values of `free` in the same order. */
   stateFunction(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => Value;
   statePredicate(

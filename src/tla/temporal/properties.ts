@@ -4,21 +4,24 @@
  */
 import { placing } from "../../spec/call-site.ts";
 import type { PropertyDefinition } from "../../spec/definitions.ts";
+import type { Decide, Remark } from "../../spec/dialect.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
 import type { Named } from "../program.ts";
 import { type Assumed, decider } from "./decide.ts";
-import type { Fairness, Formula } from "./formula.ts";
+import { and, type Fairness, type Formula, fair } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
 import { safetyOf, safetyTest, stepTest } from "./safety.ts";
+import { hasEventually, Implications } from "./trivial.ts";
 import { unchangedFirst } from "./unchanged-first.ts";
 
 /** The name of a property while it is declared: a model refuses a name that it has. */
 const UNNAMED = "#part";
 
-export function declareProperties(tla: TlaModel): void {
+/** Returns warnings for the properties that hold whatever the actions do. */
+export function declareProperties(tla: TlaModel): Remark[] {
   const { program, model } = tla;
   const declaring = new Declaring(tla);
   for (const property of program.properties) {
@@ -32,9 +35,11 @@ export function declareProperties(tla: TlaModel): void {
     }
   }
   for (const one of program.postconditions) declaring.refuse(one, unsupported(one.place, "POSTCONDITION"));
+  return declaring.remarks;
 }
 
 class Declaring {
+  readonly remarks: Remark[] = [];
   readonly #tla: TlaModel;
   readonly #reader: FormulaReader;
   #assumed: Assumed | null = null;
@@ -68,7 +73,45 @@ class Declaring {
       message: conjuncts.length === 1 ? "" : conjunctText(term.place, given),
     }));
     this.#assumed ??= this.#readAssumed();
-    this.#add(property, { kind: "temporal", decide: decider(this.#assumed, claims) });
+    const whole = and(claims.map(({ formula }) => formula));
+    if (others.length === conjuncts.length) this.#warnIfTrivial(property, whole, this.#assumed);
+    const decide = decider(this.#assumed, claims);
+    const lacksFairness = tla.program.temporal.length === 0 && hasEventually(whole);
+    this.#add(property, {
+      kind: "temporal",
+      decide: lacksFairness ? this.#warningOfStuttering(property, decide) : decide,
+    });
+  }
+
+  #warnIfTrivial({ name, place }: Named, formula: Formula, { fairness, others }: Assumed): void {
+    const rules = new Implications((atom) => this.#reader.numberOf(atom));
+    const reason = rules.isValid(formula)
+      ? "is a tautology"
+      : rules.implies(and([...fairness.map(fair), ...others]), formula)
+        ? "repeats the fairness of the SPECIFICATION"
+        : null;
+    if (reason !== null)
+      this.remarks.push({
+        name,
+        location: place,
+        message: `PROPERTY ${name} ${reason}, so it holds whatever the actions do`,
+      });
+  }
+
+  /** The warning waits for a counterexample that stutters, because some properties hold without fairness. */
+  #warningOfStuttering({ name, place }: Named, decide: Decide): Decide {
+    const { slips, program } = this.#tla;
+    const cause =
+      program.subscript === null
+        ? "INIT and NEXT have no fairness; use a SPECIFICATION with WF or SF"
+        : "the SPECIFICATION has no fairness; add WF or SF";
+    const message = `PROPERTY ${name} is violated by a run that stutters for ever, which is allowed because ${cause}`;
+    const slip = slips.add({ name, message, location: place });
+    return (graph) => {
+      const found = decide(graph);
+      if (typeof found === "object" && found.loopTo === found.steps.length) slips.note(slip);
+      return found;
+    };
   }
 
   refuse(property: Named, { message, at }: TlaError): void {

@@ -23,10 +23,14 @@ import {
 import { locationsOf } from "./locations.ts";
 import { stepTest } from "./safety.ts";
 import { Subactions } from "./subactions.ts";
+import { TermNumbers } from "./term-numbers.ts";
 
 export class FormulaReader {
   readonly #tla: TlaModel;
   #subactions: Subactions | null = null;
+  /** The term that an atom stands for. */
+  readonly #meanings = new Map<Atom["test"], Term>();
+  readonly #numbers = new TermNumbers();
 
   constructor(tla: TlaModel) {
     this.#tla = tla;
@@ -134,8 +138,15 @@ export class FormulaReader {
   }
 
   #stateAtom(term: Term): Atom {
-    const test = this.#tla.statePredicate(term);
-    return { isStep: false, test: (state) => test(state) };
+    const predicate = this.#tla.statePredicate(term);
+    const test: Atom["test"] = (state) => predicate(state);
+    this.#meanings.set(test, term);
+    return { isStep: false, test };
+  }
+
+  /** Returns a number that is equal only for atoms that mean the same. */
+  numberOf({ test }: Atom): number {
+    return this.#numbers.of(this.#meanings.get(test)!);
   }
 
   /** Returns the atom for <<action>>_subscript. */
@@ -147,6 +158,7 @@ export class FormulaReader {
       operation("and", [change, action], place),
       operation("and", [action, change], place),
     );
+    this.#meanings.set(test, operation("<<A>>_v", [action, subscript], place));
     this.#subactions ??= new Subactions(this.#tla);
     const isOfAction = this.#subactions.instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };

@@ -60,6 +60,19 @@ describe("a counterexample", () => {
   });
 });
 
+test("reports say that a state predicate under PROPERTY was checked in the initial states only", () => {
+  scratch.write(
+    "first/First.tla",
+    "---- MODULE First ----\nVARIABLE on\nOff == on = FALSE\nNext == on' = ~on\n====\n",
+  );
+  scratch.write("models/First.cfg", "INIT Off NEXT Next PROPERTY Off");
+  const reports = ["junit", "sarif", "markdown"].map((kind) => `--report ${kind}=first/r.${kind}`);
+  expect(run(`first/First.tla --config models/First.cfg --workers 1 ${reports.join(" ")}`).code).toBe(0);
+  expect(read("first/r.junit")).toContain('<testcase name="Off (initial states only)"');
+  expect(read("first/r.sarif")).toContain('"text": "property Off (initial states only)"');
+  expect(read("first/r.markdown")).toContain("| initial states only | holds initially |");
+});
+
 test("a formula that cannot be decided is refused, and the others can be selected", () => {
   expect(run("specs/MC.tla --library lib")).toMatchObject({
     code: 150,

@@ -1,0 +1,43 @@
+/**
+ * Recognizes, by their form, temporal formulas that are true of every run or that follow from others. The rules are sound and
+ * incomplete, and serve only for warnings.
+ */
+import { type Atom, type Formula, not } from "./formula.ts";
+
+export class Implications {
+  readonly #keyOf: (atom: Atom) => unknown;
+
+  /** `keyOf` returns equal keys for atoms that mean the same. */
+  constructor(keyOf: (atom: Atom) => unknown) {
+    this.#keyOf = keyOf;
+  }
+
+  isValid(formula: Formula): boolean {
+    if (formula.op === "atom") return false;
+    if ("body" in formula) return this.isValid(formula.body);
+    if (formula.op === "and") return formula.of.every((one) => this.isValid(one));
+    return formula.of.some((one, at) => {
+      const others: Formula = { op: "and", of: formula.of.toSpliced(at, 1).map(not) };
+      return this.isValid(one) || this.implies(others, one);
+    });
+  }
+
+  implies(given: Formula, claim: Formula): boolean {
+    if (claim.op === "and") return claim.of.every((one) => this.implies(given, one));
+    if (given.op === "or") return given.of.every((one) => this.implies(one, claim));
+    if (given.op === "and" && given.of.some((one) => this.implies(one, claim))) return true;
+    if (claim.op === "or" && claim.of.some((one) => this.implies(given, one))) return true;
+    if (given.op === "atom" && claim.op === "atom")
+      return given.is === claim.is && this.#keyOf(given.atom) === this.#keyOf(claim.atom);
+    if ("body" in given && "body" in claim && given.op === claim.op)
+      return this.implies(given.body, claim.body);
+    if (given.op === "always") return this.implies(given.body, claim);
+    return claim.op === "eventually" && this.implies(given, claim.body);
+  }
+}
+
+/** Whether a formula demands that something happens. */
+export function hasEventually(formula: Formula): boolean {
+  if ("of" in formula) return formula.of.some(hasEventually);
+  return formula.op === "eventually" || (formula.op === "always" && hasEventually(formula.body));
+}
