@@ -7,8 +7,10 @@
  * the search. The parameter `then` holds the statements to run for each solution.
  */
 
+import { BeyondLimits, type Place } from "../errors.ts";
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
+import { sharingIn, unrepresentedIn } from "../terms/shared-variables.ts";
 import { expand, unfold } from "../terms/substitute.ts";
 import {
   isOperation,
@@ -28,15 +30,35 @@ const OPEN_STEP = "an operand of \\cdot that leaves a variable open";
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
-    const own = term.own ?? [];
-    const writer = new ActionWriter(unit, { kind: "enabled", own });
-    const variables = unit.refer(unit.linker.variables);
-    const found =
-      term.operator === "ENABLED"
-        ? writer.write(term.args[0]!, "return true;")
-        : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
-    return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
+    const sharing = term.operator === "ENABLED" ? sharingIn(term) : null;
+    if (sharing === null) return solved(unit, term);
+    const refused = refusal(
+      unit,
+      term,
+      `ENABLED or fairness in an instance is not supported here: the instance and an argument from outside both prime ${sharing.variable.name}, which TLA+ treats as two variables; write the formula outside the instance`,
+    );
+    return `(${solved(unit, term)}||${expressionWriter(unit).truth(sharing.weaker)}&&${refused})`;
   });
+}
+
+/** Returns an expression that refuses the spec when it is evaluated. */
+function refusal(unit: Unit, { place }: Term, message: string): string {
+  const refuse = (): never => {
+    throw Object.assign(new BeyondLimits(message), { at: place });
+  };
+  return `${unit.refer(refuse)}()`;
+}
+
+/** Returns the expression for ENABLED or `\cdot`. */
+function solved(unit: Unit, term: TermOf<"operator">): string {
+  const own = term.own ?? [];
+  const writer = new ActionWriter(unit, { kind: "enabled", own });
+  const variables = unit.refer(unit.linker.variables);
+  const found =
+    term.operator === "ENABLED"
+      ? writer.write(term.args[0]!, "return true;")
+      : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
+  return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
 }
 
 export class ActionWriter {
@@ -207,7 +229,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       case "\\subseteq":
         return this.#assignment(term, then);
       case "UNCHANGED":
-        return this.#unchanged(a, then);
+        return this.#unchanged(a, then, place);
       case "[A]_v":
         return this.write(operation("or", [a, operation("UNCHANGED", [b], place)], place), then);
       case "<<A>>_v":
@@ -215,7 +237,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       case "apply":
         return this.#application(meant(a), b, then);
       case "\\cdot":
-        return this.#composition(a, b, then);
+        return this.#composition(term, then);
       default:
         return null;
     }
@@ -257,7 +279,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     return `{${start}for(const ${one} of ${choices}){if(${isNew})n.assign(${index},${one});${end}}}`;
   }
 
-  #unchanged(written: Term, then: string): string {
+  #unchanged(written: Term, then: string, place: Place): string {
     const itemsOf = (one: Term): Term[] => {
       const term = this.#plain(one);
       return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [term];
@@ -266,11 +288,11 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     if (items.every((item) => item.kind === "variable")) {
       const kept = this.#unit.fresh();
       const variables = this.#unit.refer(items.map(({ variable }) => variable));
-      const miss = this.#mode.kind === "next" ? `else missed(${this.#unit.refer(written.place)});` : "";
+      const miss = this.#mode.kind === "next" ? `else missed(${this.#unit.refer(place)});` : "";
       return `{const ${kept}=[];if(n.keepAll(${variables},${kept})){${then}}${miss}n.retractAll(${kept});}`;
     }
     return items.reduceRight((rest, item) => {
-      if (item.kind === "variable") return this.#unchanged(item, rest);
+      if (item.kind === "variable") return this.#unchanged(item, rest, place);
       return this.write(operation("=", [operation("'", [item], item.place), item], item.place), rest);
     }, then);
   }
@@ -289,7 +311,13 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
   }
 
   /** `first \cdot second`: each step is solved by itself, and the last state is then assigned. */
-  #composition(first: Term, second: Term, then: string): string {
+  #composition(composition: TermOf<"operator">, then: string): string {
+    const lacking = unrepresentedIn(composition);
+    if (lacking !== null) {
+      const message = `\\cdot in an instance is not supported here: between the steps, ${lacking.name} of the instance is no variable of the spec; compose the actions outside the instance`;
+      return `${refusal(this.#unit, composition, message)};`;
+    }
+    const [first, second] = composition.args as [Term, Term];
     const { variables } = this.#unit.linker;
     const all = this.#unit.refer(variables);
     const [found, last, given] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];

@@ -2,6 +2,7 @@
 import { TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
+import { sharingIn } from "../terms/shared-variables.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { enablingOf, isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
@@ -22,10 +23,14 @@ import {
 import { locationsOf } from "./locations.ts";
 import { stepTest } from "./safety.ts";
 import { Subactions } from "./subactions.ts";
+import { TermNumbers } from "./term-numbers.ts";
 
 export class FormulaReader {
   readonly #tla: TlaModel;
   #subactions: Subactions | null = null;
+  /** The term that an atom stands for. */
+  readonly #meanings = new Map<Atom["test"], Term>();
+  readonly #numbers = new TermNumbers();
 
   constructor(tla: TlaModel) {
     this.#tla = tla;
@@ -108,14 +113,16 @@ export class FormulaReader {
     const [action, subscript] = term.args as readonly [Term, Term];
     const taken = this.#stepAtom(action, subscript);
     const { shortcut } = taken;
-    const enabled = this.#stateAtom(enablingOf(term));
+    const enabling = enablingOf(term);
+    const enabled = this.#stateAtom(enabling);
+    // Within an instance, ENABLED chooses next values for the variables of that module.
+    const isOfSpec = (term.own?.length ?? 0) === 0 && sharingIn(enabling) === null;
     return {
       name:
         this.#nameOf(action) ??
         `${operator} in line ${place.line}${given.length === 0 ? "" : ` (${given.join(", ")})`}`,
       strength: operator === "WF" ? "weak" : "strong",
-      // Within an instance, ENABLED chooses next values for the variables of that module.
-      enabled: shortcut === undefined || (term.own?.length ?? 0) > 0 ? enabled : { ...enabled, shortcut },
+      enabled: shortcut !== undefined && isOfSpec ? { ...enabled, shortcut } : enabled,
       taken,
     };
   }
@@ -131,8 +138,15 @@ export class FormulaReader {
   }
 
   #stateAtom(term: Term): Atom {
-    const test = this.#tla.statePredicate(term);
-    return { isStep: false, test: (state) => test(state) };
+    const predicate = this.#tla.statePredicate(term);
+    const test: Atom["test"] = (state) => predicate(state);
+    this.#meanings.set(test, term);
+    return { isStep: false, test };
+  }
+
+  /** Returns a number that is equal only for atoms that mean the same. */
+  numberOf({ test }: Atom): number {
+    return this.#numbers.of(this.#meanings.get(test)!);
   }
 
   /** Returns the atom for <<action>>_subscript. */
@@ -144,6 +158,7 @@ export class FormulaReader {
       operation("and", [change, action], place),
       operation("and", [action, change], place),
     );
+    this.#meanings.set(test, operation("<<A>>_v", [action, subscript], place));
     this.#subactions ??= new Subactions(this.#tla);
     const isOfAction = this.#subactions.instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };
