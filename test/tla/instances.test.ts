@@ -35,6 +35,14 @@ Own == D!CanClose(h' = 1)`;
 const ROOT = `VARIABLE x
 Init == x = 0
 Next == x' = 1 - x
+Put(v, n) == v' = n
+---- MODULE Inner ----
+VARIABLE p
+Direct == ENABLED (x' = 1 /\\ p' = 0)
+Called == ENABLED (Next /\\ p' = x)
+Own == ENABLED (Put(p, 1) /\\ p' = 0)
+====
+I == INSTANCE Inner WITH p <- x
 D == INSTANCE Door WITH a <- x, b <- x
 H == INSTANCE Hall WITH h <- x
 Shifted == INSTANCE Hall WITH h <- x + 1`;
@@ -65,6 +73,7 @@ test.each([
   "~D!Can(\\E i \\in {1} : D!Apart)",
   "~ENABLED D!Apart",
   "D!Within",
+  "~I!Own",
   "~D!CloseAndOpen",
   "D!CanClose(x' = 0)",
   "D!CanClose(x = 0) <=> x = 0",
@@ -90,6 +99,8 @@ test.each([
   "~H!Pass(x' = 1)",
   "~H!Add(x' = 1)",
   "~H!Own",
+  "~I!Direct",
+  "~I!Called",
   "~Shifted!Own",
 ])("%s is refused, because it depends on two next values of one variable", (formula) => {
   expect(answerTo(formula)).toMatch(/both prime [xh], which TLA\+ treats as two variables/);

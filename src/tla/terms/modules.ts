@@ -19,7 +19,7 @@ import type { Names } from "../values/names.ts";
 import type { Answers } from "./answers.ts";
 import { counted, declareLocal, isBuiltInName, Resolver, type Surroundings } from "./resolve.ts";
 import { type DefinitionMeaning, isDeclared, type Meaning, Scope, wrong } from "./scope.ts";
-import { type Definition, type Local, newLocal, type Term, type Variable } from "./term.ts";
+import { type Definition, type Giver, type Local, newLocal, type Term, type Variable } from "./term.ts";
 
 export interface Named {
   readonly name: string;
@@ -130,6 +130,9 @@ class Instance implements Surroundings {
   readonly #scopes = new Map<ModuleSyntax, Scope>();
   /** The variables outside that stand for one of this instance. */
   readonly #taken = new Set<Variable>();
+  readonly #parent: Giver;
+  /** The scopes around the submodules that this instance has read. */
+  readonly #enclosing: Scope[] = [];
 
   constructor(all: Modules, substitute: ((declared: Declared) => Term) | null, own: readonly Variable[]) {
     this.#all = all;
@@ -137,10 +140,18 @@ class Instance implements Surroundings {
     this.answers = all.answers;
     this.#substitute = substitute;
     this.own = [...own];
+    this.#parent = own;
+  }
+
+  enclosingOf(name: string, meaning: Meaning): Giver | null {
+    const isOuter =
+      this.#substitute !== null && this.#enclosing.some((scope) => scope.find(name) === meaning);
+    return isOuter ? this.#parent : null;
   }
 
   read(module: ModuleSyntax, outer: Scope | null): Scope {
     const scope = new Scope(outer, outer !== null);
+    if (outer !== null) this.#enclosing.push(outer);
     this.#all.open.push(module);
     for (const base of module.extended) {
       const { exported, modules } = this.#import(base, scope);

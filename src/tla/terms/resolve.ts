@@ -5,10 +5,11 @@ import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "..
 import type { Names } from "../values/names.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
 import type { Answers } from "./answers.ts";
-import { type DefinitionMeaning, Scope, wrong } from "./scope.ts";
+import { type DefinitionMeaning, type Meaning, Scope, wrong } from "./scope.ts";
 import { subexpression } from "./subexpression.ts";
 import {
   type Definition,
+  type Giver,
   type Local,
   lambda,
   literal,
@@ -24,6 +25,8 @@ export interface Surroundings {
   readonly answers: Answers;
   /** See `own` of a Term. */
   readonly own: readonly Variable[];
+  /** Returns the module around a submodule, if a name has its meaning from there; else null. */
+  enclosingOf(name: string, meaning: Meaning): Giver | null;
   /** Adds the definitions of a LET to a scope, and returns those that became locals. */
   defineAll(units: readonly Unit[], scope: Scope): Local[];
   /** Returns a definition as it is seen from outside instances with these parameters. */
@@ -181,6 +184,7 @@ export class Resolver {
     const parameters: Local[] = [];
     const given: Term[] = [];
     let meaning = scope.get(first);
+    const enclosing = this.#around.enclosingOf(first.name, meaning);
     let at = 0;
     while (meaning.kind === "instance") {
       const { name } = parts[at]!;
@@ -201,7 +205,11 @@ export class Resolver {
         };
       given.push(...this.#arguments(parts[at]!, aritiesOf(definition.parameters), scope));
     }
-    if (meaning.kind === "variable") return { arities: [], call: () => ({ ...meaning.term, place }) };
+    if (meaning.kind === "variable")
+      return {
+        arities: [],
+        call: () => ({ ...meaning.term, ...(enclosing && { givenBy: enclosing }), place }),
+      };
     if (meaning.kind === "local") {
       const { local } = meaning;
       return {
@@ -219,6 +227,7 @@ export class Resolver {
         args: [...given, ...args],
         written,
         own: this.#around.own,
+        ...(enclosing && { definedBy: enclosing }),
         place,
       }),
     };

@@ -52,11 +52,15 @@ export function unrepresentedIn(composition: TermOf<"operator">): Variable | nul
 }
 
 function hasMarks({ args }: TermOf<"operator">): boolean {
-  return termsIn(...args).some(({ givenBy }) => givenBy !== undefined);
+  return termsIn(...args).some(isMarked);
+}
+
+function isMarked(term: Term): boolean {
+  return term.givenBy !== undefined || (term.kind === "call" && term.definedBy !== undefined);
 }
 
 function conjunctsOf(term: Term, own: Giver): Term[] {
-  if (term.givenBy !== undefined) return [term];
+  if (isMarked(term)) return [term];
   if (isOperation(term, "and")) return term.args.flatMap((arg) => conjunctsOf(arg, own));
   if (isOperation(term, "<<A>>_v")) {
     const change = operation("~", [operation("UNCHANGED", [term.args[1]!], term.place)], term.place);
@@ -87,7 +91,7 @@ class Uses {
       return;
     }
     const inner = unfoldedBy(term, giver);
-    if (inner !== null) this.add(inner, giver, isPrimed);
+    if (inner !== null) this.add(inner, (term.kind === "call" && term.definedBy) || giver, isPrimed);
     else if (term.kind === "call") this.#addRecursive(term, giver);
     else
       for (const [at, child] of childrenOf(term).entries())
@@ -95,11 +99,11 @@ class Uses {
   }
 
   /** Counts every variable of the call as primed. */
-  #addRecursive({ definition, args }: TermOf<"call">, giver: Giver): void {
+  #addRecursive({ definition, args, definedBy }: TermOf<"call">, giver: Giver): void {
     for (const arg of args) this.add(arg, giver, true);
     if (this.#entered.has(definition)) return;
     this.#entered.add(definition);
-    this.add(definition.body, giver, true);
+    this.add(definition.body, definedBy ?? giver, true);
     this.#entered.delete(definition);
   }
 }

@@ -74,6 +74,8 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
       readonly written?: readonly string[];
       /** The mapped variables of the instance in whose text the call stands. */
       readonly own?: readonly Variable[];
+      /** Set where a submodule calls a definition of the module around it: that module. */
+      readonly definedBy?: Giver;
     }
   | {
       readonly kind: "operator";
