@@ -198,6 +198,8 @@ export class Model {
   #picksByOrder = false;
   /** Set when the spec's model function has returned. */
   #sealed = false;
+  /** Whether a fault can make a node forget why it ignores a message. */
+  #forgets = false;
   /** Set when all is declared, also what faults add. */
   #isOver = false;
   /** The feature that is being declared. */
@@ -495,7 +497,7 @@ export class Model {
       if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
     }
     // What the spec says of ignored messages is said of a node that forgets nothing by these faults.
-    if (FORGETTING.some((name) => (budgets[name] ?? 0) > 0)) this.ignores.length = 0;
+    if (FORGETTING.some((name) => (budgets[name] ?? 0) > 0)) this.#forgets = true;
     this.faults(nodes!, budgets);
   }
 
@@ -973,7 +975,9 @@ export class Model {
     noteDeclaring(false);
     this.#declareFaults();
     for (const { network, by, test } of this.ignores)
-      network.ignoring = { by, tests: [...(network.ignoring?.tests ?? []), test], isApplied: true };
+      network.ignoring = { by, tests: [...(network.ignoring?.tests ?? []), test], isApplied: !this.#forgets };
+    // The messages then stay in the network, and `unignored` filters them.
+    if (this.#forgets) this.ignores.length = 0;
     if (this.actions.length > ACTIONS_MAX)
       throw new SpecError(
         `${this.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
@@ -1090,7 +1094,7 @@ export class Model {
     const surroundings = this.#surroundings(nodes);
     told.surroundings = surroundings;
     // A node that loses stored data forgets why it ignores a message.
-    if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) this.ignores.length = 0;
+    if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) this.#forgets = true;
     const own = this.actions.length;
     for (const [name, limit] of limits) {
       if (limit === 0) continue;

@@ -88,7 +88,7 @@ export interface StateView {
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
    * As `mailbox`, without the messages that the receiver ignores by `m.ignore`. A property that reads a network only in this
-   * way keeps that reduction on.
+   * way keeps that reduction on. It is meant for properties: the audit treats it as `mailbox` in an action.
    */
   unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**

@@ -542,3 +542,24 @@ describe("a message of an initial state has one representative, though the audit
     expect(explore(passing("bag", 3, true), {}).violations).toHaveLength(1);
   });
 });
+
+test.each(["amnesia", "restart"] as const)(
+  "unignored lacks ignored messages where %s keeps them",
+  (fault) => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("node", 2);
+      const on = m.perNode("on", nodes, false, { persistent: true });
+      const net = m.network<{ readonly type: "Wake"; readonly to: Node }>("net", nodes, { kind: "bag" });
+      const sends = m.budget("sends", 2);
+      m.ignore(net, on, (isOn) => isOn);
+      m.action("Send", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "Wake", to }));
+      m.receive("Wake", net, "Wake", (s, { to }) => s.set(on, to, true));
+      m.final("end", () => true);
+      m.invariant("None", { i: nodes }, (s, { i }) => !s.get(on, i) || s.unignored(net, i).isEmpty());
+      m.invariant("Gone", { i: nodes }, (s, { i }) => !s.get(on, i) || s.mailbox(net, i).isEmpty());
+      if (fault === "amnesia") m.faults(nodes, { amnesia: 1 });
+      else m.addFaults("test", { restart: 1 });
+    });
+    expect(explore(model, { keepGoing: true }).violations.map(({ property }) => property)).toEqual(["Gone"]);
+  },
+);
