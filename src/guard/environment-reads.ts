@@ -26,7 +26,7 @@ export function watchEnvironment(bundleFile: string): void {
     }
     return name;
   };
-  process.env = new Proxy(process.env, {
+  const watched = new Proxy(process.env, {
     get: (target, name) => Reflect.get(target, note(name)),
     set: (target, name, value) => Reflect.set(target, name, value),
     has: (target, name) => Reflect.has(target, note(name)),
@@ -36,6 +36,11 @@ export function watchEnvironment(bundleFile: string): void {
       return Reflect.ownKeys(target);
     },
   });
+  process.env = watched;
+  // A proxy cannot be cloned. Copying it reads every variable.
+  const clone = structuredClone;
+  globalThis.structuredClone = ((...given: Parameters<typeof clone>) =>
+    given[0] === watched ? { ...watched } : clone(...given)) as typeof clone;
   // For `import { env } from "node:process"`.
   syncBuiltinESMExports();
 }
