@@ -1,6 +1,7 @@
 /** Errors that end a command: one line for the user and the exit code of the contract. */
 
 import { logLine } from "../report/printable.ts";
+import { withoutHooks } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";
 
 /** The exit codes; TLC's numbers where it has one. */
@@ -54,7 +55,7 @@ export function oneLine(text: string): string {
 export function describeThrown(thrown: unknown): string {
   try {
     if (thrown instanceof Error)
-      return thrown.message === "" ? thrown.name : oneLine(`${thrown.name}: ${thrown.message}`);
+      return thrown.message === "" ? thrown.name : oneLine(`${thrown.name}: ${withoutHooks(thrown.message)}`);
     return `it threw ${oneLine(JSON.stringify(thrown) ?? String(thrown))}`;
   } catch {
     return "it threw something that cannot be printed";

@@ -26,6 +26,7 @@ import {
   takeBrokenRule,
   takeFailedAssertion,
   UnsupportedError,
+  withoutHooks,
 } from "../spec/errors.ts";
 import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
@@ -91,6 +92,7 @@ class Thrown {
   readonly error: Error;
   constructor(thrown: unknown) {
     this.error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
   }
 }
 

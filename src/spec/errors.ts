@@ -47,6 +47,11 @@ export class EvaluationError extends SpecError {
   }
 }
 
+/** Replaces the calls that guard/lint/watch-changes.ts adds to a spec by Node's own words for an unnamed value. */
+export function withoutHooks(message: string): string {
+  return message.replace(/\b__(?:(?:created|changed|linked)\(\.\.\.\)|held\d+)/g, "(intermediate value)");
+}
+
 export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }

@@ -56,6 +56,9 @@ describe("is told", () => {
     ],
     ["an array that grows", "const isOpen: number[] = [];", "isOpen.push(1) > 0"],
     ["a field of an object", "const isOpen = { now: false };", "(isOpen.now = true)"],
+    ["an array behind an optional link", "const isOpen = { all: [0] };", "isOpen?.all.push(1)"],
+    ["a table in a field", "const isOpen = { memo: {} };", "(isOpen.memo.a ??= 1)"],
+    ["a field deleted behind an optional link", "const isOpen = { now: 1 };", "delete isOpen?.now"],
   ])("%s", async (_, before, guard) => {
     expect(await told(before, guard)).toEqual(["isOpen somewhere"]);
   });

@@ -10,7 +10,8 @@ import { type FunctionNode, isFunction, type Node, type NodeOf, targetsOf } from
 const HOOKS = `globalThis[globalThis.Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
 const FUNCTIONS = `function __created(object) { ${HOOKS}?.created(object); return object; }
 function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return scope; }
-function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }`;
+function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }
+function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
 /** States and immutable collections have these too, and specs call them all the time. */
 const SHARED_METHODS = ["set", "add", "delete", "clear"];
@@ -70,6 +71,7 @@ export const watchChanges: Rule = (module) => {
 class Watcher {
   readonly #module: ParsedModule;
   readonly #scopeNames = new Map<FunctionNode, string>();
+  #heldCount = 0;
 
   constructor(module: ParsedModule) {
     this.#module = module;
@@ -77,7 +79,8 @@ class Watcher {
 
   /** `at`: the expression before which the change is reported. */
   write(target: Node, at: Node): void {
-    if (target.type === "MemberExpression") this.#object(target.object, at, false);
+    if (target.type === "ChainExpression" && isPath(target.expression)) this.write(target.expression, at);
+    else if (target.type === "MemberExpression") this.#object(target.object, at, false);
     else if (target.type === "Identifier" && this.#module.isCaptured(target)) {
       const report = this.#report(target, true);
       if (report !== null) this.#module.edits.wrap(at, `(__changed(null, ${report}, false), `, ")");
@@ -89,12 +92,7 @@ class Watcher {
     const { callee, arguments: given } = node;
     if (callee.type !== "MemberExpression") return;
     const name = propertyName(callee) ?? "";
-    // Brackets inside of an optional chain would end its short circuit.
-    let at: Node = node;
-    for (let link = module.parentOf(node)!, last: Node = node; ; last = link, link = module.parentOf(link)!) {
-      if (link.type === "ChainExpression") at = link;
-      if (innerOf(link) !== last) break;
-    }
+    const at = wrappable(module, node);
     if (CHANGERS.includes(`${module.globalNameOf(callee.object)}.${name}`)) {
       if (given[0] !== undefined && isPath(given[0])) this.#object(given[0], at, false);
       return;
@@ -115,10 +113,28 @@ class Watcher {
     // The result of a call may be new, whoever owns the callee.
     const report = root.type === "Super" ? null : this.#report(root, isPath(object));
     if (report === null) return;
-    // A path is read twice, so that an error message still quotes the spec's own text.
-    if (isPath(object))
-      edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${report}, ${isCall}), `, ")");
-    else edits.wrap(object, "(__changed((", `), ${report}, ${isCall}))`);
+    const rest = `${report}, ${isCall})`;
+    const member = this.#module.parentOf(object)!;
+    const base = isPath(object) ? optionalBaseOf(object) : null;
+    if (object.type === "Identifier" || object.type === "ThisExpression")
+      // A variable is read twice, so that an error message still names it. A member is not: it may have a getter.
+      edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${rest}, `, ")");
+    else if (at.start >= object.end)
+      // A logical assignment: the change is reported only if its right side is evaluated.
+      edits.wrap(at, `(__changed(${this.#hold(object)}, ${rest}, `, ")");
+    else if (base !== null && member.type === "MemberExpression" && !member.optional) {
+      // The wrapper ends the optional chain. The next link becomes optional, and `__linked` throws where it would have.
+      const link = `${this.#hold(base)}, ${JSON.stringify(propertyName(member))})`;
+      edits.wrap(object, "__linked(__changed(", `, ${rest}, ${link}${member.computed ? "?." : "?"}`);
+    } else edits.wrap(object, "(__changed((", `), ${rest})`);
+  }
+
+  /** Returns the name of a variable that has the value of an expression once it is evaluated. */
+  #hold(node: Node): string {
+    const name = `__held${this.#heldCount++}`;
+    this.#module.edits.wrap(node, `(${name} = (`, "))");
+    this.#module.edits.append(`var ${name};`);
+    return name;
   }
 
   /** Returns the arguments `index, owner` for a change that starts from `root`; null if it is not watched. */
@@ -171,6 +187,26 @@ class Watcher {
     else edits.wrapOutermost(body, `((${name}) => (`, `))(${made})`);
     return name;
   }
+}
+
+/**
+ * Returns the nearest expression around a call that keeps its meaning after a comma. Part of an optional chain would lose its
+ * short circuit, and a whole chain is a reference if it is deleted or called.
+ */
+function wrappable(module: ParsedModule, call: Node): Node {
+  let last = call;
+  while (innerOf(module.parentOf(last)!) === last) last = module.parentOf(last)!;
+  const chain = module.parentOf(last)!;
+  if (chain.type !== "ChainExpression") return call;
+  const user = module.parentOf(chain)!;
+  if (user.type === "UnaryExpression" && user.operator === "delete") return user;
+  return user.type === "CallExpression" && user.callee === chain ? wrappable(module, user) : chain;
+}
+
+/** Returns what stands before the last `?.` of a path; null if it has none. */
+function optionalBaseOf(path: Node): Node | null {
+  if (path.type !== "MemberExpression") return null;
+  return path.optional ? path.object : optionalBaseOf(path.object);
 }
 
 function innerOf(node: Node): Node | null {
