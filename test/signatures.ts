@@ -43,7 +43,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
 
 const FILES = ["spec/model", "spec/state", "spec/unordered", "spec/ids", "spec/parameters", "spec/value"];
 const MORE_FILES = ["spec/restart", "spec/errors", "spec/any-of", "spec/define-spec", "check", "replay"];
-const declarations = [...FILES, ...MORE_FILES, "spec/clock", "cli/ci/config"]
+const declarations = [...FILES, ...MORE_FILES, "spec/clock", "engine/identity/same", "cli/ci/config"]
   .map((name) =>
     readFileSync(join(ROOT, "dist", `${name}.d.ts`), "utf8")
       .replaceAll(/^ *\/\*\* @deprecated .*\*\/\n(?: {4}\S.*\{\n(?: {5}.*\n)* {4}\}.*;| {4}[^;]*;)\n/gm, "")

@@ -645,7 +645,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
         seen.add(i);
         const next = s.get(counts).withMutations((now) => { now.set("b", 2); });
         const { log } = s.get(server, i);
-        return log === List() && all.length === 2 ? s.set(counts, next).update(server, i, (me) => me.set("log", List([seen.size]))) : undefined;
+        return log.isEmpty() && all.length === 2 ? s.set(counts, next).update(server, i, (me) => me.set("log", List([seen.size]))) : undefined;
       });
       m.invariant("I", { i: nodes }, (s, given) => JSON.stringify(p) === '{"limit":3}' && s.get(server, given.i).log.size < 2);`);
     expect({ error, verdict: report.verdict }).toEqual({ error: null, verdict: "holds" });
@@ -688,16 +688,16 @@ describe("a clock or a random number while a spec is loaded", () => {
 
   test.each(
     sampleOf(3, [
-      ["Math.random()", "const quick = Math.random() < 0.5;"],
-      ["Date.now()", "const late = Date.now() % 2;"],
-      ["new Date()", "const day = new Date().getDay();"],
-      ["performance.now()", "const fast = performance.now() < 100;"],
-      ["process.hrtime.bigint()", "const odd = process.hrtime.bigint() % 2n;"],
-      ["crypto.randomUUID()", 'import { randomUUID } from "node:crypto"; const id = randomUUID();'],
-      ["Math.random()", "let quick = false; try { quick = Math.random() < 0.5; } catch {}"],
+      ["Math.random()", "const x = Math.random() < 0.5;"],
+      ["Date.now()", "const x = Date.now() % 2;"],
+      ["new Date()", "const x = new Date().getDay();"],
+      ["performance.now()", "const x = performance.now() < 100;"],
+      ["process.hrtime.bigint()", "const x = process.hrtime.bigint() % 2n;"],
+      ["crypto.randomUUID()", 'import { randomUUID } from "node:crypto"; const x = randomUUID();'],
+      ["Math.random()", "let x = false; try { x = Math.random() < 0.5; } catch {}"],
     ]),
   )("is refused with its line: %s", (asked, before) => {
-    const { code, stderr } = loading(before);
+    const { code, stderr } = loading(before, 'm.cell("drawn", String(x));');
     expect(stderr).toContain(`chance.ts:2: asks ${asked} while the spec is loaded`);
     expect(code).toBe(150);
   });

@@ -35,6 +35,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["(assert.notStrictEqual(me.accepted, NONE), true)", AMBIGUOUS],
   ["me.accepted === NONE", AMBIGUOUS],
   ["me.accepted != you.accepted", AMBIGUOUS],
+  ["me.log.clear() === List()", AMBIGUOUS],
   ["me === you", AMBIGUOUS],
   ["s.get(best) === NONE", AMBIGUOUS],
   ["me.log.first() === me.log.last()", AMBIGUOUS],

@@ -13,7 +13,7 @@ function printed(source: string): string {
 }
 
 const FORGOTTEN = "returns nothing; did you forget return?";
-const SAME = "by identity, which is never the same; use is() or equals()";
+const SAME = "by identity, which is never the same; use same(a, b)";
 
 test.each([
   ["log.every((entry) => { entry.term > 1; });", `gives every() a function that ${FORGOTTEN}`],

@@ -22,6 +22,8 @@ function resultOf(code: string): unknown {
   }
 }
 
+const lastLine = (code: string): number => code.split("\n").findIndex((line) => line.endsWith("// end"));
+
 function rewritten(code: string): string {
   const module = new ParsedModule(code, []);
   applyRules(module, [identity]);
@@ -42,6 +44,7 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
       of((x, y) => `Object.is(${x}, ${y})`),
       of((x, y) => `[${x}].includes(${y})`),
       of((x, y) => `(list)["indexOf"](${x}, Number(${y}))`),
+      of((x, y) => `(${x})?.missing.includes(${y})`),
       of((x) => `none?.all.lastIndexOf(${x})`),
       of((x, y) => `new Set([${x}]).has(${y})`),
       of((x) => `(new Map([[${x}, 1]]) instanceof { Map }.Map)`),
@@ -55,9 +58,9 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
 
 test("a rewritten expression has the same value and the same lines", () => {
   const holds = fc.property(expression, (one) => {
-    const code = `const result = ${one};`;
+    const code = `const result = ${one}; // end`;
     const made = rewritten(code);
-    expect([resultOf(made), made.split("\n").length]).toEqual([resultOf(code), code.split("\n").length]);
+    expect([resultOf(made), lastLine(made)]).toEqual([resultOf(code), lastLine(code)]);
   });
   fc.assert(holds, { seed: 1, numRuns: 400 });
 });

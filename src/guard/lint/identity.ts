@@ -70,11 +70,17 @@ export const identity: Rule = (module) => {
       const parent = module.parentOf(node)!;
       const [wanted] = parent.type === "CallExpression" && parent.callee === node ? parent.arguments : [];
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
-      // The wrapper ends an optional chain, so the member after it has to be optional itself.
-      const continues = !node.optional && hasOptionalLink(node.object);
       const dot = tokenAfter(module, node.object.end);
-      edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
-      if (continues) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
+      const link = node.optional ? null : lastOptionalLink(node.object);
+      // The wrapper ends an optional chain. So the next link becomes optional, and `linked` throws where it would have.
+      if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
+      if (link?.type !== "MemberExpression")
+        return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
+      const base = `__base${node.property.start}`;
+      const rest = `, ${base}, "${propertyName(node)}"))`;
+      edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(${RUNTIME}.linked(`, rest);
+      edits.wrap(link.object, `(${base} = (`, "))");
+      edits.append(`var ${base};`);
     },
   };
 };
@@ -130,9 +136,11 @@ function isWritten(module: ParsedModule, node: Node): boolean {
   return ["UpdateExpression", "ArrayPattern", "RestElement"].includes(parent.type);
 }
 
-function hasOptionalLink(node: Node): boolean {
-  if (node.type === "MemberExpression") return node.optional || hasOptionalLink(node.object);
-  return node.type === "CallExpression" && (node.optional || hasOptionalLink(node.callee));
+function lastOptionalLink(node: Node): Node | null {
+  if (node.type !== "MemberExpression" && node.type !== "CallExpression") return null;
+  return node.optional
+    ? node
+    : lastOptionalLink(node.type === "MemberExpression" ? node.object : node.callee);
 }
 
 /** Returns the offset of the next token after an expression, skipping its closing parentheses and comments. */

@@ -71,6 +71,14 @@ export function searched(given: unknown): unknown {
   return Array.isArray(given) ? new Searched(given) : given;
 }
 
+/** Returns the object of `base?.object.name`, and throws as JavaScript does if only the object is missing. */
+export function linked(object: unknown, base: unknown, name: string): unknown {
+  const isMissing = (value: unknown): boolean => value === null || value === undefined;
+  if (isMissing(object) && !isMissing(base))
+    throw new TypeError(`Cannot read properties of ${object} (reading '${name}')`);
+  return object;
+}
+
 type Search = "includes" | "indexOf" | "lastIndexOf";
 type Sought = [wanted: unknown, from?: number];
 

@@ -2,8 +2,8 @@
  * Chooses the evaluations that are audited under all renamings, so that the choice does not depend on which worker evaluates
  * what. The others get the short audit (audit.ts), or none with `--audit sample`.
  *
- * A run that read interchangeable ids in an order is always audited (see spec/order-reads.ts), and so is every run of a
- * spec that did so while it declared its model. Of the other runs these are audited: the first five hundred, and the
+ * A run that read interchangeable ids in an order is always chosen (see spec/order-reads.ts), and so is every run of a
+ * spec that did so while it declared its model. Of the other runs these are chosen: the first five hundred, and the
  * first ones of each function, however late they come; after that a run that reads or writes a combination of places
  * for the first time in its function, and one in 32, chosen by content. "First" means: by what was known when the level
  * began. Runs are counted in shared memory by content, without names. So all workers choose the same runs, unless the
