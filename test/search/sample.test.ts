@@ -66,7 +66,12 @@ test("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }
           { table: text, crowded: workers === 3 },
         );
         const { seconds: _seconds, memory: _memory, workers: _workers, ...rest } = result;
-        found.push(rest);
+        // crowding.ts changes these two variables of its module, and that is reported.
+        const expected = workers === 3 ? ["calls", "control"] : [];
+        const specWarnings = rest.specWarnings.filter(
+          ({ kind, name }) => kind !== "outside" || !expected.includes(name),
+        );
+        found.push({ ...rest, specWarnings });
       }
       expect(found[1]).toEqual(found[0]);
     }),
