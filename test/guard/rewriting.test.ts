@@ -76,6 +76,8 @@ test.each([
     true,
   ],
   ["function f() { if (Math.random() < 0.5) return; use(); }", false],
+  ["for (const end = Date.now() + 5; Date.now() < end; );", true],
+  ["let n = 0; while (Math.random() < 0.5) n++; use(n);", false],
   ["let lost = false; if (Math.random() < 0.1) lost = true; use(lost);", false],
   ["const now = () => Date.now(); use(now());", false],
   ["const box = {}; box.at = Date.now(); use(box);", false],

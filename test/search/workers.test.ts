@@ -111,9 +111,9 @@ test.each<[string, number, Partial<SearchOptions>]>([
 
 describe("what breaks a rule", () => {
   test.each([
-    ["math-random", "action Guess gave different successors for the same state"],
+    ["math-random", "action Guess: calls Math.random()"],
     ["module-counter", "action Count gave different successors for the same state"],
-    ["clock", "action Look gave different successors for the same state"],
+    ["clock", "action Look: calls performance.now()"],
     ["set-order", "action First gave different successors for the same state"],
     ["map-order", "action First gave different successors for the same state"],
     ["remembered-value", "action Again gave different successors for the same state"],

@@ -88,6 +88,11 @@ class Flow {
         return this.#isPrintedByCall(parent, node);
       case "LogicalExpression":
         return (parent.right === node || this.#isPrintOrNote(parent.right)) && this.isOnlyPrinted(parent);
+      // A loop that only waits.
+      case "WhileStatement":
+        return this.#onlyPrints(parent.body);
+      case "ForStatement":
+        return !parent.update && this.#onlyPrints(parent.body);
       case "IfStatement":
         return (
           this.#onlyPrints(parent.consequent) && (!parent.alternate || this.#onlyPrints(parent.alternate))
@@ -168,6 +173,7 @@ class Flow {
 
   /** Whether a statement does nothing but print, and assign variables that are only printed. */
   #onlyPrints(statement: Node): boolean {
+    if (statement.type === "EmptyStatement") return true;
     if (statement.type === "BlockStatement") return statement.body.every((one) => this.#onlyPrints(one));
     if (statement.type === "ReturnStatement") return !statement.argument && this.#skipsOnlyPrints(statement);
     return statement.type === "ExpressionStatement" && this.#isPrintOrNote(statement.expression);
