@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig } from "vitest/config";
-import { SLOW_FILES } from "./test/slow-files.ts";
+import { NIGHTLY_FILES, SLOW_FILES } from "./test/slow-files.ts";
 import { plainExports } from "./test/support/plain-exports.ts";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
@@ -11,6 +11,8 @@ const OTHERS = [
   "test/tla/grammar/**",
   "test/nightly/**",
 ];
+
+const LEFT_OUT = process.env.DSCHECK_SHORT === "1" ? NIGHTLY_FILES : [];
 
 export default defineConfig({
   plugins: [plainExports],
@@ -32,7 +34,7 @@ export default defineConfig({
           exclude: [...configDefaults.exclude, ...OTHERS, ...SLOW_FILES],
         },
       },
-      { extends: true, test: { name: "slow", include: [...SLOW_FILES] } },
+      { extends: true, test: { name: "slow", include: [...SLOW_FILES], exclude: [...LEFT_OUT] } },
     ],
   },
 });

@@ -4,13 +4,17 @@ import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { cleanEnvironment, ROOT } from "./cli/binary.ts";
-import { SLOW_FILES } from "./slow-files.ts";
+import { NIGHTLY_FILES, SLOW_FILES } from "./slow-files.ts";
 
 /** They have configurations of their own. */
 const OTHERS = /^test\/(?:browser|spark|systems|nightly|tla\/grammar)\//;
 
 test("every slow file is there", () => {
   expect(SLOW_FILES.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
+});
+
+test("every nightly file is a slow one", () => {
+  expect(NIGHTLY_FILES.filter((file) => !SLOW_FILES.includes(file))).toEqual([]);
 });
 
 test("every test file is either quick or slow, by what vitest itself finds", () => {

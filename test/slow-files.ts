@@ -79,3 +79,21 @@ export const SLOW_FILES: readonly string[] = [
   "test/tla/product/commands.test.ts",
   "test/tla/product/settings.test.ts",
 ];
+
+/** Slow files that `.ci/run` leaves out, to end in time. The nightly workflow runs them, and so does `npm run test:slow`. */
+export const NIGHTLY_FILES: readonly string[] = [
+  "test/cli/ci-checkpoints.test.ts",
+  "test/cli/ci-checks.test.ts",
+  "test/cli/diff.test.ts",
+  "test/cli/dump-graph.test.ts",
+  "test/cli/init.test.ts",
+  "test/cli/replay-round-trip.test.ts",
+  "test/cli/slow-variable.test.ts",
+  "test/cli/unending.test.ts",
+  "test/cli/wrong-inputs.test.ts",
+  "test/search/disk/kills.test.ts",
+  "test/search/room.test.ts",
+  "test/search/sample.test.ts",
+  "test/search/sizes.test.ts",
+  "test/search/temporal/workers.test.ts",
+];
