@@ -82,18 +82,27 @@ export const SLOW_FILES: readonly string[] = [
 
 /** Slow files that `.ci/run` leaves out, to end in time. The nightly workflow runs them, and so does `npm run test:slow`. */
 export const NIGHTLY_FILES: readonly string[] = [
+  "test/cli/checkpoint.test.ts",
+  "test/cli/ci-cache.test.ts",
   "test/cli/ci-checkpoints.test.ts",
   "test/cli/ci-checks.test.ts",
   "test/cli/diff.test.ts",
   "test/cli/dump-graph.test.ts",
   "test/cli/init.test.ts",
+  "test/cli/mistakes.test.ts",
   "test/cli/replay-round-trip.test.ts",
   "test/cli/slow-variable.test.ts",
+  "test/cli/split.test.ts",
   "test/cli/unending.test.ts",
   "test/cli/wrong-inputs.test.ts",
+  "test/package.test.ts",
+  "test/search/disk/disk-search.test.ts",
   "test/search/disk/kills.test.ts",
   "test/search/room.test.ts",
   "test/search/sample.test.ts",
   "test/search/sizes.test.ts",
+  "test/search/temporal/textbook.test.ts",
   "test/search/temporal/workers.test.ts",
+  "test/walk/behaviours.test.ts",
+  "test/walk/scenario-random.test.ts",
 ];
