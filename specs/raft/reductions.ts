@@ -125,7 +125,7 @@ export function declareGrounds(m: Model, { reduces }: Grounds): void {
   }
 }
 
-/** Who says that reductions stay sound with code that their arguments do not know. */
+/** The features and options for which the soundness of reductions is assumed, not checked. */
 export interface Claimants {
   /** Names of the features that have `keeps`. */
   readonly features: readonly string[];

@@ -1,5 +1,5 @@
 /**
- * What `m.ignore` declares about one network, and why a check may do without it.
+ * The `m.ignore` rules of one network, and the reasons for which a check switches them off.
  *
  * Dropping ignored messages preserves the reachable values of all variables except two kinds: the network itself, and the
  * budgets that its losses and duplicates spend. It does not preserve steps or fairness. A check that depends on any of these

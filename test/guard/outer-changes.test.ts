@@ -45,7 +45,7 @@ export const unused = ImmutableMap;`);
   }
 }
 
-describe("is told", () => {
+describe("is reported", () => {
   test.each([
     ["one that is assigned", "let isOpen = true;", "(isOpen = true)"],
     ["one that is counted up", "let isOpen = 1;", "isOpen++ > 0"],

@@ -1,5 +1,5 @@
 /**
- * What `a === b` means for two records, collections or value objects in a function of a spec.
+ * The meaning of `a === b` for two records, collections or value objects in a function of a spec.
  *
  * It may mean "equal" or "the same place", and a state keeps no identity. So the answer is false if the contents differ, and
  * true if the two are known to be one value. Otherwise it is ambiguous: the function is evaluated with both answers, and is

@@ -1,4 +1,4 @@
-/** What the rules find, as nodes, and its conversion to the data that a bundle carries. */
+/** The findings of the lint rules, as nodes, and their conversion to the data that a bundle carries. */
 import { type CallRange, FACTS, type Point, type SourceFacts } from "../../spec/source-facts.ts";
 import type { Node, NodeOf } from "./syntax.ts";
 

@@ -110,7 +110,7 @@ class Watcher {
   #object(object: Node, at: Node, isCall: boolean): void {
     const { edits } = this.#module;
     const root = rootOf(object);
-    // The result of a call may be new, whoever owns the callee.
+    // The result of a call may be a new object, even if the callee is old.
     const report = root.type === "Super" ? null : this.#report(root, isPath(object));
     if (report === null) return;
     const rest = `${report}, ${isCall})`;
