@@ -119,6 +119,7 @@ export default defineSpec({
     bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see the table in the header" }),
   },
   removed: { sending: "at-once", refusals: false },
+  replaced: { "sending=later": { unreduced: "sending" }, "refusals=true": { unreduced: "refusals" } },
   assumptions: [
     {
       holds: (p) => !p.calm || !hasFault(p, ...NEVER_CALM),

@@ -16,7 +16,7 @@ import {
 } from "dscheck";
 import { is, List, Map } from "immutable";
 import { type AnyFeature, combined } from "./feature.ts";
-import type { CommittedEntry, Lemma } from "./properties.ts";
+import { type Commit, type CommittedEntry, entryOf, type Lemma } from "./properties.ts";
 import {
   candidate,
   committable,
@@ -30,9 +30,11 @@ import {
   onAppendEntriesResponse,
   onRequestVote,
   onRequestVoteResponse,
+  PAPER,
   type Rules,
   refusal,
   requestVotes,
+  type StatedRules,
   withEntry,
 } from "./protocol.ts";
 import {
@@ -45,6 +47,7 @@ import {
   nextMessage,
   REDUCTIONS,
   type Unreduced,
+  unsupportedIn,
 } from "./reductions.ts";
 import {
   type AppendEntriesResponse,
@@ -54,17 +57,21 @@ import {
   type Message,
   type Node,
   type ServerRecord,
+  termOf,
   withTerm,
 } from "./server.ts";
 
 export interface ClusterOptions {
-  readonly rules: Rules;
+  /** Rules that are left out are the paper's. */
+  readonly rules: StatedRules & Partial<Rules>;
   /** Each feature changes the rules that those before it have left. */
   readonly features?: readonly AnyFeature[];
   /** Rules that a feature breaks without replacing them; no reduction may rest on them. */
   readonly broken?: readonly (keyof Rules)[];
-  /** The parameters of the spec: among them are the faults, also those that only the command line names. */
-  readonly faults: object;
+  /** Budgets of faults by name, such as the parameters of the spec. Those that `m.hasFault` finds need not be given. */
+  readonly faults?: object;
+  /** Whether servers lose what is not persistent in an action of the spec's own, whose fault has no standard name. */
+  readonly restarts?: boolean;
   /** Elections that may be started, by any servers. */
   readonly maxElections: number;
   /** Client requests, each a new entry. */
@@ -106,7 +113,7 @@ export interface Histories {
   /** Term -> how often it was won. */
   readonly wins: History<Map<number, number>, number>;
   /** Index -> the entry that was committed there first, and the least term whose leader marked it committed. */
-  readonly committed: History<Map<number, CommittedEntry>, CommittedEntry>;
+  readonly committed: History<Map<number, CommittedEntry>, Commit>;
 }
 
 export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRules = Rules> {
@@ -118,6 +125,8 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly histories: Histories | null;
   /** Lemmas that its features make untrue. */
   readonly waived?: readonly Lemma[];
+  /** Whether every rule is the paper's, and no feature or option changes a step. */
+  readonly isPapers?: boolean;
   /** Server i becomes `me`, and if that is a leader, commits what it can and tells the others what they lack. */
   readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
   /** Server i starts an election. */
@@ -138,7 +147,9 @@ function declareHistories(m: Model): Histories {
     wins: m.history("wins", Map<number, number>(), (all, term: number) =>
       all.update(term, 0, (count) => count + 1),
     ),
-    committed: m.history("committed", Map<number, CommittedEntry>(), (all, made: CommittedEntry) => {
+    committed: m.history("committed", Map<number, CommittedEntry>(), (all, commit: Commit) => {
+      const entry = entryOf(commit);
+      const made = value({ index: commit.index, term: termOf(entry), entry, by: commit.by });
       const first = all.get(made.index);
       // Another entry at the same index is a violation, which would not be seen if it took the place of the first.
       const isKnown = first !== undefined && (first.by <= made.by || !is(first.entry, made.entry));
@@ -153,28 +164,34 @@ export function hasFault(faults: object, ...names: readonly string[]): boolean {
   return names.some((name) => name in faults && Reflect.get(faults, name) !== 0);
 }
 
-export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
+/** Specs pass all their parameters as options, so a parameter may have the name of an option that takes an object. */
+const unlessParameter = <T extends object>(option: T | undefined): T | undefined =>
+  typeof option === "object" ? option : undefined;
+
+export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptions): Cluster {
+  const options = {
+    ...given,
+    rules: { ...PAPER, ...given.rules },
+    broken: unlessParameter(given.broken) ?? [],
+  };
+  const features = unlessParameter(given.features) ?? [];
+  const has = (...faults: readonly string[]): boolean =>
+    hasFault(unlessParameter(given.faults) ?? {}, ...faults) || faults.some((name) => m.hasFault(name));
   const { unreduced = "nothing", ghosts = true, heartbeats = true, entriesMax = 1 } = options;
   // A server with an empty or corrupt disk is none that has restarted as the paper has it.
-  const broken: (keyof Rules)[] = hasFault(options.faults, "amnesia", "corruption") ? ["restarted"] : [];
-  const { features = [] } = options;
+  const broken: (keyof Rules)[] = has("amnesia", "corruption") ? ["restarted"] : [];
   const changed = (Object.keys(options.rules) as (keyof Rules)[]).filter(
     (name) => !isOfPaper(options.rules, name),
   );
-  const { replaced, undone } = combined(options.rules, features, [
-    ...changed,
-    ...broken,
-    ...(options.broken ?? []),
-  ]);
+  const { replaced, undone } = combined(options.rules, features, [...changed, ...broken, ...options.broken]);
   // A field of a feature may follow the commit index. If a restart keeps it, it matters that a server hears of a commit again.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
-  const grounds = groundsOf(
-    options.rules,
-    [...broken, ...(options.broken ?? []), ...replaced],
-    unreduced,
-    features.length > 0 && restartsOddly ? [...undone, "heartbeats"] : undone,
-  );
+  const grounds = groundsOf(options.rules, [...broken, ...options.broken, ...replaced], unreduced, [
+    ...undone,
+    ...unsupportedIn(m),
+    ...(features.length > 0 && restartsOddly ? ["heartbeats" as const] : []),
+  ]);
   const { reduces } = grounds;
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
@@ -203,17 +220,18 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
     (reduces("entries")
       ? ({ currentTerm }: ServerRecord) => currentTerm
       : ({ currentTerm: term }: ServerRecord, request: number) => value({ term, request }));
-  const restarts = hasFault(options.faults, "restart", "powerLoss", "amnesia", "corruption");
+  const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
   // A refusal in the candidate's own term is left out even without `refusals`, on the word of the features that could see it.
   const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
+  const hooks = (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
   declareAssumed(
     m,
     REDUCTIONS.filter((reduction) => reduces(reduction) || (reduction === "refusals" && hidesRefusals)),
     {
       features: features.filter(({ keeps }) => keeps !== undefined).map(({ name }) => name),
-      options: (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined),
+      options: hooks,
     },
   );
 
@@ -435,7 +453,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
 
   const steps = { become, say, stand, campaign, settled, marked, fromLeader };
   const waived = features.flatMap(({ waives = [] }) => waives);
-  const cluster = { nodes, server, net, requests, rules, histories, waived, ...steps };
+  const isPapers = [changed, broken, options.broken, features, hooks].every(({ length }) => length === 0);
+  const cluster = { nodes, server, net, requests, rules, histories, waived, isPapers, ...steps };
   for (const { name, declare } of features)
     if (declare !== undefined) m.feature(name, () => declare(m, cluster));
   return cluster;

@@ -23,7 +23,12 @@ const DELIVERIES = [
 export type Calm = Cell<Node | null>;
 
 /** `losesMessages`: whether a leader may have missed the RequestVote of a later term. */
-export function declareLiveness(m: Model, cluster: Cluster, calm: Calm, losesMessages: boolean): void {
+export function declareLiveness(
+  m: Model,
+  cluster: Cluster,
+  calm: Calm,
+  losesMessages = m.hasFault("loss"),
+): void {
   const { nodes, server, net, rules, become, campaign } = cluster;
   const isQuiet = (s: State): boolean => nodes.every((i) => s.mailbox(net, i).isEmpty());
   /** Whether server i leads, in the latest term. */

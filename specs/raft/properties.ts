@@ -13,7 +13,7 @@
  * that was committed in term 4 may be missing at a leader of term 3), "a log at least as up to date as mine
  * has all that I know to be committed", and "whom I voted for has all that I know to be committed".
  */
-import type { Budget, IdSet, Model, Network, PerNode, StateView } from "dscheck";
+import type { Budget, History, IdSet, Model, Network, PerNode, StateView } from "dscheck";
 import { is, type Map, Set } from "immutable";
 import type { Histories } from "./cluster.ts";
 import type { Rules } from "./protocol.ts";
@@ -31,21 +31,32 @@ import {
   termOf,
 } from "./server.ts";
 
-/** `entry`, at `index`, was marked committed by the leader of term `by`. */
+/** `entry`, at `index` and of `term`, was marked committed by the leader of term `by`. */
 export interface CommittedEntry {
   readonly index: number;
+  readonly term: number;
   readonly entry: Entry;
   readonly by: number;
 }
+
+/** The same with only the entry, or only the term where entries are terms. */
+export type Commit = Omit<CommittedEntry, "term"> | Omit<CommittedEntry, "entry">;
+
+export const entryOf = (commit: Commit): Entry => ("entry" in commit ? commit.entry : commit.term);
 
 export interface Variables {
   readonly nodes: IdSet<Node>;
   readonly server: PerNode<Node, ServerRecord>;
   readonly net: Network<Message>;
   readonly requests: Budget;
-  /** What is a quorum in truth, whatever a seeded bug takes for one. */
-  readonly isQuorum: Rules["isQuorum"];
-  readonly histories: Histories | null;
+  /** What is a quorum in truth, whatever a seeded bug takes for one. By default a majority of the nodes. */
+  readonly isQuorum?: Rules["isQuorum"];
+  readonly histories?: Histories | null;
+  /** In place of `histories`, for a spec that records them itself. */
+  readonly wins?: Histories["wins"];
+  readonly committed?: History<Map<number, CommittedEntry>, CommittedEntry>;
+  /** The default for the parameter of the same name. */
+  readonly isPapers?: boolean;
   /** Lemmas that the features of the cluster make untrue. */
   readonly waived?: readonly Lemma[];
 }
@@ -72,7 +83,9 @@ export interface Parameters {
   readonly maxTerm: number;
   readonly requests: number;
   readonly restart: number;
-  readonly powerLoss: number;
+  readonly powerLoss?: number;
+  /** False if the spec records nothing in `wins` and `committed`. */
+  readonly ghosts?: boolean;
   /** Whether no message arrives twice, and none is sent again. */
   readonly once?: boolean;
   /** Whether every rule is the paper's: only then are the messages that reductions leave out like those that are sent. */
@@ -86,11 +99,18 @@ export interface Parameters {
   readonly goals?: boolean;
 }
 
+type Recorded = Required<Pick<Variables, "wins" | "committed">>;
+
+function historiesOf({ ghosts }: Parameters, { histories, wins, committed }: Variables): Recorded | null {
+  if (histories !== undefined) return histories;
+  return ghosts === false || wins === undefined || committed === undefined ? null : { wins, committed };
+}
+
 export function declareProperties(m: Model, p: Parameters, variables: Variables): void {
   const { nodes, server, net, requests } = variables;
   /** Whether the servers that pass the test are a quorum to server i. */
   const isQuorum = (s: StateView, i: Node, test: (j: Node) => boolean): boolean =>
-    variables.isQuorum(s.get(server, i), test);
+    variables.isQuorum?.(s.get(server, i), test) ?? nodes.count(test) >= nodes.majority;
   const waived = [...(p.waived ?? []), ...(variables.waived ?? [])];
   const applies = (lemma: Lemma): boolean => !waived.includes(lemma);
   const one = { i: nodes };
@@ -118,8 +138,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     return theirs > term || (theirs === term && voteOf(s, j) === i);
   };
   /** Whether server i has an entry that was committed at some time. */
-  const hasCommitted = (s: StateView, i: Node, { index, entry }: CommittedEntry): boolean =>
-    is(logOf(s, i).get(index - 1), entry);
+  const hasCommitted = (s: StateView, i: Node, commit: CommittedEntry): boolean =>
+    is(logOf(s, i).get(commit.index - 1), entryOf(commit));
   /** Whether it has all of them that were committed in terms before its own. */
   const hasCommittedBefore = (s: StateView, i: Node, entries: Map<number, CommittedEntry>): boolean => {
     const term = currentTerm(s, i);
@@ -135,7 +155,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   // They are about a whole behaviour. Two servers are compared as they are, and each one with the histories; without these a
   // guarantee is about what servers know at the same time.
-  const { histories } = variables;
+  const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:
       histories === null ? `${text}; compares servers at one time alone, as there are no histories` : text,
@@ -191,7 +211,9 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       if (i !== j) return commitOf(s, i) > commitOf(s, j) || isPrefix(known(s, i), known(s, j));
       if (histories === null || commitOf(s, i) === 0) return true;
       const entries = s.get(histories.committed);
-      return known(s, i).every((entry, at) => is(entries.get(at + 1, { entry }).entry, entry));
+      return known(s, i).every(
+        (entry, at) => !entries.has(at + 1) || is(entryOf(entries.get(at + 1)!), entry),
+      );
     },
     meaning("no two different entries are ever applied at an index (5.4.3)"),
   );
@@ -226,7 +248,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       (before, after, { i }) => commitOf(before, i) <= commitOf(after, i),
       {
         meaning: "a commit index decreases by a restart alone",
-        except: [...(p.restart > 0 ? ["Restart"] : []), ...(p.powerLoss > 0 ? ["LosePower"] : [])],
+        except: [...(p.restart > 0 ? ["Restart"] : []), ...((p.powerLoss ?? 0) > 0 ? ["LosePower"] : [])],
       },
     );
 
@@ -480,7 +502,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
     if (p.once !== true) return;
 
-    if (p.isPapers === true)
+    if ((p.isPapers ?? variables.isPapers) === true)
       m.invariant("SaidOnce", two, (s, { i, j }) => s.unignored(net, i, j).every((count) => count === 1), {
         meaning: "no message that is not ignored is under way twice",
       });
@@ -513,7 +535,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
   }
 
   // Over a whole behaviour, also when the servers that knew have restarted.
-  function declareEver({ wins, committed }: Histories): void {
+  function declareEver({ wins, committed }: Recorded): void {
     const lacksCommitted = (s: StateView, i: Node): boolean => {
       const entries = s.get(committed);
       return entries.some((entry) => !hasCommitted(s, i, entry));
@@ -549,7 +571,9 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       one,
       (s, { i }) => {
         const entries = s.get(committed);
-        return known(s, i).every((entry, at) => is(entries.get(at + 1)?.entry, entry));
+        return known(s, i).every(
+          (entry, at) => entries.has(at + 1) && is(entryOf(entries.get(at + 1)!), entry),
+        );
       },
       {
         meaning:

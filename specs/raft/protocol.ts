@@ -28,7 +28,8 @@ import {
   withTerm,
 } from "./server.ts";
 
-export interface Rules<Me = ServerRecord, Received = Message> {
+/** The rules that figure 2 states. */
+export interface StatedRules<Me = ServerRecord> {
   /** Whether server i may start an election. */
   readonly mayStand: (me: Me, i: Node) => boolean;
   /** The servers to which leader i sends entries. */
@@ -70,9 +71,10 @@ export interface Rules<Me = ServerRecord, Received = Message> {
   readonly syncsEntries: boolean;
   /** "Persistent state on all servers": what a server is after any crash and a restart, whichever fault it comes from. */
   readonly restarted: (me: Me) => Me;
+}
 
-  // Figure 2 takes the rest for granted. Features decide otherwise.
-
+/** All rules. Figure 2 takes those below for granted; features decide otherwise. */
+export interface Rules<Me = ServerRecord, Received = Message> extends StatedRules<Me> {
   /** Whether a leader uses the answer to an AppendEntries that was given in this term. */
   readonly countsAnswerOf: (me: Me, term: number) => boolean;
   /** Whether a server looks at a message at all. If not, it drops the message and does not adopt its term. */
@@ -128,7 +130,8 @@ export function isOfPaper(rules: Rules, name: keyof Rules): boolean {
   return (PAPER as Partial<Rules>)[name] === rule || (typeof rule === "function" && "isOfPaper" in rule);
 }
 
-const PAPER: Omit<Rules, "others" | "peers" | "isQuorum"> = {
+/** The rules of the paper that do not depend on the set of servers. */
+export const PAPER: Omit<Rules, "others" | "peers" | "isQuorum"> = {
   mayStand: () => true,
   mayVoteFor: (me, candidate) => me.votedFor === null || me.votedFor === candidate,
   isUpToDate,

@@ -30,8 +30,9 @@
  *             Unreduced, each entry tells the request that it is from.
  *
  * Each argument rests on rules of the protocol and on properties. A reduction is off as soon as one of its rules is not the
- * paper's: a seeded bug or a feature has replaced it, or a fault breaks it. Its properties are checked in every run, also when
- * others were selected. A feature that does more than replace rules has only the reductions that it `keeps`: see feature.ts.
+ * paper's: a seeded bug or a feature has replaced it, or a fault breaks it. It is also off in a spec that does not declare its
+ * properties. Otherwise these are checked in every run, also when others were selected.
+ * A feature that does more than replace rules has only the reductions that it `keeps`: see feature.ts.
  * No search can check that claim, so the verdict names it as an assumption.
  */
 import type { Model, Network, PerNode } from "dscheck";
@@ -48,6 +49,9 @@ import {
   type ServerRecord,
   termAt,
 } from "./server.ts";
+
+export const REDUCTIONS = ["ignored", "refusals", "sending", "heartbeats", "steps", "entries"] as const;
+export type Reduction = (typeof REDUCTIONS)[number];
 
 interface Ground {
   readonly rules: readonly (keyof Rules)[];
@@ -88,10 +92,8 @@ const GROUNDS = {
     rules: [...ONE_LEADER, "hasPrevious", "appended", "compared", ...REWRITING],
     properties: ["ElectionSafety", "LeaderAppendOnly"],
   },
-} as const satisfies { readonly [reduction: string]: Ground };
+} as const satisfies { readonly [Name in Reduction]: Ground };
 
-export type Reduction = keyof typeof GROUNDS;
-export const REDUCTIONS = Object.keys(GROUNDS) as Reduction[];
 /** The reduction that a run is told to do without. */
 export type Unreduced = "nothing" | Reduction;
 
@@ -115,6 +117,13 @@ export function groundsOf(
     reduces: (reduction) =>
       reduction !== unreduced && !undone.includes(reduction) && isPapers(...GROUNDS[reduction].rules),
   };
+}
+
+/** The reductions that rest on a property which the spec does not declare. */
+export function unsupportedIn(m: Model): Reduction[] {
+  return REDUCTIONS.filter(
+    (reduction) => !GROUNDS[reduction].properties.every((name) => m.hasProperty(name)),
+  );
 }
 
 /** The properties on which the reductions of a cluster rest are checked with any selection of properties. */
@@ -153,10 +162,11 @@ function named(noun: string, names: readonly string[]): string[] {
 export function isWorthSending(
   answer: RequestVoteResponse | AppendEntriesResponse,
   request: RequestVote | AppendEntries,
-  { reduces }: Grounds,
+  grounds: Grounds | Unreduced,
 ): boolean {
   if (answer.type === "AppendEntriesResponse" ? answer.success : answer.granted) return true;
-  return answer.term > request.term ? !reduces("refusals") : answer.type === "AppendEntriesResponse";
+  if (answer.term <= request.term) return answer.type === "AppendEntriesResponse";
+  return typeof grounds === "string" ? grounds === "refusals" : !grounds.reduces("refusals");
 }
 
 // --- heartbeats ----------------------------------------------------------------------------------------
@@ -201,7 +211,9 @@ interface Ignoring {
   readonly server: PerNode<Node, ServerRecord>;
   readonly net: Network<Message>;
   readonly rules: Rules;
-  readonly grounds: Grounds;
+  /** By default those of `rules` and `unreduced`. */
+  readonly grounds?: Grounds;
+  readonly unreduced?: Unreduced;
   /** Whether servers may forget in a crash what is not persistent. */
   readonly restarts: boolean;
   /** The same claim for the messages of features; absent without features. */
@@ -210,9 +222,9 @@ interface Ignoring {
 
 export function declareIgnored(
   m: Model,
-  { server, net, rules, grounds, restarts, ofFeatures }: Ignoring,
+  { server, net, rules, grounds, unreduced = "nothing", restarts, ofFeatures }: Ignoring,
 ): void {
-  const { isPapers, reduces } = grounds;
+  const { isPapers, reduces } = grounds ?? groundsOf(rules, [], unreduced);
   if (!reduces("ignored")) return;
   const answersRefusals = !reduces("refusals");
   const ignoresOldVotes = isPapers("countsVoteOf");

@@ -9,7 +9,7 @@
  * fast    ZooKeeper's fast leader election, by votes: votes.ts.
  */
 import type { IdSet, Model, PerNode, State } from "dscheck";
-import type { Reductions } from "./reductions.ts";
+import type { Reductions, Unreduced } from "./reductions.ts";
 import type { Node, ServerRecord } from "./server.ts";
 import { votes } from "./votes.ts";
 
@@ -58,7 +58,7 @@ export function declareElection(
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
   isQuorum: (count: number) => boolean,
-  reductions: Reductions,
+  reductions: Reductions | Unreduced,
 ): Election {
   if (name === "fast") return votes(m, nodes, server, isQuorum, reductions);
   return name === "oracle" ? oracle(m) : free;

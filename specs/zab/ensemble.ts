@@ -37,7 +37,14 @@ import {
   type Surprise,
   type Turn,
 } from "./protocol.ts";
-import { lookingAgain, type Reductions } from "./reductions.ts";
+import {
+  declareGrounds,
+  lookingAgain,
+  type Reductions,
+  reductionsFor,
+  supportedIn,
+  type Unreduced,
+} from "./reductions.ts";
 import {
   type Message,
   type MessageOf,
@@ -73,7 +80,10 @@ export interface EnsembleOptions {
   readonly restart: number;
   /** Whether there are histories of epochs and commits. */
   readonly ghosts: boolean;
-  readonly reductions: Reductions;
+  /** A reduction to do without. */
+  readonly unreduced?: Unreduced;
+  /** By default those that the rules allow. A reduction is always off if the spec lacks a property on which it rests. */
+  readonly reductions?: Reductions;
 }
 
 /** Transaction `position` was first committed by the leader of epoch `by`. */
@@ -105,6 +115,8 @@ export interface Variables {
   readonly histories: Histories | null;
   /** Leader i gives up. */
   readonly resign: (s: State, i: Node) => State;
+  /** The reductions that are on. */
+  readonly reductions?: Reductions;
 }
 
 function declareHistories(m: Model): Histories {
@@ -138,8 +150,25 @@ function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reduction
   );
 }
 
+function reductionsOf(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Reductions {
+  const { rules, ghosts, unreduced = "nothing", reductions } = options;
+  // Specs pass all their parameters as options, so `reductions` may be a parameter.
+  if (typeof reductions === "object") return supportedIn(m, reductions);
+  const majority = (count: number): boolean => count >= nodes.majority;
+  const counts = Array.from({ length: nodes.size + 1 }, (_, count) => count);
+  const isQuorum = counts.every((count) => rules.isQuorum(count) === majority(count))
+    ? rules.isQuorum
+    : majority;
+  return supportedIn(
+    m,
+    reductionsFor(rules, { ...PAPER, isQuorum, mayCommit: isQuorum }, { unreduced, ghosts }),
+  );
+}
+
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
-  const { rules, reductions } = options;
+  const { rules } = options;
+  const reductions = reductionsOf(m, nodes, options);
+  declareGrounds(m, reductions);
   const server = m.perNode("server", nodes, Server());
   const net = m.network<Message>("network", nodes, { kind: "fifo" });
   const found = declareElection(m, options.election, nodes, server, rules.isQuorum, reductions);
@@ -367,5 +396,5 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     }),
   );
 
-  return { nodes, server, net, requests, surprises, histories, resign };
+  return { nodes, server, net, requests, surprises, histories, resign, reductions };
 }

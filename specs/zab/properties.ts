@@ -10,7 +10,7 @@ import type { Model, StateView } from "dscheck";
 import { is, Set } from "immutable";
 import type { Histories, Variables } from "./ensemble.ts";
 import { isSupported, type Rules } from "./protocol.ts";
-import type { Reductions } from "./reductions.ts";
+import { isOn, type Reductions, type Unreduced } from "./reductions.ts";
 import {
   counterOf,
   epochOf,
@@ -35,7 +35,9 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
-  readonly reductions: Reductions;
+  /** These two are read only if the variables do not say which reductions are on. */
+  readonly reductions?: Reductions;
+  readonly unreduced?: Unreduced;
 }
 
 export function declareProperties(m: Model, p: Parameters, variables: Variables, rules: Rules): void {
@@ -206,20 +208,25 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     { meaning: "a follower that has come to the epoch of its leader has nothing that the leader has not" },
   );
 
-  if (p.reductions.has("forgetting"))
-    m.invariant(
-      "FieldsOfRole",
-      one,
-      (s, { i }) => {
-        const me = s.get(server, i);
-        if (me.role !== "following" && (me.leader !== null || me.written > 0)) return false;
-        if (me.heard > 0 && (me.phase !== "discovery" || me.best !== null)) return false;
-        if (me.role === "leading")
-          return me.acked.every((position, j) => position > me.delivered || me.followers.has(j));
-        return me.best === null && [me.followers, me.counted, me.acked].every((all) => all.isEmpty());
-      },
-      { meaning: "a server keeps nothing that its role and phase do not use" },
-    );
+  const forgets = isOn(variables.reductions ?? p.reductions ?? p.unreduced ?? "nothing", "forgetting");
+  m.invariant(
+    "FieldsOfRole",
+    one,
+    (s, { i }) => {
+      const me = s.get(server, i);
+      if (me.role !== "following" && (me.leader !== null || me.written > 0)) return false;
+      if (!forgets) return true;
+      if (me.heard > 0 && (me.phase !== "discovery" || me.best !== null)) return false;
+      if (me.role === "leading")
+        return me.acked.every((position, j) => position > me.delivered || me.followers.has(j));
+      return me.best === null && [me.followers, me.counted, me.acked].every((all) => all.isEmpty());
+    },
+    {
+      meaning: forgets
+        ? "a server keeps nothing that its role and phase do not use"
+        : "only a follower has a leader or an unfinished write; without the reduction forgetting, other fields may be stale",
+    },
+  );
 
   if (!p.lazy) declareConnected();
   if (histories !== null) declareEver(histories);

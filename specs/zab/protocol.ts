@@ -47,10 +47,15 @@ export interface Rules {
   readonly newEpoch: (heard: number) => number;
   /** A follower promises an epoch (f.p). */
   readonly promised: (me: ServerRecord, epoch: number) => ServerRecord;
-  /** Whether a follower follows a leader whose epoch it has promised already (ZooKeeper). The paper promises later ones alone. */
-  readonly followsEqualEpoch: boolean;
-  /** Whether it promises that epoch again, and counts for the quorum (apache/zookeeper's specification of the protocol). */
-  readonly countsEqualEpoch: boolean;
+  /**
+   * What a follower does with an epoch that it has promised already. It leaves (the paper), follows without being counted
+   * (ZooKeeper; the default), or promises again and counts for the quorum (apache/zookeeper's specification of the protocol).
+   */
+  readonly equalEpoch?: "strict" | "uncounted" | "counted";
+  /** False has the effect of "strict". */
+  readonly followsEqualEpoch?: boolean;
+  /** True has the effect of "counted". */
+  readonly countsEqualEpoch?: boolean;
   /** Whose history a new leader takes over: that of the latest epoch, and of those the one with the latest transaction. */
   readonly isMoreRecent: (one: Summary, other: Summary) => boolean;
   /** What a follower writes, and when it answers; it may crash between two steps. */
@@ -70,9 +75,10 @@ export interface Rules {
   readonly restarted: (me: ServerRecord) => ServerRecord;
 }
 
-export const PAPER: Omit<Rules, "isQuorum" | "mayCommit"> = {
+export const PAPER: Required<Omit<Rules, "isQuorum" | "mayCommit">> = {
   newEpoch: (heard) => heard + 1,
   promised: (me, epoch) => me.set("acceptedEpoch", epoch),
+  equalEpoch: "uncounted",
   followsEqualEpoch: true,
   countsEqualEpoch: false,
   isMoreRecent: (one, other) =>
@@ -84,6 +90,12 @@ export const PAPER: Omit<Rules, "isQuorum" | "mayCommit"> = {
   knowsRepetitions: true,
   restarted: (me) => looking(me).set("delivered", 0),
 };
+
+/** The rule `equalEpoch`, however it is given. */
+export function equalEpochOf(rules: Rules): NonNullable<Rules["equalEpoch"]> {
+  if (rules.followsEqualEpoch === false || rules.equalEpoch === "strict") return "strict";
+  return rules.countsEqualEpoch === true || rules.equalEpoch === "counted" ? "counted" : "uncounted";
+}
 
 /** To each follower that has come so far. */
 function toFollowers(
@@ -162,7 +174,7 @@ export function onNEWEPOCH(me: ServerRecord, message: MessageOf<"NEWEPOCH">, rul
   const { from: i, to: j, epoch } = message;
   if (me.phase !== "discovery") return { me, surprise: "state" };
   const isLater = epoch > me.acceptedEpoch;
-  if (epoch < me.acceptedEpoch || (!isLater && !rules.followsEqualEpoch)) return null;
+  if (epoch < me.acceptedEpoch || (!isLater && equalEpochOf(rules) === "strict")) return null;
   const { currentEpoch, history } = me;
   return {
     me: (isLater ? rules.promised(me, epoch) : me).set("phase", "synchronization"),
@@ -173,7 +185,7 @@ export function onNEWEPOCH(me: ServerRecord, message: MessageOf<"NEWEPOCH">, rul
         to: i,
         epoch: currentEpoch,
         history,
-        counts: isLater || rules.countsEqualEpoch,
+        counts: isLater || equalEpochOf(rules) === "counted",
       },
     ],
   };

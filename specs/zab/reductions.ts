@@ -23,8 +23,11 @@
  */
 import type { Model } from "dscheck";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
-import type { Rules } from "./protocol.ts";
+import { equalEpochOf, type Rules } from "./protocol.ts";
 import { looking, type ServerRecord } from "./server.ts";
+
+export const REDUCTIONS = ["forgetting", "joining", "payload", "notifications"] as const;
+export type Reduction = (typeof REDUCTIONS)[number];
 
 interface Ground {
   /** Rules that the argument needs as the paper has them. */
@@ -44,10 +47,8 @@ const GROUNDS = {
     needsHistories: true,
   },
   notifications: { rules: [], properties: [] },
-} as const satisfies { readonly [name: string]: Ground };
+} as const satisfies { readonly [Name in Reduction]: Ground };
 
-export type Reduction = keyof typeof GROUNDS;
-export const REDUCTIONS = Object.keys(GROUNDS) as Reduction[];
 /** The reduction that a run does without. */
 export type Unreduced = "nothing" | Reduction;
 /** The reductions of a run. */
@@ -59,22 +60,36 @@ export function reductionsFor(
   paper: Rules,
   { unreduced, ghosts }: { readonly unreduced: Unreduced; readonly ghosts: boolean },
 ): Reductions {
+  const ruleOf = (all: Rules, name: keyof Rules): unknown =>
+    name === "countsEqualEpoch" ? equalEpochOf(all) === "counted" : all[name];
   const isGrounded = ({ rules: needed, needsHistories = false }: Ground): boolean =>
-    (ghosts || !needsHistories) && needed.every((name) => rules[name] === paper[name]);
+    (ghosts || !needsHistories) && needed.every((name) => ruleOf(rules, name) === ruleOf(paper, name));
   return new Set(REDUCTIONS.filter((name) => name !== unreduced && isGrounded(GROUNDS[name])));
+}
+
+/** Whether a reduction is on. The name of a reduction stands for all others. */
+export function isOn(reductions: Reductions | Unreduced, name: Reduction): boolean {
+  return typeof reductions === "string" ? reductions !== name : reductions.has(name);
+}
+
+/** The reductions, of those given, whose properties the spec declares. */
+export function supportedIn(m: Model, reductions: Reductions): Reductions {
+  const isSupported = (name: Reduction): boolean =>
+    GROUNDS[name].properties.every((one) => m.hasProperty(one));
+  return new Set([...reductions].filter(isSupported));
 }
 
 /** Has the properties checked on which the reductions of a run rest. */
 export function declareGrounds(m: Model, reductions: Reductions): void {
-  for (const name of reductions) {
+  for (const name of supportedIn(m, reductions)) {
     const { properties } = GROUNDS[name];
     if (properties.length > 0) m.restsOn(name, properties);
   }
 }
 
 /** What a server is when it looks for a leader again. */
-export function lookingAgain(me: ServerRecord, reductions: Reductions): ServerRecord {
-  return reductions.has("forgetting")
+export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduced): ServerRecord {
+  return isOn(reductions, "forgetting")
     ? looking(me)
     : me.merge({ role: "looking", phase: "election", leader: null, written: 0 });
 }

@@ -25,7 +25,7 @@ import {
   Voter,
   voting,
 } from "./fast-election.ts";
-import { isNews, type Reductions } from "./reductions.ts";
+import { isNews, isOn, type Reductions, type Unreduced } from "./reductions.ts";
 import { lastZxid, type Node, type ServerRecord } from "./server.ts";
 
 /** How servers hear of each other. */
@@ -41,7 +41,7 @@ export function votes(
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
   isQuorum: (count: number) => boolean,
-  reductions: Reductions,
+  reductions: Reductions | Unreduced,
 ): Election {
   const voter = m.perNode("voter", nodes, Voter());
   const net = m.network<Notification>("notifications", nodes, { kind: "fifo" });
@@ -73,7 +73,7 @@ export function votes(
         return isOpen ? next : next.clear(net, i, j);
       }, s),
   };
-  const { tell, settle } = reductions.has("notifications") ? news : everything;
+  const { tell, settle } = isOn(reductions, "notifications") ? news : everything;
 
   const own = (s: State, leader: Node): Vote => {
     const { currentEpoch, history } = s.get(server, leader);

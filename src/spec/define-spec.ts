@@ -3,6 +3,7 @@ import { callSite, type SourceLocation } from "./call-site.ts";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { isStandardFault } from "./faults/index.ts";
+import { type Answers, declareWithLookahead } from "./lookahead.ts";
 import { Model } from "./model.ts";
 import {
   checkParameter,
@@ -36,6 +37,8 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
    * commands that still give this value go on working.
    */
   readonly removed?: Readonly<Record<string, ParameterValue>>;
+  /** Other values of removed parameters, with the parameters that mean the same now: `{ "retries=1": { retry: true } }`. */
+  readonly replaced?: Readonly<Record<string, Readonly<Record<string, ParameterValue>>>>;
   readonly assumptions?: readonly Assumption<P>[];
   /** May return its variables, each under its name: they give the map of a log its types. */
   readonly model: (model: Model, parameters: ParameterValues<P>) => Variables;
@@ -61,16 +64,27 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     this.#definition = definition;
   }
 
-  /** What is given, without removed parameters. Throws ParameterError for a value that such a parameter cannot have now. */
+  /** What is given, with removed parameters replaced or left out. Throws ParameterError for a value that has no meaning now. */
   withoutRemoved(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
-    const { removed = {} } = this.#definition;
+    const { removed = {}, replaced = {} } = this.#definition;
     const isRemoved = (name: string): boolean => Object.hasOwn(removed, name);
-    for (const [name, value] of Object.entries(given))
-      if (isRemoved(name) && String(value) !== String(removed[name]))
+    const kept = Object.fromEntries(Object.entries(given).filter(([name]) => !isRemoved(name)));
+    for (const [name, value] of Object.entries(given)) {
+      if (!isRemoved(name) || String(value) === String(removed[name])) continue;
+      const replacements = replaced[`${name}=${value}`];
+      if (replacements === undefined)
         throw new ParameterError(
           `${this.name} has no parameter ${name} any more, and does what ${name}=${removed[name]} did, not ${name}=${value}; remove it`,
         );
-    return Object.fromEntries(Object.entries(given).filter(([name]) => !isRemoved(name)));
+      for (const [other, now] of Object.entries(replacements)) {
+        if (String(kept[other] ?? now) !== String(now))
+          throw new ParameterError(
+            `${this.name}: ${name}=${value} stands for ${other}=${now}, which conflicts with ${other}=${kept[other]}; remove one`,
+          );
+        kept[other] = now;
+      }
+    }
+    return kept;
   }
 
   /** All parameter values: those given, checked, and the defaults of the others. */
@@ -107,7 +121,17 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
 
   /** Declares the model for parameter values as `resolve` returns them. */
   instantiate(values: Readonly<Record<string, ParameterValue>>): Model {
+    const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
+    return declareWithLookahead(
+      guesses,
+      (answers) => this.#declare(values, answers),
+      (model) => model.declared,
+    ).seal();
+  }
+
+  #declare(values: Readonly<Record<string, ParameterValue>>, lookahead: Answers): Model {
     const model = new Model();
+    model.lookahead = lookahead;
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]!]));
     // Faults that are added can be asked for by name, as a reduction may not hold with them. They are not enumerable: a spec
     // that hands on all its parameters would else declare faults that it does not know, a second time.
@@ -120,7 +144,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
       );
     const added = Object.entries(values).filter(([name]) => !Object.hasOwn(this.parameters, name));
     if (added.length > 0) model.addFaults(this.name, Object.fromEntries(added));
-    return model.seal();
+    return model;
   }
 }
 

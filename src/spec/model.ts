@@ -39,6 +39,7 @@ import {
 import { FAULT_KINDS, type FaultKind } from "./faults/kinds.ts";
 import { type Id, IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet, type OrderedIds } from "./ids.ts";
 import type { IgnoreOff } from "./ignoring.ts";
+import type { Answers, Question } from "./lookahead.ts";
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "./networks/index.ts";
 import { takeOrderRead, watchOrderReads } from "./order-reads.ts";
 import { PartKind, type PartKindOptions } from "./part-kind.ts";
@@ -906,8 +907,38 @@ export class Model {
       throw new SpecError(`m.restsOn("${reduction}") takes a list of names of properties`);
     if (properties.length === 0)
       throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
-    this.reductions.push({ name: reduction, restsOn: properties });
+    const isKnown = this.reductions.some(
+      ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
+    );
+    if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
   }
+
+  /** Whether the spec declares an invariant or a step property of this name, before or after this call. */
+  hasProperty(name: string): boolean {
+    return this.#ask("hasProperty", name);
+  }
+
+  /** Whether the fault of this name has a budget above 0: in `m.faults` or `m.faultBudget`, before or after this call, or in `--faults`. */
+  hasFault(name: string): boolean {
+    return this.#ask("hasFault", name);
+  }
+
+  #ask(question: Question, name: string): boolean {
+    if (this.#sealed)
+      throw new SpecError(`m.${question}() is called during the search; call it while the model is declared`);
+    if (typeof name !== "string") throw new SpecError(`m.${question}() takes a name, not ${String(name)}`);
+    return this.lookahead(question, name);
+  }
+
+  /** Answers from the declarations so far. @internal */
+  readonly declared: Answers = (question, name) =>
+    question === "hasProperty"
+      ? this.properties.some((one) => one.name === name && (one.kind === "invariant" || one.kind === "step"))
+      : (this.#environment?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+        this.kinds.some((kind) => kind.fault && kind.name === name && kind.limit > 0);
+
+  /** Answers for the finished model; see lookahead.ts. @internal */
+  lookahead: Answers = this.declared;
 
   /**
    * States a claim on which the model rests and which no property checks, such as "merging votes hides no violation". A

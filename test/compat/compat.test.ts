@@ -2,53 +2,34 @@
  * Programs that were written against earlier releases: their packaged specs, and the examples of their documents. They compile
  * with today's types, and have the verdicts and counts that their release gave. Each difference is in corrections.ts, with its reason.
  *
- * The folders r1 (8f02618), r2 (990d50c) and r3 (1ed564e) have the files as these releases made them. A file that several
- * releases share is in one folder alone. `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was changed.
+ * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e) and r4 (dd74878) have the files as these releases made them. A spec that
+ * several releases share is in one folder only. `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was changed.
  */
-import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { check } from "../../dist/index.js";
-import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { dscheck, Scratch } from "../cli/binary.ts";
+import { sampleOf } from "../support/full.ts";
 import { CORRECTIONS } from "./corrections.ts";
-
-const HERE = join(ROOT, "test/compat");
-const COMPILING_MS = 300_000;
-
-interface Outcome {
-  readonly verdict: string;
-  readonly states: number;
-  readonly depth: number;
-}
-
-interface Recorded extends Outcome {
-  readonly program: string;
-  /** Parameters that are not the defaults, so that there are about a thousand states. */
-  readonly set?: Readonly<Record<string, string | number | boolean>>;
-}
-
-/** Two at a time: a check waits for its threads while it begins and ends. */
-const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
-function inTurn<T>(run: () => Promise<T>): Promise<T> {
-  const made = lanes.shift()!.then(run);
-  lanes.push(made.catch(() => null));
-  return made;
-}
-
-const recorded = JSON.parse(readFileSync(join(HERE, "recorded.json"), "utf8")) as readonly Recorded[];
+import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
 test("programs of earlier releases compile with today's types", { timeout: COMPILING_MS }, () => {
-  const compiler = join(ROOT, "node_modules/typescript/bin/tsc");
-  const { stdout } = spawnSync(process.execPath, [compiler, "-p", HERE], { encoding: "utf8" });
-  expect(stdout).toBe("");
+  expect(compile(HERE)).toBe("");
 });
 
 describe("programs of earlier releases have the outcome that these gave", () => {
-  test.concurrent.each(recorded)("$program", async ({ program, set = {}, ...outcome }) => {
-    const { verdict, states } = await inTurn(() => check(join(HERE, program), { set, workers: 1 }));
+  const isCorrected = ({ program }: { program: string }) =>
+    CORRECTIONS.some((one) => one.program === program);
+  const rows = [
+    ...recorded.filter(isCorrected),
+    ...sampleOf(
+      3,
+      recorded.filter((one) => !isCorrected(one)),
+    ),
+  ];
+  test.concurrent.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS.find((one) => one.program === program)?.now };
-    expect({ verdict, states: states.distinct, depth: states.depth }).toEqual(expected);
+    expect(await outcomeOf(join(HERE, program), set)).toEqual(expected);
   });
 });
 

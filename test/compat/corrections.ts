@@ -20,3 +20,12 @@ export const CORRECTIONS: readonly Correction[] = [
       "Its lemmas read the mailboxes, so m.ignore is off; the release counts the same with unreduced=ignored.",
   },
 ];
+
+/** The same for top-level specs of earlier releases on today's modules. */
+export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
+  {
+    program: "r2/specs/raft-pre-vote.ts",
+    now: { states: 304 },
+    reason: "The released pre-vote let a server ask only once, so behaviours were missing; now each timeout asks.",
+  },
+];

@@ -52,7 +52,7 @@ export interface MembersOptions {
 }
 
 export interface Membership {
-  readonly rules: Pick<Rules, "mayStand" | "others" | "isQuorum">;
+  readonly rules: Partial<Rules> & Pick<Rules, "mayStand" | "others" | "isQuorum">;
   /** For the option of the same name of a cluster. */
   readonly led: (me: ServerRecord, i: Node) => ServerRecord;
   readonly membersOf: (me: ServerRecord) => Members;

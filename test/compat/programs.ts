@@ -1,0 +1,41 @@
+/** The programs of earlier releases, the outcomes that these releases gave, and how tests check and compile them. */
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { check } from "../../dist/index.js";
+import { ROOT } from "../cli/binary.ts";
+
+export const HERE = join(ROOT, "test/compat");
+export const COMPILING_MS = 300_000;
+
+export type Values = Readonly<Record<string, string | number | boolean>>;
+
+export interface Outcome {
+  readonly verdict: string;
+  readonly states: number;
+  readonly depth: number;
+}
+
+export interface Recorded extends Outcome {
+  readonly program: string;
+  /** Parameters that are not the defaults, so that there are about a thousand states. */
+  readonly set?: Values;
+}
+
+export const recorded = JSON.parse(readFileSync(join(HERE, "recorded.json"), "utf8")) as readonly Recorded[];
+
+/** Two at a time: a check waits for its threads while it begins and ends. */
+const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
+
+export async function outcomeOf(file: string, set: Values): Promise<Outcome> {
+  const checked = lanes.shift()!.then(() => check(file, { set, workers: 1 }));
+  lanes.push(checked.catch(() => null));
+  const { verdict, states } = await checked;
+  return { verdict, states: states.distinct, depth: states.depth };
+}
+
+/** Returns what the compiler prints for the tsconfig.json of a folder. */
+export function compile(folder: string): string {
+  const compiler = join(ROOT, "node_modules/typescript/bin/tsc");
+  return spawnSync(process.execPath, [compiler, "-p", "."], { cwd: folder, encoding: "utf8" }).stdout;
+}

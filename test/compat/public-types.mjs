@@ -1,0 +1,143 @@
+/**
+ * Lists the names in the public types of a built checkout: the exports of `dscheck` and of `dscheck/specs/*`, their members, their
+ * parameters, and the members of objects that they take.
+ *
+ * An export has a list of paths. `.name` is a member, `(1)` the second parameter, `()` the result, and `="text"` a member of a union
+ * of strings. A path that ends in `!` is a parameter, or a member of one, that the caller must give.
+ *
+ * To record a release: node test/compat/public-types.mjs CHECKOUT > test/compat/types/COMMIT.txt
+ */
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { SyntaxKind } from "typescript/unstable/ast";
+import { API, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } from "typescript/unstable/sync";
+
+/** How many members, parameters and results deep a path goes. */
+const DEPTH_MAX = 3;
+
+/** Types whose values come from dscheck or a packaged module, so that a new member concerns no caller. */
+const PROVIDED = [
+  "Cluster",
+  "Membership",
+  "Progress",
+  "Rules",
+  "StateView",
+  "Cell",
+  "History",
+  "PerNode",
+  "PerPair",
+  "Network",
+];
+
+/** Returns a Map from `file export` to a Set of paths. */
+export function publicTypesOf(root) {
+  const specs = readdirSync(join(root, "specs"), { recursive: true })
+    .filter((name) => name.endsWith(".ts"))
+    .map((name) => `specs/${name.replaceAll("\\", "/")}`)
+    .sort();
+  const files = ["dist/index.d.ts", ...specs];
+  const folder = mkdtempSync(join(tmpdir(), "dscheck-types-"));
+  const config = join(folder, "tsconfig.json");
+  const compilerOptions = {
+    strict: true,
+    target: "es2023",
+    module: "nodenext",
+    allowImportingTsExtensions: true,
+    noEmit: true,
+    paths: { dscheck: [join(root, files[0])] },
+  };
+  writeFileSync(config, JSON.stringify({ compilerOptions, files: files.map((file) => join(root, file)) }));
+  const api = new API({ cwd: folder });
+  try {
+    const { program, checker } = api.updateSnapshot({ openProject: config }).getProject(config);
+    const found = new Map();
+    for (const file of files)
+      for (const symbol of checker.getExportsOfModule(
+        checker.getSymbolAtLocation(program.getSourceFile(join(root, file))),
+      ))
+        found.set(`${file === files[0] ? "dscheck" : file} ${symbol.name}`, pathsOf(checker, symbol));
+    return found;
+  } finally {
+    api.close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+const isForeign = ({ declarations }) =>
+  declarations.length > 0 && declarations.every(({ path }) => path.includes("/node_modules/"));
+
+function pathsOf(checker, exported) {
+  const symbol = exported.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+  const paths = new Set();
+
+  /** `isInput`: the caller makes a value of this type. */
+  function visit(type, path, depth, isInput) {
+    if (type.flags & TypeFlags.StringLiteral)
+      paths.add(`${path}=${JSON.stringify(type.value).replaceAll(" ", "_")}`);
+    else if (type.flags & TypeFlags.Union) {
+      const options = type.getTypes();
+      // No member is required if the caller can choose among several kinds of objects.
+      const isOneObject =
+        options.filter(({ flags }) => flags & (TypeFlags.Object | TypeFlags.Intersection)).length === 1;
+      for (const option of options) visit(option, path, depth, isInput && isOneObject);
+    } else if (type.flags & (TypeFlags.Object | TypeFlags.Intersection) && depth < DEPTH_MAX) {
+      const owner = type.getSymbol();
+      const isNamed = (owner?.flags ?? 0) & (SymbolFlags.Class | SymbolFlags.Interface);
+      if (
+        depth > 0 &&
+        isNamed &&
+        (!isInput || PROVIDED.includes(owner.name) || owner.flags & SymbolFlags.Class || isForeign(owner))
+      ) {
+        // It is listed under its own name. Its type arguments can be the choices of a parameter of a spec.
+        if (type.objectFlags & ObjectFlags.Reference && !path.includes("("))
+          for (const argument of checker.getTypeArguments(type)) visit(argument, path, DEPTH_MAX, false);
+        return;
+      }
+      if (depth > 0 && (checker.isTupleType(type) || checker.getPropertyOfType(type, "hashCode"))) return;
+      if (!path.includes("(")) visitCalls(type, path, depth);
+      for (const member of checker.getPropertiesOfType(type)) {
+        if (isForeign(member) || /^(#|__[#@])/.test(member.name)) continue;
+        const inner = `${path}.${member.name.replaceAll(" ", "_")}`;
+        paths.add(isInput && !(member.flags & SymbolFlags.Optional) ? `${inner}!` : inner);
+        visit(checker.getTypeOfSymbol(member), inner, depth + 1, isInput);
+      }
+    }
+  }
+
+  function visitCalls(type, path, depth) {
+    const overloads = checker.getSignaturesOfType(type, SignatureKind.Call).map((signature) => {
+      visit(
+        checker.getReturnTypeOfSignature(signature),
+        `${path}()`,
+        Math.max(depth + 1, DEPTH_MAX - 1),
+        false,
+      );
+      return signature.getParameters();
+    });
+    const requiredCount = Math.min(...overloads.map((parameters) => parameters.filter(isRequired).length));
+    for (const parameters of overloads)
+      for (const [at, parameter] of parameters.entries()) {
+        paths.add(`${path}(${at})${at < requiredCount ? "!" : ""}`);
+        visit(checker.getTypeOfSymbol(parameter), `${path}(${at})`, depth + 1, overloads.length === 1);
+      }
+  }
+
+  if (symbol.flags & SymbolFlags.Type) visit(checker.getDeclaredTypeOfSymbol(symbol), "", 0, false);
+  if (symbol.flags & SymbolFlags.Value && !(symbol.flags & SymbolFlags.Class))
+    visit(checker.getTypeOfSymbol(symbol), "", 0, false);
+  return paths;
+}
+
+function isRequired(parameter) {
+  const node = parameter.valueDeclaration?.resolve();
+  if (node?.kind !== SyntaxKind.Parameter) return false;
+  return (
+    node.questionToken === undefined && node.initializer === undefined && node.dotDotDotToken === undefined
+  );
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  for (const [name, paths] of publicTypesOf(resolve(process.argv[2])))
+    console.log([name, ...paths].join(" "));

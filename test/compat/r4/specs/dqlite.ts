@@ -1,0 +1,89 @@
+/**
+ * dqlite's Raft: the protocol of raft.ts on the disk of canonical/raft, with three defects of it.
+ *
+ * MALLORY found that a server of dqlite fails an assertion when it must remove entries from its log (Meng, Pirlea,
+ * Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11; canonical/raft issue #291). See
+ * raft/features/dqlite-disk.ts for the disk and the defects, and bugs/mallory-11.ts for what each leads to.
+ */
+import { choice, defineSpec, faultBudget, integer, value } from "dscheck";
+import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { DEFECTS, declareDisks } from "./raft/features/dqlite-disk.ts";
+import { declareProperties } from "./raft/properties.ts";
+import { paperRules } from "./raft/protocol.ts";
+
+/** MALLORY's scenario: entry 1 is committed; S1 and S2 are alone, with entry 2 on both; S1 crashes. */
+const PUBLISHED = [
+  "Timeout(n1)",
+  "HandleRequestVote(n1->n2)",
+  "HandleRequestVote(n1->n3)",
+  "HandleRequestVoteResponse(n2->n1)",
+  "HandleRequestVoteResponse(n3->n1)",
+  "ClientRequest(n1)",
+  "HandleAppendEntries(n1->n2)",
+  "HandleAppendEntries(n1->n3)",
+  "HandleAppendEntriesResponse(n2->n1)",
+  "HandleAppendEntriesResponse(n3->n1)",
+  "Partition({n1, n2})",
+  "ClientRequest(n1)",
+  "HandleAppendEntries(n1->n2)",
+  "Crash(n1)",
+];
+
+export default defineSpec({
+  name: "dqlite",
+  summary: "dqlite's Raft on its disk: snapshots, segments, and the truncation that MALLORY found to fail",
+  source:
+    "canonical/raft, src/uv_*.c, 2021 to 2023; Meng et al.: Greybox fuzzing of distributed systems, 2023",
+  parameters: {
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the cluster" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
+    requests: integer({ default: 2, max: 9, meaning: "client requests, each a new log entry" }),
+    snapshots: integer({ default: 1, max: 9, meaning: "snapshots that may be taken, by any servers" }),
+    restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
+    powerLoss: faultBudget({
+      default: 0,
+      meaning: "losses of power; a write is on disk when it is done, so each is one more restart",
+    }),
+    writeError: faultBudget({ default: 0, meaning: "writes of a follower that fail" }),
+    crash: faultBudget({ default: 0, meaning: "servers that crash for good" }),
+    partition: faultBudget({ default: 0, meaning: "partitions into two sides" }),
+    start: choice(["empty", "partition"], {
+      default: "empty",
+      meaning:
+        "begin with empty logs, or as published: n1 and n2 cut off, with an entry that the others have not",
+    }),
+    defect: choice(["none", ...DEFECTS], {
+      default: "none",
+      meaning: "what is wrong with the disk; see raft/features/dqlite-disk.ts",
+    }),
+  },
+  assumptions: [
+    {
+      holds: (p) => !hasFault(p, "corruption"),
+      meaning: "it has a disk and a restart of its own, which corruption does not know; leave that fault out",
+    },
+  ],
+  model(m, p) {
+    const nodes = m.scalarset("node", p.nodes);
+    const rules = paperRules(nodes);
+    const disks = m.feature("disk", () => declareDisks(m, nodes, { ...p, restart: p.restart + p.powerLoss }));
+    const cluster = declareCluster(m, nodes, {
+      maxElections: p.maxElections,
+      requests: p.requests,
+      ...disks,
+      rules,
+      faults: p,
+      heartbeats: false,
+      // A log of terms alone would hide an entry that is read at another index.
+      entryFor: ({ currentTerm: term, log }) => value({ term, put: log.size + 1 }),
+    });
+    m.feature("disk", () => disks.declare(cluster));
+    m.faults(nodes, { crash: p.crash, partition: p.partition });
+    if (p.start === "partition") m.startAfter(PUBLISHED);
+    declareProperties(
+      m,
+      { ...p, maxTerm: p.maxElections, powerLoss: 0, lemmas: false, guarantees: "alone" },
+      { ...cluster, isQuorum: rules.isQuorum },
+    );
+  },
+});

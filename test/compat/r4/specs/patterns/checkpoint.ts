@@ -1,0 +1,93 @@
+/**
+ * Checkpointing. A worker goes through a list of invoices, and has a bank pay each. It saves its position on disk, and
+ * after a restart it goes on from there. A consumer that commits its offset in a queue does the same.
+ *
+ * Relied on: NonePaidTwice and NoneSkipped. Together they say that each invoice is paid exactly once.
+ * Broken by: a restart between the payment and the checkpoint. Bank and disk share no transaction.
+ * Shortest trace: Fetch, Pay, Restart, Fetch, Pay.
+ * Repair: --set idempotent=true. The worker still asks twice, but the bank ignores an invoice number that it has paid.
+ * A wrong repair: --set first=checkpoint swaps the two steps. A restart between them then skips the invoice.
+ *
+ * Left out: several workers, batches, and failures of the bank. A checkpoint is written whole or not at all.
+ *
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
+ * happen in the state `s`.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ */
+import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
+import { List, Record } from "immutable";
+
+/** The invoice that the worker has in hand, and which of its two steps are done. */
+const Task = Record({ invoice: null as number | null, isPaid: false, isSaved: false }, "Task");
+
+export default defineSpec({
+  name: "checkpoint",
+  summary: "checkpointing: an effect that is done twice after a restart, and idempotence",
+  parameters: {
+    idempotent: flag({ default: false, meaning: "the bank ignores an invoice that it has paid" }),
+    first: choice(["payment", "checkpoint"], { default: "payment", meaning: "which step comes first" }),
+    invoices: integer({ default: 3, min: 1, max: 20, meaning: "invoices, numbered from 1" }),
+    restart: faultBudget({ default: 2, meaning: "restarts of the worker" }),
+  },
+  model(m, p) {
+    const workers = m.scalarset("worker", 1); // one id: w1
+
+    // On disk, and kept in a restart: the number of the last invoice that is done.
+    const checkpoint = m.perNode("checkpoint", workers, 0, { persistent: true });
+    // In memory, and lost in a restart.
+    const task = m.perNode("task", workers, Task());
+    // At the bank: the invoice number of each payment.
+    const payments = m.cell("payments", List<number>());
+
+    // This adds the action Restart, which may come between any two steps.
+    m.faults(workers, { restart: p.restart });
+
+    // The worker takes the invoice after its checkpoint.
+    m.action("Fetch", { w: workers }, (s, { w }) => {
+      if (s.get(task, w).invoice !== null || s.get(checkpoint, w) === p.invoices) return;
+      return s.set(task, w, Task({ invoice: s.get(checkpoint, w) + 1 }));
+    });
+
+    // The worker asks the bank to pay. No restart takes that back.
+    m.action("Pay", { w: workers }, (s, { w }) => {
+      const { invoice, isPaid, isSaved } = s.get(task, w);
+      if (invoice === null || isPaid) return;
+      if (p.first === "checkpoint" && !isSaved) return;
+      const asked = s.update(task, w, (now) => now.set("isPaid", true));
+      if (p.idempotent && s.get(payments).includes(invoice)) return asked;
+      return asked.update(payments, (all) => all.push(invoice));
+    });
+
+    m.action("SaveCheckpoint", { w: workers }, (s, { w }) => {
+      const { invoice, isPaid, isSaved } = s.get(task, w);
+      if (invoice === null || isSaved) return;
+      if (p.first === "payment" && !isPaid) return;
+      return s.set(checkpoint, w, invoice).update(task, w, (now) => now.set("isSaved", true));
+    });
+
+    m.action("Finish", { w: workers }, (s, { w }) => {
+      const { isPaid, isSaved } = s.get(task, w);
+      if (!isPaid || !isSaved) return;
+      return s.set(task, w, Task());
+    });
+
+    // These must be true in every state.
+    m.invariant("NonePaidTwice", (s) => s.get(payments).toSet().size === s.get(payments).size, {
+      meaning: "no invoice is paid twice",
+    });
+    // The checkpoint names every invoice in turn, so this covers all of them.
+    m.invariant(
+      "NoneSkipped",
+      { w: workers },
+      (s, { w }) => {
+        const done = s.get(checkpoint, w);
+        return done === 0 || s.get(payments).includes(done) || s.get(task, w).invoice === done;
+      },
+      { meaning: "the invoice that the checkpoint names is paid, or the worker still has it in hand" },
+    );
+    // This must be true in some state.
+    m.reachable("AllPaid", (s) => s.get(payments).toSet().size === p.invoices);
+    // A run may end here. Any other end is reported as a deadlock.
+    m.final("AtTheEnd", (s) => workers.every((w) => s.get(checkpoint, w) === p.invoices));
+  },
+});

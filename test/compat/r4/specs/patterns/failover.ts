@@ -1,0 +1,104 @@
+/**
+ * Active-passive failover. Two servers share a store. The primary counts orders in memory, and writes the count to the
+ * store. The standby takes over when it hears nothing from the primary.
+ *
+ * Relied on: NoLostOrder. The store counts every order that a customer was told is placed.
+ * Broken by: a partition. The standby cannot tell it from a crash, so there are two primaries (split brain).
+ * Shortest trace: Partition, TakeOver, PlaceOrder, PlaceOrder. Both servers write "1 order".
+ * Repair: --set fencing=at-takeover. Each takeover has a larger number, its epoch. The new primary tells the store to
+ *   refuse older epochs before it reads the count. There are still two primaries, but only one can write.
+ * A wrong repair: --set fencing=at-first-write. The old primary can write between the new one's read and its first write.
+ *
+ * Left out: heartbeats, and failures of the store. Both servers reach the store, also during a partition.
+ *
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
+ * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * `m.receive` is an action that takes one message out of the network.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ */
+import { choice, defineSpec, faultBudget, integer, type ModelValue, type StateView } from "dscheck";
+import { List, Record } from "immutable";
+
+type Server = ModelValue<"server">;
+type TookOver = { type: "TookOver"; from: Server; to: Server; epoch: number };
+
+const Memory = Record({ isPrimary: false, epoch: 0, count: 0 }, "Memory");
+
+export default defineSpec({
+  name: "failover",
+  summary: "active-passive failover: split brain, and fencing",
+  parameters: {
+    fencing: choice(["none", "at-first-write", "at-takeover"], {
+      default: "none",
+      meaning: "when the store begins to refuse the old primary",
+    }),
+    orders: integer({ default: 3, min: 1, meaning: "orders that customers place" }),
+    takeovers: integer({ default: 2, min: 1, meaning: "how often a standby takes over" }),
+    partition: faultBudget({ default: 1, meaning: "partitions between the servers" }),
+    crash: faultBudget({ default: 1, meaning: "servers that crash" }),
+  },
+  model(m, p) {
+    const servers = m.scalarset("server", 2); // two interchangeable ids: s1, s2
+    const memory = m.perNode("memory", servers, Memory(), { persistent: false }); // a restart would forget it
+    const net = m.network<TookOver>("net", servers, { kind: "bag" }); // delivers late, and in any order
+
+    // The store: the count, the last epoch that it handed out, and the oldest epoch that may still write.
+    const storedCount = m.cell("storedCount", 0);
+    const lastEpoch = m.cell("lastEpoch", 0);
+    const fence = m.cell("fence", 0);
+
+    // For the properties only: the epoch of each order that a customer was told is placed.
+    const confirmed = m.cell("confirmed", List<number>());
+    const orders = m.budget("orders", p.orders);
+    const takeovers = m.budget("takeovers", p.takeovers);
+
+    // This adds the actions Partition, Heal and Crash.
+    const faults = m.faults(servers, { partition: p.partition, crash: p.crash });
+    const hears = (s: StateView, i: Server, j: Server) =>
+      !faults.isDown(s, j) && !faults.isPaused(s, j) && !faults.isCut(s, j, i);
+
+    // Either server may be the first primary.
+    m.initial((s) => servers.map((i) => s.set(memory, i, Memory({ isPrimary: true }))));
+
+    // A server that believes it is the primary takes an order. If the store refuses, it becomes the standby.
+    m.action("PlaceOrder", { i: servers }, (s, { i }) => {
+      const me = s.get(memory, i);
+      if (!me.isPrimary) return;
+      if (me.epoch < s.get(fence)) return s.set(memory, i, Memory());
+      const next = s
+        .spend(orders)
+        .set(memory, i, me.set("count", me.count + 1))
+        .set(storedCount, me.count + 1)
+        .update(confirmed, (all) => all.push(me.epoch));
+      return p.fencing === "at-first-write" ? next.set(fence, me.epoch) : next;
+    });
+
+    // The standby hears no primary. It gets a new epoch, reads the count, and tells the other server.
+    m.action("TakeOver", { i: servers }, (s, { i }) => {
+      if (s.get(memory, i).isPrimary) return;
+      if (servers.others(i).some((j) => hears(s, i, j) && s.get(memory, j).isPrimary)) return;
+      const epoch = s.get(lastEpoch) + 1;
+      const fenced = p.fencing === "at-takeover" ? s.set(fence, epoch) : s;
+      const news = servers.others(i).map((to): TookOver => ({ type: "TookOver", from: i, to, epoch }));
+      return fenced
+        .spend(takeovers)
+        .set(lastEpoch, epoch)
+        .set(memory, i, Memory({ isPrimary: true, epoch, count: s.get(storedCount) }))
+        .send(net, news);
+    });
+
+    // The old primary learns of the takeover. During a partition this message waits.
+    m.receive("StepDown", net, "TookOver", (s, { to, epoch }) =>
+      s.get(memory, to).epoch < epoch ? s.set(memory, to, Memory()) : s,
+    );
+
+    // This must be true in every state.
+    m.invariant("NoLostOrder", (s) => s.get(storedCount) === s.get(confirmed).size, {
+      meaning: "the store counts every confirmed order",
+    });
+    // This must be true in some state: a repair that refuses everything is no repair.
+    m.reachable("OrderAfterFailover", (s) => s.get(confirmed).some((epoch) => epoch > 0), {
+      expected: p.partition + p.crash > 0,
+    });
+  },
+});

@@ -1,0 +1,94 @@
+/**
+ * Leases and clocks. A lock service grants a lock for a limited time, a lease. The holder checks on its own clock that
+ * the lease still runs, and then writes to a store. Without faults this is safe.
+ *
+ * Relied on: NoStaleWrite. An earlier holder never overwrites what a later holder wrote.
+ * Broken by: a process that pauses between check and write, as for garbage collection. A clock that jumps back breaks it,
+ *   too: --faults pause=0,clockJump=1
+ * Shortest trace: Acquire, CheckLease, Pause, Tick, Resume, Acquire, CheckLease, Write, Write. The lease ends during
+ *   the pause. The client resumes, and does not check again. The other client gets a lease and writes, and then the
+ *   first writes over that.
+ * Repair: --set fencing=true. Each lease has a larger number, its token. The store refuses a write whose token is older
+ *   than that of the last write. Two clients may still believe that they hold the lock: tokens only order their
+ *   writes. A holder that first reads the store needs more: see the pattern failover.
+ *
+ * Left out: messages (calls take no time), renewals, and the data itself. The clock of the lock service is right.
+ * Source: Burrows, The Chubby lock service for loosely-coupled distributed systems, OSDI 2006, section 2.4.
+ *
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
+ * happen in the state `s`.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ */
+import { defineSpec, faultBudget, flag, integer } from "dscheck";
+import { Record } from "immutable";
+
+type Phase = "idle" | "holding" | "about-to-write";
+
+/** A client knows this of its lease. `endsAt` is a time on the client's own clock. */
+const Lease = Record({ phase: "idle" as Phase, token: 0, endsAt: 0 }, "Lease");
+
+export default defineSpec({
+  name: "lease",
+  summary: "leases and clocks: a process that pauses, a clock that jumps, and fencing tokens",
+  source: "Burrows: The Chubby lock service for loosely-coupled distributed systems, OSDI 2006",
+  parameters: {
+    fencing: flag({ default: false, meaning: "the store refuses a token older than the last one" }),
+    clients: integer({ default: 2, min: 2, max: 5, meaning: "clients that want the lock" }),
+    duration: integer({ default: 1, min: 1, meaning: "ticks that a lease lasts" }),
+    leases: integer({ default: 3, min: 2, meaning: "the search covers the time of so many leases" }),
+    pause: faultBudget({ default: 1, meaning: "pauses of a client, of any length" }),
+    clockJump: faultBudget({ default: 0, meaning: "jumps of a client's clock, forward or back" }),
+  },
+  model(m, p) {
+    const clients = m.scalarset("client", p.clients); // interchangeable ids: c1, c2, ...
+    const lease = m.perNode("lease", clients, Lease(), { persistent: false }); // a restart would forget it
+
+    // The lock service: when the lock is free again, and the last token that it handed out.
+    const freeAt = m.cell("freeAt", 0);
+    const lastToken = m.cell("lastToken", 0);
+    // The store: the token of the last write that it accepted.
+    const storedToken = m.cell("storedToken", 0);
+
+    // This adds the action Tick, by which time passes; a run ends after the last tick. Tick cannot happen while a client
+    // is `busy`, unless that client is paused. This is what the programmer assumed: the write follows the check at once.
+    const clock = m.clock(clients, {
+      ticks: p.leases * p.duration,
+      busy: (s, c) => s.get(lease, c).phase === "about-to-write",
+    });
+    // This adds the actions Pause, Resume and JumpClock.
+    m.faults(clients, { pause: p.pause, clockJump: p.clockJump });
+
+    // The last lease has ended by the true time, and the service grants a new one to client c.
+    m.action("Acquire", { c: clients }, (s, { c }) => {
+      if (s.get(lease, c).phase !== "idle" || clock.time(s) < s.get(freeAt)) return;
+      const token = s.get(lastToken) + 1;
+      return s
+        .set(lastToken, token)
+        .set(freeAt, clock.time(s) + p.duration)
+        .set(lease, c, Lease({ phase: "holding", token, endsAt: clock.now(s, c) + p.duration }));
+    });
+
+    // The client looks at its own clock. If the lease has ended, it gives up.
+    m.action("CheckLease", { c: clients }, (s, { c }) => {
+      const mine = s.get(lease, c);
+      if (mine.phase !== "holding") return;
+      return s.set(lease, c, clock.now(s, c) < mine.endsAt ? mine.set("phase", "about-to-write") : Lease());
+    });
+
+    // The client writes, and is done with its lease.
+    m.action("Write", { c: clients }, (s, { c }) => {
+      const { phase, token } = s.get(lease, c);
+      if (phase !== "about-to-write") return;
+      const done = s.set(lease, c, Lease());
+      const isRefused = p.fencing && token < s.get(storedToken);
+      return isRefused ? done : done.set(storedToken, token);
+    });
+
+    // This must be true of every step.
+    m.stepProperty("NoStaleWrite", (before, after) => before.get(storedToken) <= after.get(storedToken), {
+      meaning: "an earlier holder never overwrites what a later holder wrote",
+    });
+    // This must be true in some state: a repair that refuses everything is no repair.
+    m.reachable("SecondHolderWrites", (s) => s.get(storedToken) === 2);
+  },
+});

@@ -1,0 +1,83 @@
+/**
+ * Raft with clients whose operations have names: retries, refusals, and what servers make of what is committed.
+ *
+ * The protocol is that of raft.ts, the feature is in raft/features/clients.ts. It is for the failure scenarios that MicroRaft
+ * describes in its tutorial, and for RedisRaft's first bug.
+ */
+import { choice, defineSpec, faultBudget, integer } from "dscheck";
+import { declareAvailability } from "./raft/availability.ts";
+import { BUG_NAMES, withBug } from "./raft/bugs.ts";
+import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { declareClients } from "./raft/features/clients.ts";
+import { declareProperties } from "./raft/properties.ts";
+import { paperRules } from "./raft/protocol.ts";
+
+export default defineSpec({
+  name: "raft-clients",
+  summary: "Raft with clients: retries, refusals, and what servers make of committed operations",
+  source: "MicroRaft's tutorial on fault tolerance; Ongaro's dissertation, chapter 6; RedisRaft issue #14",
+  parameters: {
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the cluster" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
+    operations: integer({ default: 1, min: 1, max: 5, meaning: "operations of clients" }),
+    retries: integer({ default: 0, max: 5, meaning: "times that an operation is submitted again" }),
+    repeats: choice(["applied", "ignored"], {
+      default: "applied",
+      meaning: "what servers do with an operation that they have applied already",
+    }),
+    waitingMax: integer({ default: 0, max: 9, meaning: "entries that may wait at a leader; 0: any number" }),
+    refuses: choice(["before", "after", "never"], {
+      default: "before",
+      meaning: "whether a leader refuses an operation before it appends the entry",
+    }),
+    applies: choice(["everywhere", "for-clients"], {
+      default: "everywhere",
+      meaning: "where committed operations are executed",
+    }),
+    crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
+    restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+    powerLoss: faultBudget({ default: 0, meaning: "restarts with what was synced last" }),
+    partition: faultBudget({ default: 0, meaning: "partitions into two sides" }),
+    bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug of the protocol; see raft/bugs.ts" }),
+  },
+  model(m, p) {
+    const nodes = m.scalarset("node", p.nodes);
+    const paper = paperRules(nodes);
+    const rules = withBug(paper, p.bug, nodes);
+    const cluster = declareCluster(m, nodes, {
+      maxElections: p.maxElections,
+      requests: 0,
+      rules,
+      faults: p,
+      clients: false,
+    });
+    const environment = m.faults(nodes, {
+      crash: p.crash,
+      restart: p.restart,
+      powerLoss: p.powerLoss,
+      partition: p.partition,
+    });
+    m.feature("clients", () =>
+      declareClients(m, nodes, cluster, environment, {
+        ...p,
+        restarts: hasFault(p, "restart", "powerLoss", "amnesia", "corruption"),
+        partitions: p.partition > 0 && p.maxElections > 1,
+      }),
+    );
+    declareProperties(
+      m,
+      {
+        nodes: p.nodes,
+        maxElections: p.maxElections,
+        maxTerm: p.maxElections,
+        requests: 0,
+        restart: p.restart,
+        powerLoss: p.powerLoss,
+        lemmas: true,
+        goals: false,
+      },
+      { ...cluster, isQuorum: paper.isQuorum },
+    );
+    declareAvailability(m, cluster, environment, paper);
+  },
+});

@@ -1,0 +1,132 @@
+/**
+ * Raft: availability as an invariant. While a majority of its configuration is up and connected, and no message is under way,
+ * some server would be elected if it stood.
+ *
+ * The election is played through with the rules of the cluster, so a replaced rule takes part in it. All timers have run out,
+ * and the server stands as often as it takes to pass the terms of the others. A message may never arrive, so every state is
+ * judged as if its messages were lost. The verdict therefore needs no budget for losses, and does not depend on the messages
+ * that a reduction leaves out or sends early.
+ */
+import type { Environment, Model, StateView, Unordered } from "dscheck";
+import type { Cluster } from "./cluster.ts";
+import { candidate, onRequestVote, type Rules, refusal, requestVotes } from "./protocol.ts";
+import {
+  type Heartbeat,
+  isUpToDate,
+  lastTerm,
+  type Node,
+  type RequestVote,
+  type ServerRecord,
+  withTerm,
+} from "./server.ts";
+
+/** `correct` are the rules without bugs. They say when the cluster has to be available. */
+export function declareAvailability(
+  m: Model,
+  cluster: Cluster,
+  environment: Environment,
+  correct: Rules,
+): void {
+  const { nodes, server, rules, settled, marked } = cluster;
+
+  const reaches = (s: StateView, i: Node, j: Node): boolean =>
+    !environment.isDown(s, i) &&
+    !environment.isDown(s, j) &&
+    !environment.isCut(s, i, j) &&
+    !environment.isCut(s, j, i);
+
+  /** Whether server j may stand, and has a better log than server i. The configuration of i is out of date then. */
+  const supersedes = (s: StateView, j: Node, i: Node): boolean => {
+    const [{ log }, other] = [s.get(server, i), s.get(server, j)];
+    return !isUpToDate(lastTerm(log), log.size, other.log) && correct.mayStand(correct.timedOut(other), j);
+  };
+
+  /** Whether these servers reach each other, and are a quorum in each of their configurations that is not out of date. */
+  const isEnough = (s: StateView, group: Unordered<Node>): boolean => {
+    if (!group.every((i) => group.every((j) => reaches(s, i, j)))) return false;
+    const members = group.filter(
+      (i) => correct.isQuorum(s.get(server, i), () => true) && !group.some((j) => supersedes(s, j, i)),
+    );
+    return members.size > 0 && members.every((i) => correct.isQuorum(s.get(server, i), (j) => group.has(j)));
+  };
+
+  /** Whether server i has won already, and a quorum would still follow it. */
+  const leads = (s: StateView, i: Node): boolean => {
+    const me = s.get(server, i);
+    if (me.role !== "leader") return false;
+    return rules.isQuorum(me, (j) => reaches(s, i, j) && s.get(server, j).currentTerm <= me.currentTerm);
+  };
+
+  const around = (s: StateView, i: Node): Unordered<Node> => nodes.others(i).filter((j) => reaches(s, i, j));
+
+  // Not by `reduce`: a function that goes through ids in an order is audited in every run.
+  const latestTerm = (s: StateView, some: Unordered<Node>, least = 0): number =>
+    some.some((j) => s.get(server, j).currentTerm > least) ? latestTerm(s, some, least + 1) : least;
+
+  /** Whether server i learns a later term of server j from a heartbeat, or from the refusal of its own. */
+  const learnsTerm = (s: StateView, i: Node, j: Node): boolean => {
+    const [me, other] = [s.get(server, i), s.get(server, j)];
+    if (other.currentTerm <= me.currentTerm) return false;
+    const beat = (sender: ServerRecord, from: Node, to: Node): Heartbeat =>
+      marked(sender, {
+        type: "Heartbeat",
+        from,
+        to,
+        term: sender.currentTerm,
+        prevIndex: 0,
+        prevTerm: 0,
+        leaderCommit: 0,
+      });
+    if (other.role === "leader" && rules.takes(me, beat(other, j, i))) return true;
+    if (me.role !== "leader") return false;
+    const own = beat(me, i, j);
+    return (
+      rules.takes(other, own) &&
+      rules.isOutdated(other, own.term) &&
+      rules.takes(me, marked(other, refusal(other, own), own))
+    );
+  };
+
+  /** Returns server i after a while: heartbeats and their refusals have carried terms to and from leaders, and timers have run out. */
+  const later = (s: StateView, i: Node): ServerRecord => {
+    const me = s.get(server, i);
+    const heard = around(s, i).filter((j) => learnsTerm(s, i, j));
+    return rules.timedOut(withTerm(me, latestTerm(s, heard)));
+  };
+
+  const canWin = (s: StateView, i: Node): boolean => {
+    if (environment.isDown(s, i)) return false;
+    const me = later(s, i);
+    if (me.role === "leader" || !rules.mayStand(me, i)) return false;
+    const near = around(s, i);
+    const voter = (j: Node): ServerRecord => later(s, j);
+    if (!rules.standsAtTimeout && !rules.wouldStand(me, near.map(voter), marked)) return false;
+
+    const standing = settled(me, candidate(withTerm(me, latestTerm(s, nodes)), i));
+    const requests = requestVotes(standing, i, rules);
+    const isGranted = (request: RequestVote): boolean => {
+      const other = voter(request.to);
+      if (!rules.takes(other, request)) return false;
+      const voted = onRequestVote(other, request, rules);
+      const answer = marked(voted.me, voted.answer, request);
+      return answer.granted && rules.takes(standing, answer) && rules.countsVoteOf(standing, answer.term);
+    };
+    return rules.isQuorum(standing, (j) =>
+      near.has(j)
+        ? requests.some((one) => one.to === j && isGranted(marked(standing, one)))
+        : standing.votesGranted.has(j),
+    );
+  };
+
+  m.invariant(
+    "Availability",
+    (s) =>
+      nodes.some((i) => leads(s, i)) ||
+      nodes.some((i) => canWin(s, i)) ||
+      !nodes.subsets().some((group) => isEnough(s, group)),
+    {
+      meaning:
+        "while a majority is up and connected, some server leads or would be elected if it stood, even if no message under way arrives",
+    },
+  );
+}

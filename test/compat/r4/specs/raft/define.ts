@@ -1,0 +1,141 @@
+/** Raft with its modules as a spec. A variant of it says which modules are on, and what it changes: see docs/RAFT.md. */
+import { choice, defineSpec, faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
+import { declareAvailability } from "./availability.ts";
+import { BUG_NAMES, withBug } from "./bugs.ts";
+import { declareCluster } from "./cluster.ts";
+import { type AnyFeature, combined, expectKnown, type Feature, feature } from "./feature.ts";
+import { declareGivingUp } from "./giving-up.ts";
+import { MODULE_BUGS } from "./modules/bugs.ts";
+import { BOUNDS, CHANGING, declareModules, hasAny, SWITCHES, USERS } from "./modules/index.ts";
+import { declareProgress } from "./progress.ts";
+import { declareProperties } from "./properties.ts";
+import { paperRules } from "./protocol.ts";
+import { REDUCTIONS } from "./reductions.ts";
+
+const namesOf = <All extends object>(all: All) => Object.keys(all) as (keyof All & string)[];
+const isOfModule = (bug: string): bug is keyof typeof MODULE_BUGS => bug in MODULE_BUGS;
+
+const PARAMETERS = {
+  nodes: integer({ default: 3, min: 1, max: 7, meaning: "servers, members or not" }),
+  maxElections: integer({ default: 2, max: 20, meaning: "elections that may be started, by any servers" }),
+  requests: integer({ default: 1, max: 20, meaning: "client requests, each a new log entry" }),
+  ...SWITCHES,
+  ...BOUNDS,
+  crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
+  restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+  powerLoss: faultBudget({ default: 0, meaning: "restarts with what was synced last" }),
+  stepDown: faultBudget({ default: 0, meaning: "candidates and leaders that give up their role" }),
+  retry: faultBudget({ default: 0, meaning: "AppendEntries sent again because no answer came" }),
+  unreduced: choice(["nothing", ...REDUCTIONS], {
+    default: "nothing",
+    meaning: "a reduction to do without, to compare; see raft/reductions.ts",
+  }),
+  lemmas: flag({ default: true, meaning: "check the supporting invariants as well" }),
+  bug: choice([...BUG_NAMES, ...namesOf(MODULE_BUGS)], {
+    default: "none",
+    meaning: "a seeded bug; see raft/bugs.ts and raft/modules/bugs.ts",
+  }),
+};
+type Values = ParameterValues<typeof PARAMETERS>;
+
+const either = (names: readonly string[]): string => names.map((name) => `${name}=true`).join(" or ");
+
+const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly meaning: string }[] = [
+  ...namesOf(USERS).map((bound) => ({
+    holds: (p: Values) => p[bound] === BOUNDS[bound].default || hasAny(p, USERS[bound]),
+    meaning: `${bound} has no effect without its module; set ${either(USERS[bound])}`,
+  })),
+  ...namesOf(MODULE_BUGS).flatMap((bug) =>
+    MODULE_BUGS[bug].needs.map((some) => ({
+      holds: (p: Values) => p.bug !== bug || hasAny(p, some),
+      meaning: `bug=${bug} is in a module that is off; set ${either(some)}`,
+    })),
+  ),
+  {
+    holds: (p) => p.bug !== "quorum-off-by-one" || !hasAny(p, CHANGING),
+    meaning:
+      "bug=quorum-off-by-one is in the rule that configurations replace; switch the changes of members off",
+  },
+  { holds: (p) => p.outsiders < p.nodes, meaning: "no server has a vote; lower outsiders" },
+];
+
+export interface Variant<A> {
+  readonly name: string;
+  readonly summary?: string;
+  readonly source?: string;
+  /** The modules that are on, and other parameters, unless the command line says otherwise. */
+  readonly defaults?: Partial<Values>;
+  /** Correct features of its own. Properties judge by their quorums, as by those of the packaged modules. */
+  readonly modules?: readonly AnyFeature[];
+  /** Steps after which the search begins, as in `m.startAfter`. */
+  readonly startAfter?: readonly string[];
+  /** The system differs from Raft by this feature. The parameter `changed=false` leaves it out. */
+  readonly change?: Omit<Feature<A>, "name">;
+}
+
+/** Returns the spec of a variant. `A` has the types of the modules whose fields and rules the change uses, and its own. */
+export function defineRaft<A = unknown>({
+  defaults = {},
+  modules = [],
+  change,
+  startAfter,
+  ...about
+}: Variant<NoInfer<A>>) {
+  expectKnown(about, "has the part", Object.keys(about), [
+    "name",
+    "summary",
+    "source",
+    "defaults",
+    "modules",
+    "startAfter",
+    "change",
+  ]);
+  const parameters = { ...PARAMETERS };
+  for (const name of namesOf(defaults)) {
+    if (!(name in PARAMETERS))
+      throw new Error(
+        `${about.name} has a default for ${name}, which is no parameter; see dscheck describe for raft-modules.ts`,
+      );
+    Object.assign(parameters, { [name]: { ...PARAMETERS[name], default: defaults[name] } });
+  }
+  const shared = { ...about, assumptions: ASSUMPTIONS };
+  const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
+    declareRaft(m, p, modules, changes);
+    if (startAfter !== undefined) m.startAfter(startAfter);
+  };
+  if (change === undefined) return defineSpec({ ...shared, parameters, model });
+  const own = feature<A>({ name: about.name, ...change });
+  return defineSpec({
+    ...shared,
+    parameters: {
+      ...parameters,
+      changed: flag({ default: true, meaning: "false: Raft without this variant's change" }),
+    },
+    model: (m, p) => model(m, p, p.changed ? [own] : []),
+  });
+}
+
+function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: readonly AnyFeature[]): void {
+  const nodes = m.scalarset("node", p.nodes);
+  const paper = paperRules(nodes);
+  const modules = [...declareModules(m, p), ...own];
+  const features = [...modules, ...(isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : []), ...changes];
+  const rules = isOfModule(p.bug) ? paper : withBug(paper, p.bug, nodes);
+  const cluster = declareCluster(m, nodes, { ...p, rules, features, faults: p, clients: !p.sessions });
+  const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
+  declareGivingUp(m, cluster, {
+    stepDown: m.faultBudget("stepDown", p.stepDown),
+    retry: m.faultBudget("retry", p.retry),
+  });
+
+  // Properties judge by the quorums of the modules, whatever a bug or a change takes for one.
+  const correct = combined(paper, modules).rules;
+  const { isQuorum } = correct;
+  const waived = features.flatMap(({ waives = [] }) => waives);
+  declareProperties(m, { ...p, maxTerm: p.maxElections, waived, goals: false }, { ...cluster, isQuorum });
+  declareAvailability(m, cluster, environment, correct);
+  if (p.lemmas) declareProgress(m, cluster, isQuorum);
+  m.reachable("EntryCommitted", (s) => nodes.some((i) => s.get(cluster.server, i).commitIndex > 0), {
+    expected: p.maxElections > 0 && (p.noOp || p.requests > 0),
+  });
+}

@@ -1,0 +1,256 @@
+/**
+ * Raft: features. A feature adds fields to servers and messages, replaces rules, and declares actions and properties.
+ *
+ * With any feature a server also has the field `id`, so every rule that is given a server knows which one decides. Without
+ * features, servers, messages and rules are those of the core. docs/RAFT.md has examples.
+ */
+import type { Model, State } from "dscheck";
+import { Record, type RecordOf } from "immutable";
+import type { Cluster } from "./cluster.ts";
+import { LEMMAS, type Lemma } from "./properties.ts";
+import type { Rules } from "./protocol.ts";
+import { REDUCTIONS, type Reduction } from "./reductions.ts";
+import {
+  type Entry,
+  type Header,
+  type Message,
+  type Node,
+  Server,
+  type ServerFields,
+  type ServerRecord,
+} from "./server.ts";
+
+// The type argument `A` says what a feature adds or uses: any of `fields` of a server, `marks` (fields of messages),
+// `messages` by their type, and `rules`. A feature that builds on another one has the intersection of both.
+type Part<A, Name extends string> = A extends { readonly [Key in Name]: infer Added } ? Added : unknown;
+type OwnMessage<A> = Extract<Part<A, "messages">[keyof Part<A, "messages">], Header>;
+/** A server of a cluster with any features. */
+export type AnyServer = ServerRecord & { readonly id: Node };
+export type ServerWith<A> = RecordOf<ServerFields & { readonly id: Node } & Part<A, "fields">> & ServerRecord;
+export type MessageWith<A> = (Message | OwnMessage<A>) & Partial<Part<A, "marks">>;
+export type RulesWith<A> = Rules<ServerWith<A>, MessageWith<A>> & Part<A, "rules">;
+export type ClusterWith<A> = Cluster<ServerWith<A>, MessageWith<A>, RulesWith<A>>;
+
+export interface Feature<
+  A = unknown,
+  Me = ServerWith<A>,
+  Sent extends Header = MessageWith<A>,
+  All = RulesWith<A>,
+> {
+  readonly name: string;
+  /** Its fields of a server, as they are at the start and, unless persistent, after a restart. */
+  readonly fields?: Partial<Part<A, "fields">>;
+  readonly persistent?: readonly (keyof Part<A, "fields">)[];
+  /** Its own rules, which later features may replace. `rules` are the final ones: call them inside a rule only. */
+  readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
+  /** Rules in place of those `before` it. */
+  readonly rules?: (before: All, rules: All) => Partial<All>;
+  /** Returns the fields that a server adds to a message. `cause` is the message that it is handling. */
+  readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
+  /**
+   * Returns a server after a change, with the feature's fields brought up to date. One step may be several changes: a vote,
+   * the election, a commit. It is not called for a restart, for sending, or for a message that the server drops or refuses.
+   */
+  readonly settles?: (
+    me: Me,
+    change: { readonly before: Me; readonly cause: Sent | undefined; readonly rules: All },
+  ) => Me;
+  /** Notes, outside the servers, that a leader has marked an entry committed. */
+  readonly committed?: (s: State, index: number, entry: Entry) => State;
+  /** `m.ignore` for its own messages. `isSilent`: a leader of an earlier term gets no answer. */
+  readonly ignores?: (me: Me, message: Sent, isSilent: boolean) => boolean;
+  /**
+   * The reductions whose argument holds with it, each with the further rules on which the argument then rests. All others are
+   * off. Without `keeps`, a feature that only replaces rules loses `steps` and the reductions that rest on these rules
+   * (`heartbeats` rests on every rule of a feature), and any other feature loses all.
+   */
+  readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
+  /** Lemmas of the core that are untrue with it. The guarantees of figure 3 cannot be waived. */
+  readonly waives?: readonly Lemma[];
+  /** Declares its actions, budgets and properties. */
+  readonly declare?: (m: Model, cluster: Cluster<Me, Sent, All>) => void;
+}
+
+/** A feature as the core sees it, which passes on the fields that it does not know. */
+export type AnyFeature = Feature<unknown, ServerRecord, Message, Rules>;
+
+const PARTS = [
+  "name",
+  "fields",
+  "persistent",
+  "ownRules",
+  "rules",
+  "marks",
+  "settles",
+  "committed",
+  "ignores",
+  "keeps",
+  "waives",
+  "declare",
+] satisfies (keyof Feature)[];
+
+/** Types are not checked when a spec is loaded, and a misspelt name would leave correct Raft, which holds. */
+export function expectKnown(
+  { name }: { readonly name: string },
+  does: string,
+  given: readonly string[],
+  known: readonly string[],
+): void {
+  const unknown = given.find((one) => !known.includes(one));
+  if (unknown !== undefined)
+    throw new Error(`${name} ${does} ${unknown}, which is unknown; use one of: ${known.join(", ")}`);
+}
+
+/** Checks a feature, and forgets its types, so that features with different fields fit into one list. */
+export function feature<A = unknown>(definition: Feature<NoInfer<A>>): AnyFeature {
+  const one = definition as unknown as AnyFeature;
+  expectNames(one);
+  return one;
+}
+
+function expectNames(one: AnyFeature): void {
+  expectKnown(one, "has the part", Object.keys(one), PARTS);
+  expectKnown(one, "makes persistent the field", one.persistent ?? [], Object.keys(one.fields ?? {}));
+  expectKnown(one, "keeps the reduction", Object.keys(one.keeps ?? {}), REDUCTIONS);
+  expectKnown(one, "waives the lemma", one.waives ?? [], LEMMAS);
+}
+
+/** For `keeps`: every reduction, as long as these rules are not replaced. */
+export function allReductions<const Name extends string = never>(
+  ...rules: Name[]
+): { [Key in Reduction]: NoInfer<Name>[] } {
+  return { ignored: rules, refusals: rules, sending: rules, heartbeats: rules, steps: rules, entries: rules };
+}
+
+/** For `keeps`: the same, for rules that change a server, and not when it sends. */
+export const restingOn = <const Name extends string>(...rules: Name[]) => ({
+  ...allReductions(...rules),
+  sending: [],
+});
+
+interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
+  /** A server at the start. */
+  readonly blank: ServerRecord | ((i: Node) => ServerRecord);
+  /** Rules that were replaced by a feature without `keeps`. */
+  readonly replaced: readonly string[];
+  /** Whether a feature may act on a vote that is refused in the candidate's own term. The core does not, and sends none. */
+  readonly seesRefusals: boolean;
+  readonly undone: readonly Reduction[];
+  readonly committed: NonNullable<AnyFeature["committed"]>;
+  readonly ignores: AnyFeature["ignores"];
+}
+
+/** Returns the core with features, the last one outermost. */
+export function combined(core: Rules, features: readonly AnyFeature[]): Combined {
+  const { blank, restarted } =
+    features.length === 0 ? { ...core, blank: Server() } : serverWith(core, features);
+  const { rules, replaced } = rulesWith({ ...core, restarted }, features);
+  const isKept = (
+    reduction: Reduction,
+    { keeps, settles, marks, declare, committed }: AnyFeature,
+  ): boolean => {
+    if (keeps === undefined) return (settles ?? marks ?? declare ?? committed) === undefined;
+    const grounds = keeps[reduction] ?? false;
+    return grounds !== false && !grounds.some((rule) => replaced.includes(rule));
+  };
+  // Any rule may tell the halves of a step apart, and no argument about heartbeats knows the rules of features.
+  const isLost = (reduction: Reduction): boolean =>
+    // A leader that sends at once does not ask `sent`, so no feature can keep that reduction with another such rule.
+    (reduction === "sending" && rules.sent !== core.sent) ||
+    replaced.some((rule) => reduction === "steps" || (reduction === "heartbeats" && !(rule in core)));
+  const marking = features.flatMap(({ marks }) => marks ?? []);
+  const settling = features.flatMap(({ settles }) => settles ?? []);
+  return {
+    blank,
+    rules,
+    replaced,
+    seesRefusals: features.some(
+      ({ settles, keeps }) => settles !== undefined && (keeps?.refusals ?? false) === false,
+    ),
+    undone: REDUCTIONS.filter(
+      (reduction) => isLost(reduction) || !features.every((one) => isKept(reduction, one)),
+    ),
+    settled: (before, after, cause) =>
+      settling.reduce((me, settles) => settles(me, { before, cause, rules }), after),
+    marked: (me, message, cause) =>
+      marking.length === 0
+        ? message
+        : Object.assign(
+            {},
+            message,
+            ...marking.map((marks) => returned("marks", marks(me, message, cause, rules))),
+          ),
+    committed: (s, index, entry) =>
+      features.reduce((next, one) => one.committed?.(next, index, entry) ?? next, s),
+    ignores:
+      features.length === 0
+        ? undefined
+        : (...asked) => features.some((one) => one.ignores?.(...asked) === true),
+  };
+}
+
+function returned(part: string, made: unknown): object {
+  if (typeof made === "object" && made !== null) return made;
+  throw new Error(
+    `the function ${part} of a feature returns ${String(made)}; write ${part}: () => ({ ... })`,
+  );
+}
+
+function addNew(all: object, added: object, what: string): void {
+  const taken = Object.keys(added).find((name) => name in all);
+  if (taken !== undefined) throw new Error(`${what} ${taken}, which exists already; give it another name`);
+  Object.assign(all, added);
+}
+
+function serverWith(
+  core: Rules,
+  features: readonly AnyFeature[],
+): Pick<Combined, "blank"> & Pick<Rules, "restarted"> {
+  const all = { id: null as Node | null, ...Server().toObject() };
+  for (const { name, fields = {} } of features) addNew(all, fields, `the feature ${name} adds the field`);
+  const Extended = Record<ServerFields>(all, "Server");
+  const kept: readonly string[] = ["id", ...features.flatMap(({ persistent = [] }) => persistent)];
+  return {
+    blank: (id) => Extended(Object.entries({ id })),
+    restarted: (me) =>
+      Extended({
+        ...core.restarted(me).toObject(),
+        ...Object.fromEntries(kept.map((name) => [name, me.get(name, null)])),
+      }),
+  };
+}
+
+function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined, "rules" | "replaced"> {
+  const rules = { ...core };
+  const replaced: string[] = [];
+  for (const one of features) {
+    expectNames(one);
+    addNew(
+      rules,
+      one.ownRules === undefined ? {} : returned("ownRules", one.ownRules(rules)),
+      `the feature ${one.name} adds the rule`,
+    );
+    const changed = one.rules === undefined ? {} : returned("rules", one.rules({ ...rules }, rules));
+    const unknown = Object.keys(changed).find((name) => !(name in rules));
+    if (unknown !== undefined)
+      throw new Error(
+        `the feature ${one.name} replaces the rule ${unknown}, which does not exist; switch its module on`,
+      );
+    for (const [name, rule] of Object.entries(changed)) {
+      const wanted = typeof Reflect.get(rules, name);
+      if (typeof rule !== wanted)
+        throw new Error(
+          `the feature ${one.name} gives the rule ${name} a value of type ${typeof rule}; give it a ${wanted}`,
+        );
+    }
+    Object.assign(rules, changed);
+    expectKnown(
+      one,
+      "rests a reduction on the rule",
+      Object.values(one.keeps ?? {}).flatMap((names) => names || []),
+      Object.keys(rules),
+    );
+    if (one.keeps === undefined) replaced.push(...Object.keys(changed));
+  }
+  return { rules, replaced };
+}

@@ -1,0 +1,208 @@
+/**
+ * Clients of a Raft cluster: operations with a name, which may be submitted again, and what becomes of them.
+ *
+ * A leader answers an operation when it has committed it; a client that gets no answer may submit it once more, to whoever
+ * leads then. What a leader refuses because too many wait is refused for good. A server applies what it knows to be
+ * committed, in order.
+ */
+import {
+  type Environment,
+  type IdSet,
+  type Model,
+  type ModelValue,
+  type State,
+  type StateView,
+  type Value,
+  value,
+} from "dscheck";
+import { List, Record, type RecordOf, Set } from "immutable";
+import type { Cluster } from "../cluster.ts";
+import { asFollower, type Entry, type Log, type Node, termOf } from "../server.ts";
+
+type Operation = ModelValue<"operation">;
+interface OperationEntry {
+  readonly term: number;
+  readonly operation: Operation;
+}
+
+export interface ClientsOptions {
+  readonly operations: number;
+  /** How often an operation may be submitted once more. */
+  readonly retries: number;
+  /** Whether a server applies an operation that it has applied before. */
+  readonly repeats: "applied" | "ignored";
+  /** How many entries may wait for their commit at a leader; 0 for any number. */
+  readonly waitingMax: number;
+  /** Whether a leader looks at that before it appends an entry. */
+  readonly refuses: "before" | "after" | "never";
+  /** Whether servers that crashed may come back, and whether the network may be partitioned. */
+  readonly restarts: boolean;
+  readonly partitions: boolean;
+  /** Where operations are applied; RedisRaft did it in the context of a waiting client alone. */
+  readonly applies: "everywhere" | "for-clients";
+}
+
+interface MachineFields {
+  readonly applied: number;
+  /** What the operations that were executed have left. */
+  readonly data: List<Operation>;
+}
+type MachineRecord = RecordOf<MachineFields>;
+const Machine = Record<MachineFields>({ applied: 0, data: List() }, "Machine");
+
+type Place = Value<{ readonly index: number; readonly term: number }>;
+
+const placesIn = (log: Log): List<Place> =>
+  log.map((entry, at) => value({ index: at + 1, term: termOf(entry) }));
+
+const operationIn = (entry: Entry): Operation => (entry as unknown as OperationEntry).operation;
+
+export function declareClients(
+  m: Model,
+  nodes: IdSet<Node>,
+  { server, become }: Cluster,
+  environment: Environment,
+  options: ClientsOptions,
+): void {
+  const operations = m.scalarset("operation", options.operations);
+  const submitted = m.cell("submitted", Set<Operation>());
+  const refused = m.cell("refused", Set<Operation>());
+  const retries = m.budget("retries", options.retries);
+  const machine = m.perNode("machine", nodes, Machine());
+  /** Index and term of the entries that a leader took while most servers were down, */
+  const stranded = m.history("stranded", Set<Place>(), (all, place: Place) => all.add(place));
+  /** and of those that waited at a leader that stepped down. */
+  const abandoned = m.history("abandoned", Set<Place>(), (all, place: Place) => all.add(place));
+  /** Index and term of the entries that a leader took while another led a later term. */
+  const late = m.history("late", Set<Place>(), (all, place: Place) => all.add(place));
+
+  const leads = (s: StateView, i: Node): boolean =>
+    s.get(server, i).role === "leader" && !environment.isDown(s, i);
+
+  // A client submits an operation to leader i, perhaps again.
+  m.action("Submit", { i: nodes, operation: operations }, (s, { i, operation }) => {
+    const me = s.get(server, i);
+    if (me.role !== "leader" || s.get(refused).has(operation)) return;
+    const isRepeated = s.get(submitted).has(operation);
+    const isAlone = nodes.some((j) => leads(s, j) && s.get(server, j).currentTerm > me.currentTerm);
+    const next = (isRepeated ? s.spend(retries) : s).update(submitted, (all) => all.add(operation));
+    const entry: Entry = value({ term: me.currentTerm, operation });
+    const place: Place = value({ index: me.log.size + 1, term: me.currentTerm });
+    const isStranded = 2 * nodes.count((j) => environment.isDown(s, j)) >= nodes.size;
+    const append = (given: State): State => {
+      const outdated = isAlone ? given.record(late, place) : given;
+      const from = isStranded ? outdated.record(stranded, place) : outdated;
+      return become(
+        from,
+        i,
+        me.update("log", (log) => log.push(entry)),
+      );
+    };
+    const isFull = options.waitingMax > 0 && me.log.size - me.commitIndex >= options.waitingMax;
+    if (!isFull || options.refuses === "never") return append(next);
+    const refusing = next.update(refused, (all) => all.add(operation));
+    return options.refuses === "before" ? refusing : append(refusing);
+  });
+
+  // Server i applies the next entry that it knows to be committed.
+  m.action("Apply", { i: nodes }, (s, { i }) => {
+    const { log, commitIndex, role } = s.get(server, i);
+    const { applied, data } = s.get(machine, i);
+    if (applied >= commitIndex) return;
+    const operation = operationIn(log.get(applied)!);
+    const executes = options.applies === "everywhere" || role === "leader";
+    const isRepeated = options.repeats === "ignored" && data.includes(operation);
+    return s.set(
+      machine,
+      i,
+      Machine({ applied: applied + 1, data: executes && !isRepeated ? data.push(operation) : data }),
+    );
+  });
+
+  // Leader i has not heard from a majority and gives up; what waits there may still be committed by others.
+  m.action("StepDown", { i: nodes }, (s, { i }) => {
+    const me = s.get(server, i);
+    const reached = nodes.count(
+      (j) => !environment.isDown(s, j) && !environment.isPaused(s, j) && !environment.isCut(s, j, i),
+    );
+    if (me.role !== "leader" || reached >= nodes.majority) return;
+    const next = s.set(server, i, asFollower(me));
+    return placesIn(me.log)
+      .skip(me.commitIndex)
+      .reduce((made, place) => made.record(abandoned, place), next);
+  });
+
+  const one = { i: nodes };
+  const committed = (s: StateView, i: Node): Log => {
+    const { log, commitIndex } = s.get(server, i);
+    return log.take(commitIndex);
+  };
+
+  m.invariant(
+    "ApplyEffect",
+    one,
+    (s, { i }) => {
+      const { applied, data }: MachineRecord = s.get(machine, i);
+      const all = committed(s, i).take(applied).map(operationIn);
+      return data.equals(options.repeats === "ignored" ? List(all.toOrderedSet()) : all);
+    },
+    { meaning: "the data of a server are what the entries that it applied make of them" },
+  );
+  m.invariant(
+    "AppliedOnce",
+    one,
+    (s, { i }) => {
+      const { data } = s.get(machine, i);
+      return data.toSet().size === data.size;
+    },
+    { meaning: "no operation is executed twice; Raft alone does not promise that to clients who retry" },
+  );
+  m.invariant(
+    "FewWait",
+    one,
+    (s, { i }) => {
+      const { role, log, commitIndex } = s.get(server, i);
+      return role !== "leader" || options.waitingMax === 0 || log.size - commitIndex <= options.waitingMax;
+    },
+    { meaning: "a leader has no more entries that wait for their commit than it may" },
+  );
+  m.invariant(
+    "RefusedIsFinal",
+    one,
+    (s, { i }) => committed(s, i).every((entry) => !s.get(refused).has(operationIn(entry))),
+    { meaning: "an operation that was refused is never committed" },
+  );
+  // Whoever comes back may acknowledge what was sent meanwhile.
+  if (!options.restarts)
+    m.invariant(
+      "NoCommitWithoutMajority",
+      one,
+      (s, { i }) => {
+        const taken = s.get(stranded);
+        return taken.isEmpty() || placesIn(committed(s, i)).every((place) => !taken.has(place));
+      },
+      { meaning: "what a leader takes while most servers are down is not committed" },
+    );
+  m.reachable(
+    "AbandonedCommitted",
+    (s) => {
+      const left = s.get(abandoned);
+      return !left.isEmpty() && nodes.some((i) => placesIn(committed(s, i)).some((place) => left.has(place)));
+    },
+    {
+      meaning: "an operation whose leader gave up is committed after all",
+      expected: options.partitions && nodes.size >= 3,
+    },
+  );
+  m.invariant(
+    "FunctionalLeader",
+    one,
+    (s, { i }) => {
+      const { role, currentTerm } = s.get(server, i);
+      if (role !== "leader") return true;
+      const taken = s.get(late);
+      return placesIn(committed(s, i)).every((place) => place.term !== currentTerm || !taken.has(place));
+    },
+    { meaning: "what a leader takes while another leads a later term, it never commits in its own" },
+  );
+}

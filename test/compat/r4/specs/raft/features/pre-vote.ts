@@ -1,0 +1,76 @@
+/**
+ * Pre-vote: a server asks whether it could win before it raises its term (Ongaro's dissertation, section 9.6).
+ *
+ * Each timeout makes a server ask. That changes neither its term nor its vote, and nor does an answer. Until pull request #247
+ * (2021) a server of canonical/raft forgot its vote when it began to ask: `forgets`.
+ */
+import type { IdSet, Model } from "dscheck";
+import { Set } from "immutable";
+import type { Cluster } from "../cluster.ts";
+import { isUpToDate, lastTerm, type Node } from "../server.ts";
+
+interface PreVote {
+  readonly type: "PreVote";
+  readonly from: Node;
+  readonly to: Node;
+  /** The term in which it would stand. */
+  readonly term: number;
+  readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
+}
+interface PreVoteResponse {
+  readonly type: "PreVoteResponse";
+  readonly from: Node;
+  readonly to: Node;
+  readonly term: number;
+}
+
+/**
+ * The servers of the cluster must not start elections by themselves: its option `timeouts`.
+ * @deprecated It sends no refusals, so a cluster can be left without a server that could win. Use ../modules/pre-vote.ts.
+ */
+export function declarePreVote(m: Model, nodes: IdSet<Node>, cluster: Cluster, forgets: boolean): void {
+  const { server, rules, stand } = cluster;
+  const net = m.network<PreVote | PreVoteResponse>("pre-votes", nodes, { kind: "bag" });
+  const polls = m.budget("polls", 3);
+  /** The servers that would vote for a server that asks, itself included; empty for a server that does not ask. */
+  const promised = m.perNode("promised", nodes, Set<Node>());
+
+  // Server i asks whether the others would vote for it in the next term.
+  m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
+    const me = s.get(server, i);
+    if (me.role === "leader") return;
+    const request = {
+      from: i,
+      term: me.currentTerm + 1,
+      lastLogIndex: me.log.size,
+      lastLogTerm: lastTerm(me.log),
+    };
+    return s
+      .spend(polls)
+      .set(promised, i, Set([i]))
+      .set(server, i, forgets ? me.set("votedFor", null) : me)
+      .send(
+        net,
+        nodes.others(i).map((to) => ({ type: "PreVote", to, ...request })),
+      );
+  });
+
+  m.receive("HandlePreVote", net, "PreVote", (s, { from, to: i, term, lastLogIndex, lastLogTerm }) => {
+    const me = s.get(server, i);
+    const would =
+      me.role !== "leader" && term > me.currentTerm && isUpToDate(lastLogTerm, lastLogIndex, me.log);
+    return would ? s.send(net, { type: "PreVoteResponse", from: i, to: from, term }) : s;
+  });
+
+  // With the promises of a quorum it starts an election.
+  m.receive("HandlePreVoteResponse", net, "PreVoteResponse", (s, { from, to: i, term }) => {
+    const me = s.get(server, i);
+    const all = s.get(promised, i);
+    if (all.isEmpty() || term !== me.currentTerm + 1) return s;
+    const now = all.add(from);
+    return rules.isQuorum(me, (j) => now.has(j))
+      ? stand(s.set(promised, i, Set()), i)
+      : s.set(promised, i, now);
+  });
+}

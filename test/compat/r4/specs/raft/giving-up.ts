@@ -1,0 +1,36 @@
+/** Raft: two faults of timing. A server gives up its role, and a leader gives up waiting for an answer. */
+import type { Budget, Model, State } from "dscheck";
+import type { Cluster } from "./cluster.ts";
+import { asFollower } from "./server.ts";
+
+export function declareGivingUp(
+  m: Model,
+  { nodes, server, rules, become }: Cluster,
+  { stepDown, retry }: { readonly stepDown: Budget; readonly retry: Budget },
+  isCalm: (s: State) => boolean = () => false,
+): void {
+  // Server i gives up being candidate or leader, in the same term; of leaders, Ongaro's dissertation has that in section 6.2.
+  if (stepDown.limit > 0)
+    m.action(
+      "StepDown",
+      { i: nodes },
+      (s, { i }) => {
+        const me = s.get(server, i);
+        return me.role === "follower" || isCalm(s) ? null : become(s.spend(stepDown), i, asFollower(me));
+      },
+      { fault: true },
+    );
+
+  // Leader i stops waiting for an answer of server j: "the leader retries AppendEntries RPCs indefinitely" (section 5.3).
+  if (retry.limit > 0)
+    m.action(
+      "Retry",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const me = s.get(server, i);
+        if (!me.awaiting.has(j)) return;
+        return become(s.spend(retry), i, rules.retrying(me, j));
+      },
+      { fault: true },
+    );
+}

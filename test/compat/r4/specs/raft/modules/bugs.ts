@@ -1,0 +1,150 @@
+/** Raft: seeded bugs of the modules. Each is a feature; the manifest has bounds that show it. */
+import { List } from "immutable";
+import { type AnyFeature, allReductions, type Feature, feature } from "../feature.ts";
+import { type Log, lastTerm, termOf } from "../server.ts";
+import { type Configurations, configurationAt, hasVote, isSettled } from "./configurations.ts";
+import type { FollowerReads } from "./follower-reads.ts";
+import { CHANGING, type Switch } from "./index.ts";
+import type { Leases } from "./leases.ts";
+import type { Pipelining } from "./pipelining.ts";
+import type { PreVote } from "./pre-vote.ts";
+import type { ReadIndex } from "./read-index.ts";
+import type { Sessions } from "./sessions.ts";
+import type { Snapshots } from "./snapshots.ts";
+
+interface ModuleBug {
+  /** Of each of these lists one module must be on. */
+  readonly needs: readonly (readonly Switch[])[];
+  readonly feature: AnyFeature;
+}
+
+function bug<A = unknown>(
+  needs: readonly (Switch | readonly Switch[])[],
+  definition: Omit<Feature<NoInfer<A>>, "name">,
+): ModuleBug {
+  return {
+    needs: needs.map((one) => [one].flat()),
+    feature: feature<A>({ name: "seeded bug", ...definition }),
+  };
+}
+
+export const MODULE_BUGS = {
+  "commit-stops-at-old-term": bug([], {
+    rules: () => ({
+      mayCommit: (me, index) =>
+        me.log.slice(me.commitIndex, index).every((entry) => termOf(entry) === me.currentTerm),
+    }),
+  }),
+  "retry-without-entries": bug<{ fields: { hasRetried: boolean }; marks: { entries: Log } }>([], {
+    fields: { hasRetried: false },
+    rules: ({ retrying }) => ({ retrying: (me, j) => retrying(me, j).set("hasRetried", true) }),
+    marks: (me, { type }) => (type === "AppendEntries" && me.hasRetried ? { entries: List() } : {}),
+  }),
+  // It takes two leaders in a term, so one vote also wins an election.
+  "leader-accepts-entries": bug([], {
+    rules: ({ recognizing, isQuorum }) => ({
+      recognizing: (me) => (me.role === "leader" ? me : recognizing(me)),
+      isQuorum: (me, test) => me.role === "candidate" || isQuorum(me, test),
+    }),
+  }),
+  // Flexible quorums whose sizes add up to the number of servers, and not to more.
+  "commit-quorum-too-small": bug([], {
+    rules: ({ isQuorum, peers }) => ({
+      isQuorum: (me, test) => {
+        if (me.role !== "leader") return isQuorum(me, test);
+        return peers(me.id).count(test) + Number(test(me.id)) >= Math.floor(peers(me.id).size / 2);
+      },
+    }),
+  }),
+  "leader-counts-unwritten": bug(["leaderWrites"], { rules: () => ({ ownMatch: (me) => me.log.size }) }),
+  "success-keeps-next-index": bug<Pipelining>(["pipelining"], {
+    rules: () => ({ nextAfterSuccess: (next) => next }),
+  }),
+  "snapshot-boundary": bug<Snapshots>(["snapshots"], {
+    rules: () => ({ needsSnapshot: (me, next) => next < me.snapshotIndex }),
+  }),
+  "first-entry-appended-blindly": bug<Snapshots>(["snapshots"], {
+    rules: ({ compared }) => ({
+      compared: (me, slice) =>
+        slice.prevIndex === 0 && me.snapshotIndex > 0
+          ? { ...slice, prevIndex: me.log.size, prevTerm: lastTerm(me.log) }
+          : compared(me, slice),
+    }),
+  }),
+  "term-from-snapshot": bug<Snapshots>(["snapshots"], {
+    rules: ({ installed }) => ({
+      installed: (me, snapshot) => installed(me, snapshot).set("currentTerm", lastTerm(snapshot)),
+    }),
+    // It changes nothing about how votes and answers are counted.
+    keeps: { steps: [] },
+  }),
+  "leader-grants-pre-vote": bug<PreVote>(["preVote"], {
+    rules: ({ grantsPreVote }) => ({
+      grantsPreVote: (me, request) => grantsPreVote(me.set("role", "follower"), request),
+    }),
+  }),
+  "read-not-confirmed": bug<ReadIndex>([["readIndex", "followerReads"]], {
+    rules: () => ({ isConfirmed: () => true }),
+    // It only answers earlier.
+    keeps: allReductions(),
+  }),
+  "follower-reads-early": bug<FollowerReads>(["followerReads"], {
+    rules: () => ({ hasApplied: () => true }),
+  }),
+  // The leader trusts its timer, and does not look at the clock. With a margin that is safe until the process pauses.
+  "lease-ends-by-timer": bug<Leases>(["leases"], {
+    rules: ({ hasLease }) => ({ hasLease: (me) => hasLease(me, 0) }),
+    // It only answers for longer.
+    keeps: allReductions(),
+  }),
+  "promise-not-persisted": bug<Leases>(["leases"], {
+    rules: ({ restarted }) => ({ restarted: (me) => restarted(me).set("promisedUntil", 0) }),
+    // It is a restart, and a promise that ends early.
+    keeps: allReductions(),
+  }),
+  "change-before-own-entry": bug<Configurations>([CHANGING], {
+    rules: () => ({ mayChange: isSettled }),
+    // A change before a commit is a change before the answer that brings the commit.
+    keeps: { ...allReductions(), entries: false },
+  }),
+  "concurrent-changes": bug<Configurations>([CHANGING], { rules: () => ({ mayChange: () => true }) }),
+  "learner-counted": bug<Configurations>(["learners"], {
+    rules: ({ isQuorum }) => ({
+      isQuorum: (me, test) => {
+        const { voters, learners } = configurationAt(me);
+        return me.role === "leader"
+          ? 2 * voters.union(learners).count(test) > voters.size
+          : isQuorum(me, test);
+      },
+    }),
+  }),
+  // An operator wipes a server whose removal is committed, and starts it again under its old name.
+  "identity-reused": bug<Configurations>([CHANGING], {
+    declare(m, { nodes, server }) {
+      const wipes = m.faultBudget("wipes", 1);
+      m.action(
+        "Wipe",
+        { j: nodes, i: nodes },
+        (s, { j, i }) => {
+          const leader = s.get(server, i);
+          if (leader.role !== "leader" || !isSettled(leader) || hasVote(configurationAt(leader), j)) return;
+          return s
+            .spend(wipes)
+            .update(server, j, (me) => me.clear().set("id", j))
+            .sync(server, j);
+        },
+        { fault: true, by: null },
+      );
+    },
+    // Neither argument rests on what a server remembers.
+    keeps: { sending: [], steps: [] },
+  }),
+  "sessions-not-in-snapshot": bug<Sessions>(["sessions", "snapshots"], {
+    rules: () => ({ restored: (machine) => machine.delete("sessions") }),
+  }),
+  "expired-session-renewed": bug<Sessions>(["sessions"], {
+    rules: ({ executes }) => ({
+      executes: (session, serial) => session === "expired" || executes(session, serial),
+    }),
+  }),
+};

@@ -1,0 +1,123 @@
+/**
+ * Check-quorum with stickiness (Ongaro's dissertation, sections 6.2 and 4.2.3). A leader steps down if no quorum has answered
+ * it since its last check. A leader, and a server that has heard of one lately, drop requests for votes and pre-votes, unless
+ * they come from a leadership transfer. Both timers may run out at any time; leases.ts has the clocks.
+ */
+import { Set } from "immutable";
+import { allReductions, feature, type ServerWith } from "../feature.ts";
+import { refusal } from "../protocol.ts";
+import { heartbeat } from "../reductions.ts";
+import { asFollower, type Node, type ServerRecord, withTerm } from "../server.ts";
+
+export interface CheckQuorum {
+  readonly fields: {
+    /** The current term, if the server has heard of its leader lately. */
+    readonly heardIn: number | null;
+    /** The servers that have answered a leader since its last check. */
+    readonly active: Set<Node>;
+  };
+  readonly rules: OwnRules<ServerWith<this>>;
+}
+
+interface OwnRules<Me> {
+  readonly passesCheck: (me: Me) => boolean;
+}
+
+/** Whether a message asks a server to help replace its leader, against the leader's will. */
+export const isDisruptive = (
+  me: ServerRecord,
+  message: { readonly type: string; readonly term: number; readonly isTransfer?: boolean },
+): boolean =>
+  (message.type === "PreVote" || (message.type === "RequestVote" && message.isTransfer !== true)) &&
+  message.term >= me.currentTerm;
+
+const ANSWERS: readonly string[] = ["AppendEntriesResponse", "ConfirmResponse", "RenewResponse"];
+
+export const checkQuorum = feature<CheckQuorum>({
+  name: "check-quorum",
+  fields: { heardIn: null, active: Set() },
+  ownRules: (rules) => ({ passesCheck: (me) => rules.isQuorum(me, (j) => j === me.id || me.active.has(j)) }),
+  rules: ({ takes, mayStand, recognizing, timedOut }) => ({
+    takes: (me, message) =>
+      takes(me, message) && !(isDisruptive(me, message) && (me.role === "leader" || me.heardIn !== null)),
+    mayStand: (me, i) => me.heardIn === null && mayStand(me, i),
+    recognizing: (me) => recognizing(me).set("heardIn", me.currentTerm),
+    timedOut: (me) => timedOut(me.role === "leader" ? asFollower(me) : me).set("heardIn", null),
+  }),
+  settles: (changed, { cause }) => {
+    const me = changed.heardIn === changed.currentTerm ? changed : changed.set("heardIn", null);
+    if (me.role !== "leader") return me.set("active", Set());
+    return cause !== undefined && ANSWERS.includes(cause.type)
+      ? me.set("active", me.active.add(cause.from))
+      : me;
+  },
+  // `refusals` and `heartbeats` need that a server can learn any term from its RequestVote. A follower still can, after MissLeader,
+  // and a heartbeat without news would only make it drop messages, which may as well stay under way. A leader cannot, so it
+  // has RefuseHeartbeat.
+  keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
+  declare(m, { nodes, server, rules, become, marked }) {
+    // Server i has not heard of its leader for the shortest election timeout.
+    m.action("MissLeader", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      return me.heardIn !== null && become(s, i, me.set("heardIn", null));
+    });
+
+    // Server j refuses a heartbeat of leader i with a later term. Stickiness does not protect a leader from that.
+    m.action(
+      "RefuseHeartbeat",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const me = s.get(server, i);
+        if (me.role !== "leader" || !rules.others(me, i).has(j)) return;
+        const other = s.get(server, j);
+        if (other.currentTerm <= me.currentTerm) return;
+        const beat = marked(me, heartbeat(me, i, j, rules));
+        if (!rules.takes(other, beat) || !rules.isOutdated(other, beat.term)) return;
+        const answer = marked(other, refusal(other, beat), beat);
+        return rules.takes(me, answer) && become(s, i, withTerm(me, answer.term), answer);
+      },
+      { by: ["i", "j"] },
+    );
+
+    // Server j answers a heartbeat without news. The core has no such answer; here it keeps an idle leader in office.
+    m.action(
+      "AnswerHeartbeat",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const me = s.get(server, i);
+        if (me.role !== "leader" || !rules.others(me, i).has(j) || me.active.has(j)) return;
+        const other = s.get(server, j);
+        const beat = marked(me, heartbeat(me, i, j, rules));
+        if (other.currentTerm > me.currentTerm || !rules.takes(other, beat)) return;
+        return become(
+          become(s, j, rules.recognizing(withTerm(other, beat.term)), beat),
+          i,
+          me.set("active", me.active.add(j)),
+        );
+      },
+      { by: ["i", "j"] },
+    );
+
+    // An election timeout has passed at leader i.
+    m.action("CheckQuorum", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      if (me.role !== "leader") return;
+      if (!rules.passesCheck(me)) return become(s, i, asFollower(me));
+      return !me.active.isEmpty() && become(s, i, me.set("active", Set()));
+    });
+
+    m.invariant(
+      "LoneLeaderStepsDown",
+      { i: nodes },
+      (s, { i }) => {
+        const me = s.get(server, i);
+        return (
+          me.role !== "leader" ||
+          !rules.passesCheck(me) ||
+          rules.isQuorum(me, (j) => j === i || me.active.has(j))
+        );
+      },
+      { meaning: "a leader would pass its check only if a quorum has answered it" },
+    );
+  },
+});

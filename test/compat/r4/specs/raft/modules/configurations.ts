@@ -1,0 +1,203 @@
+/**
+ * Configurations in the log (Ongaro's dissertation, chapter 4), for the modules that change them: single-changes.ts, joint.ts
+ * and learners.ts.
+ *
+ * A server goes by the latest configuration in its log or snapshot, committed or not, and by the first one before that. It
+ * takes messages from any server. A leader begins a change only when the last one, and an entry of its own term, are committed.
+ */
+import { type Model, type State, type Value, value } from "dscheck";
+import { Set } from "immutable";
+import {
+  type AnyFeature,
+  type AnyServer,
+  allReductions,
+  type ClusterWith,
+  feature,
+  type ServerWith,
+} from "../feature.ts";
+import { withEntry } from "../protocol.ts";
+import { asFollower, type Entry, hasCommittedInTerm, isPrefix, type Node } from "../server.ts";
+
+export type Configuration = Value<{
+  readonly voters: Set<Node>;
+  /** The voters of the old half of a joint configuration; empty in any other. */
+  readonly outgoing: Set<Node>;
+  readonly learners: Set<Node>;
+}>;
+
+export interface Configurations {
+  readonly fields: { readonly firstConfiguration: Configuration };
+  readonly rules: OwnRules<ServerWith<this>>;
+}
+
+interface OwnRules<Me> {
+  /** The configuration by which a server goes. */
+  readonly configuration: (me: Me) => Configuration;
+  /** Whether a leader may begin a change. */
+  readonly mayChange: (me: Me) => boolean;
+}
+
+type Me = AnyServer & Configurations["fields"];
+
+const hasConfiguration = (entry: Entry): entry is Value<{ term: number; configuration: Configuration }> =>
+  typeof entry === "object" && "configuration" in entry;
+
+/** Returns the index of the latest configuration in the log; 0 for the first one. */
+export const configurationIndex = (me: Me): number => me.log.findLastIndex(hasConfiguration) + 1;
+
+/** Returns the configuration in force at an index, or at the end of the log. */
+export function configurationAt(me: Me, index = me.log.size): Configuration {
+  const { log } = me;
+  for (let at = Math.min(index, log.size) - 1; at >= 0; at--) {
+    const entry = log.get(at)!;
+    if (hasConfiguration(entry)) return entry.configuration;
+  }
+  return me.firstConfiguration;
+}
+
+/** Whether a server knows its latest configuration to be committed. */
+export const isSettled = (me: Me): boolean => configurationIndex(me) <= me.commitIndex;
+
+export const hasVote = ({ voters, outgoing }: Configuration, i: Node): boolean =>
+  voters.has(i) || outgoing.has(i);
+
+export function isQuorumOf({ voters, outgoing }: Configuration, test: (j: Node) => boolean): boolean {
+  const isMajority = (all: Set<Node>): boolean => 2 * all.count((j) => test(j)) > all.size;
+  return isMajority(voters) && (outgoing.isEmpty() || isMajority(outgoing));
+}
+
+/** A server that a change removes may be needed until the change is committed (section 4.2.2). */
+const isEligible = (me: Me, configuration: Configuration): boolean =>
+  hasVote(configuration, me.id) ||
+  (!isSettled(me) && hasVote(configurationAt(me, configurationIndex(me) - 1), me.id));
+
+export const withConfiguration = <Leader extends Me>(me: Leader, configuration: Configuration): Leader =>
+  withEntry(me, value({ term: me.currentTerm, configuration }));
+
+/** Leader i appends the configuration that `make` returns for its present one, if it may. */
+export type Propose = (
+  s: State,
+  cluster: ClusterWith<Configurations>,
+  i: Node,
+  make: (now: Configuration) => Configuration | false,
+) => State | null;
+
+export function declareChanges(m: Model, count: number): Propose {
+  const changes = m.budget("changes", count);
+  return (s, { server, rules, become }, i, make) => {
+    const me = s.get(server, i);
+    if (me.role !== "leader" || !rules.mayAppend(me) || !rules.mayChange(me)) return null;
+    const now = configurationAt(me);
+    const next = now.outgoing.isEmpty() && make(now);
+    return next === false || next.voters.isEmpty()
+      ? null
+      : become(s.spend(changes), i, withConfiguration(me, next));
+  };
+}
+
+/** `outsiders` servers have no vote at the start; `areLearners` says whether they get the log. */
+export const configurations = (outsiders: number, areLearners: boolean): AnyFeature =>
+  feature<Configurations>({
+    name: "configurations",
+    fields: { firstConfiguration: value({ voters: Set(), outgoing: Set(), learners: Set() }) },
+    persistent: ["firstConfiguration"],
+    ownRules: () => ({
+      configuration: (me) => configurationAt(me),
+      mayChange: (me) => isSettled(me) && hasCommittedInTerm(me),
+    }),
+    rules: ({ mayStand, others }, rules) => ({
+      mayStand: (me, i) => mayStand(me, i) && isEligible(me, rules.configuration(me)),
+      others: (me, i) => {
+        const now = rules.configuration(me);
+        return others(me, i).filter((j) => hasVote(now, j) || now.learners.has(j));
+      },
+      isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
+    }),
+    // A candidate still asks every server, so each can learn every term. A configuration that depended on the commit index
+    // would make it matter when a server commits, and when it tells the others.
+    keeps: {
+      ...allReductions("configuration"),
+      ignored: [],
+      refusals: [],
+      entries: ["configuration", "mayChange"],
+    },
+    // They speak of one set of quorums for all servers and all times.
+    waives: [
+      "QuorumHoldsCommitted",
+      "QuorumHoldsCommittedEver",
+      "CommittedOnMajority",
+      "CandidateTermUnused",
+      "LeaderHasVotes",
+      "VotesSound",
+      "ElectableIsComplete",
+      "ElectableIsCompleteEver",
+    ],
+    declare(m, cluster) {
+      const { nodes, server, become } = cluster;
+      m.initial((s) =>
+        nodes.subsets(outsiders).map((outside) => {
+          const voters = nodes.filter((i) => !outside.has(i)).toSet();
+          const first = value({
+            voters,
+            outgoing: Set<Node>(),
+            learners: areLearners ? outside.toSet() : Set<Node>(),
+          });
+          return nodes.reduce(
+            (next, i) => next.update(server, i, (me) => me.set("firstConfiguration", first)).sync(server, i),
+            s,
+          );
+        }),
+      );
+
+      // Leader i steps down, some time after it has committed a configuration in which it has no vote (section 4.2.2).
+      m.action("Retire", { i: nodes }, (s, { i }) => {
+        const me = s.get(server, i);
+        return (
+          me.role === "leader" &&
+          isSettled(me) &&
+          !hasVote(configurationAt(me), i) &&
+          become(s, i, asFollower(me))
+        );
+      });
+
+      declareProperties(m, cluster);
+    },
+  });
+
+function declareProperties(m: Model, { nodes, server }: ClusterWith<Configurations>): void {
+  m.stepProperty(
+    "OneChangeAtATime",
+    { i: nodes },
+    (before, after, { i }) => {
+      const [old, now] = [before.get(server, i), after.get(server, i)];
+      return now.role !== "leader" || configurationIndex(now) <= configurationIndex(old) || isSettled(old);
+    },
+    { meaning: "a leader appends a configuration only when the last one is committed" },
+  );
+
+  m.stepProperty(
+    "CommittedByVoters",
+    { i: nodes },
+    (before, after, { i }) => {
+      const me = after.get(server, i);
+      if (me.role !== "leader" || me.commitIndex <= before.get(server, i).commitIndex) return true;
+      return isQuorumOf(configurationAt(me), (j) =>
+        isPrefix(me.log.take(me.commitIndex), after.get(server, j).log),
+      );
+    },
+    {
+      meaning:
+        "a leader commits only what a majority of the voters has, in both halves of a joint configuration",
+    },
+  );
+
+  m.invariant(
+    "OnlyVotersStand",
+    { i: nodes },
+    (s, { i }) => {
+      const me = s.get(server, i);
+      return me.role !== "candidate" || isEligible(me, configurationAt(me));
+    },
+    { meaning: "a candidate has a vote, or had one before a change that it does not know to be committed" },
+  );
+}

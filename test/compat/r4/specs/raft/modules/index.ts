@@ -1,0 +1,114 @@
+/** Raft's modules: a switch for each, their bounds, and the features that they stand for. */
+import { faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
+import { hasFault } from "../cluster.ts";
+import type { AnyFeature } from "../feature.ts";
+import { batches } from "./batches.ts";
+import { checkQuorum } from "./check-quorum.ts";
+import { configurations, declareChanges } from "./configurations.ts";
+import { conflictHints } from "./conflict-hints.ts";
+import { followerReads } from "./follower-reads.ts";
+import { joint } from "./joint.ts";
+import { leaderWrites } from "./leader-writes.ts";
+import { learners } from "./learners.ts";
+import { leases } from "./leases.ts";
+import { noOp } from "./no-op.ts";
+import { pipelining } from "./pipelining.ts";
+import { preVote } from "./pre-vote.ts";
+import { readIndex } from "./read-index.ts";
+import { declareReaders } from "./reads.ts";
+import { declareSessions } from "./sessions.ts";
+import { singleChanges } from "./single-changes.ts";
+import { snapshots } from "./snapshots.ts";
+import { transfer } from "./transfer.ts";
+
+const off = (meaning: string) => flag({ default: false, meaning });
+const count = (usual: number, meaning: string, min = 0) => integer({ default: usual, min, max: 9, meaning });
+
+export const SWITCHES = {
+  noOp: off("a new leader appends an empty entry"),
+  leaderWrites: off("a leader's writes end later, or fail"),
+  snapshots: off("servers take snapshots and discard entries; leaders send snapshots"),
+  readIndex: off("a leader serves reads after a round of heartbeats"),
+  followerReads: off("followers serve reads with the leader's read index; includes readIndex"),
+  leases: off("a leader serves reads under a lease, by its clock"),
+  transfer: off("a leader hands over to another server"),
+  singleChanges: off("voters are added and removed one at a time"),
+  joint: off("the voters change by joint consensus"),
+  learners: off("members without a vote are added, promoted and demoted"),
+  preVote: off("a server asks whether it could win before it raises its term"),
+  checkQuorum: off("a leader without a quorum steps down; servers that hear a leader do not vote"),
+  sessions: off("commands have a client and a serial number, and are executed once"),
+  pipelining: off("a leader sends entries without waiting for answers"),
+  conflictHints: off("a rejection tells the leader how far to step back"),
+};
+export type Switch = keyof typeof SWITCHES;
+
+export const BOUNDS = {
+  entriesMax: count(1, "entries that a message may have", 1),
+  writeError: faultBudget({ default: 0, meaning: "writes of a leader that fail" }),
+  maxSnapshots: count(1, "snapshots that may be taken, by any servers"),
+  reads: count(1, "reads of clients"),
+  renewals: count(1, "rounds of heartbeats that extend a lease"),
+  ticks: count(1, "ticks of the clocks; a lease lasts one", 1),
+  margin: count(0, "ticks by which a follower's promise outlasts the lease"),
+  transfers: count(1, "transfers of leadership that may begin"),
+  changes: count(1, "changes of the members that may begin"),
+  outsiders: count(0, "servers without a vote at the start: learners if that module is on, else no members"),
+  extraPolls: count(0, "rounds of pre-votes, beyond one for each election"),
+  clients: count(1, "clients with a session", 1),
+  resends: count(1, "commands that reach a leader once more"),
+  expiries: count(0, "sessions that expire"),
+};
+
+const READING: readonly Switch[] = ["readIndex", "followerReads", "leases"];
+export const CHANGING: readonly Switch[] = ["singleChanges", "joint", "learners"];
+
+/** The modules of which one must be on for a bound to mean something. */
+export const USERS: { readonly [Bound in Exclude<keyof typeof BOUNDS, "entriesMax">]: readonly Switch[] } = {
+  writeError: ["leaderWrites"],
+  maxSnapshots: ["snapshots"],
+  reads: READING,
+  renewals: ["leases"],
+  ticks: ["leases"],
+  margin: ["leases"],
+  transfers: ["transfer"],
+  changes: CHANGING,
+  outsiders: CHANGING,
+  extraPolls: ["preVote"],
+  clients: ["sessions"],
+  resends: ["sessions"],
+  expiries: ["sessions"],
+};
+
+export const hasAny = (p: ParameterValues<typeof SWITCHES>, some: readonly Switch[]): boolean =>
+  some.some((name) => p[name]);
+
+/** Declares what the modules that are on share, and returns their features in the order in which they apply. */
+export function declareModules(
+  m: Model,
+  p: ParameterValues<typeof SWITCHES & typeof BOUNDS> & { readonly maxElections: number },
+): AnyFeature[] {
+  const readers = hasAny(p, READING) && declareReaders(m, p.reads);
+  const propose = hasAny(p, CHANGING) && declareChanges(m, p.changes);
+  return [
+    p.entriesMax > 1 && batches,
+    p.noOp && noOp,
+    // Hints come after pipelining, which tells stale rejections, and snapshots after it, because they stop a stream.
+    p.pipelining && pipelining,
+    p.conflictHints && conflictHints,
+    p.snapshots && snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss")),
+    p.leaderWrites && leaderWrites(p.writeError),
+    propose && configurations(p.outsiders, p.learners),
+    propose && p.singleChanges && singleChanges(propose),
+    propose && p.joint && joint(propose),
+    propose && p.learners && learners(propose),
+    p.preVote && preVote(p.maxElections + p.extraPolls),
+    p.checkQuorum && checkQuorum,
+    p.transfer && transfer(p.transfers),
+    readers !== false && readers.feature,
+    readers && (p.readIndex || p.followerReads) && readIndex(readers),
+    readers && p.followerReads && followerReads(readers),
+    readers && p.leases && leases(readers, p),
+    p.sessions && declareSessions(m, p),
+  ].filter((one) => one !== false);
+}

@@ -1,0 +1,146 @@
+/**
+ * Pre-vote (Ongaro's dissertation, section 9.6): at a timeout a server asks whether it could win, and raises its term only then.
+ *
+ * Asking and granting change no term and no vote. A refusal tells the term of the server that refuses; without that, the server
+ * with the best log may never learn for which term it must ask. A refusal that tells no later term is not sent.
+ */
+import { Set } from "immutable";
+import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
+import { type Header, isUpToDate, lastTerm, type Node, type RequestVote, withTerm } from "../server.ts";
+
+/** `term` is the present term of the sender, which would stand in the next. */
+type Request = Omit<RequestVote, "type"> & { readonly type: "PreVote" };
+
+interface Response extends Header {
+  readonly type: "PreVoteResponse";
+  /** The term of the request that is granted; null in a refusal. */
+  readonly grantedFor: number | null;
+}
+
+export interface PreVote {
+  /** The servers that would vote for this one, itself included; empty while it does not ask. */
+  readonly fields: { readonly preVotes: Set<Node> };
+  readonly messages: { readonly PreVote: Request; readonly PreVoteResponse: Response };
+  readonly rules: OwnRules<ServerWith<this>>;
+}
+
+interface OwnRules<Me> {
+  /** Returns a server that begins to ask. */
+  readonly polling: (me: Me) => Me;
+  readonly grantsPreVote: (me: Me, request: Request) => boolean;
+  /** Whether a server adopts the later term of a refusal. */
+  readonly learnsFromRefusal: boolean;
+}
+
+type Me = ServerWith<PreVote>;
+
+function requestOf({ id: from, currentTerm: term, log }: Me, to: Node): Request {
+  return { type: "PreVote", from, to, term, lastLogIndex: log.size, lastLogTerm: lastTerm(log) };
+}
+
+function answerTo(me: Me, request: Request, rules: RulesWith<PreVote>): Response | null {
+  if (!rules.takes(me, request)) return null;
+  const grantedFor = rules.grantsPreVote(me, request) ? request.term : null;
+  if (grantedFor === null && me.currentTerm <= request.term) return null;
+  return { type: "PreVoteResponse", from: request.to, to: request.from, term: me.currentTerm, grantedFor };
+}
+
+function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
+  if (!rules.takes(me, answer)) return me;
+  if (answer.grantedFor === null) return rules.learnsFromRefusal ? withTerm(me, answer.term) : me;
+  const counts =
+    answer.grantedFor === me.currentTerm && !me.preVotes.isEmpty() && !me.preVotes.has(answer.from);
+  return counts ? me.set("preVotes", me.preVotes.add(answer.from)) : me;
+}
+
+const hasPreVotes = (me: Me, rules: RulesWith<PreVote>): boolean =>
+  rules.isQuorum(me, (j) => me.preVotes.has(j));
+
+export const preVote = (count: number): AnyFeature =>
+  feature<PreVote>({
+    name: "pre-vote",
+    fields: { preVotes: Set() },
+    ownRules: (rules) => ({
+      polling: (me) => me.set("preVotes", Set([me.id])),
+      grantsPreVote: (me, { term, lastLogTerm, lastLogIndex }) =>
+        me.role !== "leader" && term >= me.currentTerm && rules.isUpToDate(lastLogTerm, lastLogIndex, me.log),
+      learnsFromRefusal: true,
+    }),
+    rules: ({ recognizing }, rules) => ({
+      standsAtTimeout: false,
+      recognizing: (me) => recognizing(me).set("preVotes", Set()),
+      wouldStand: (me, others, marked) => {
+        const answered = (asking: Me, other: Me): Me => {
+          const request = marked(asking, requestOf(asking, other.id));
+          const answer = answerTo(other, request, rules);
+          return answer === null ? asking : onAnswer(asking, marked(other, answer, request), rules);
+        };
+        const passes = (before: Me): boolean => {
+          const asking = rules.polling(before);
+          const results = others.map((other) => answered(asking, other));
+          if (
+            rules.isQuorum(
+              asking,
+              (j) => asking.preVotes.has(j) || results.some((one) => one.preVotes.has(j)),
+            )
+          )
+            return true;
+          // A refusal may have told it a later term, in which it asks again.
+          return results.some((one) => one.currentTerm > before.currentTerm && passes(one));
+        };
+        return passes(me);
+      },
+    }),
+    settles: (me, { before }) =>
+      me.role === "leader" || me.currentTerm !== before.currentTerm ? me.set("preVotes", Set()) : me,
+    ignores: ({ currentTerm }, message) =>
+      message.type === "PreVoteResponse" &&
+      (message.grantedFor === null ? message.term <= currentTerm : message.grantedFor < currentTerm),
+    // Every term still begins with a RequestVote to all. A heartbeat without news would only end a poll, as lost answers do.
+    keeps: restingOn("polling"),
+    declare(m, { nodes, server, net, rules, become, marked, stand }) {
+      const polls = m.budget("polls", count);
+
+      // Server i has heard of no leader, and asks whether the others would vote for it in the next term.
+      m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
+        const before = s.get(server, i);
+        if (before.role === "leader" || !rules.mayStand(before, i)) return;
+        const me = rules.polling(before);
+        const next = become(s.spend(polls), i, me);
+        return hasPreVotes(me, rules)
+          ? stand(next, i)
+          : next.send(
+              net,
+              rules.peers(i).map((to) => marked(me, requestOf(me, to))),
+            );
+      });
+
+      m.receive("HandlePreVote", net, "PreVote", (s, request) => {
+        const answer = answerTo(s.get(server, request.to), request, rules);
+        return answer === null ? s : s.send(net, marked(s.get(server, request.to), answer, request));
+      });
+
+      // With the pre-votes of a quorum a server starts an election.
+      m.receive("HandlePreVoteResponse", net, "PreVoteResponse", (s, answer) => {
+        const before = s.get(server, answer.to);
+        const me = onAnswer(before, answer, rules);
+        if (me === before) return s;
+        const stands = answer.grantedFor !== null && hasPreVotes(me, rules);
+        return stands ? stand(s, answer.to, answer) : become(s, answer.to, me, answer);
+      });
+
+      m.invariant(
+        "PreVoteIsEarned",
+        { i: nodes, j: nodes },
+        (s, { i, j }) => {
+          const [me, other] = [s.get(server, i), s.get(server, j)];
+          if (i === j || me.role === "leader") return true;
+          const request = marked(me, requestOf(me, j));
+          const isEarned =
+            other.role !== "leader" && isUpToDate(request.lastLogTerm, request.lastLogIndex, other.log);
+          return isEarned || (answerTo(other, request, rules)?.grantedFor ?? null) === null;
+        },
+        { meaning: "neither a leader nor a server with a better log would grant a pre-vote" },
+      );
+    },
+  });

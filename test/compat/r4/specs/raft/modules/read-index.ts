@@ -1,0 +1,126 @@
+/**
+ * ReadIndex (Ongaro's dissertation, section 6.4): a leader notes its commit index, has a quorum confirm that it still leads, and
+ * answers. The answer is the state at the noted index, the oldest that the protocol allows.
+ *
+ * `Confirm` is the heartbeat that carries the number of a read. Each read has a round of its own.
+ */
+import { changed, type Unordered, type Value, value } from "dscheck";
+import { Map, Set } from "immutable";
+import { type AnyFeature, type AnyServer, allReductions, feature, type ServerWith } from "../feature.ts";
+import { type Header, type Node, withTerm } from "../server.ts";
+import type { Readers, ReadRules } from "./reads.ts";
+
+export interface AboutRead<Type> extends Header {
+  readonly type: Type;
+  readonly read: number;
+}
+
+/** `origin` is the server at which the client waits. */
+type Pending = Value<{ readonly index: number; readonly origin: Node; readonly acks: Set<Node> }>;
+
+export interface ReadIndex {
+  readonly fields: { readonly pendingReads: Map<number, Pending> };
+  readonly messages: {
+    readonly Confirm: AboutRead<"Confirm">;
+    readonly ConfirmResponse: AboutRead<"ConfirmResponse">;
+    readonly ReadIndexRequest: AboutRead<"ReadIndexRequest">;
+    readonly ReadIndexResponse: AboutRead<"ReadIndexResponse"> & { readonly index: number };
+  };
+  readonly rules: OwnRules<ServerWith<this>>;
+}
+
+interface OwnRules<Me> extends ReadRules<Me> {
+  /** Whether these servers, the leader among them, are enough to confirm a read. */
+  readonly isConfirmed: (me: Me, acks: Set<Node>) => boolean;
+}
+
+/** Returns the leader with a new read, and the heartbeats that it sends for it. */
+export function confirming<Me extends AnyServer>(
+  me: Me,
+  read: number,
+  origin: Node,
+  others: Unordered<Node>,
+) {
+  const pending: Pending = value({ index: me.commitIndex, origin, acks: Set([me.id]) });
+  return {
+    me: me.setIn(["pendingReads", read], pending),
+    round: others.map(
+      (to): AboutRead<"Confirm"> => ({ type: "Confirm", from: me.id, to, term: me.currentTerm, read }),
+    ),
+  };
+}
+
+export const readIndex = (readers: Readers): AnyFeature =>
+  feature<ReadIndex>({
+    name: "ReadIndex",
+    fields: { pendingReads: Map() },
+    ownRules: (rules) => ({ isConfirmed: (me, acks) => rules.isQuorum(me, (j) => acks.has(j)) }),
+    settles: (me) => (me.role === "leader" ? me : me.set("pendingReads", Map())),
+    ignores: (me, { type, term }, isSilent) =>
+      term < me.currentTerm && (type === "ConfirmResponse" || (type === "Confirm" && isSilent)),
+    // The heartbeats that a read needs are its own messages, and none of them is left out.
+    keeps: allReductions(),
+    declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
+      // A client asks leader i. A read that would have to wait begins later, which asks more of its answer.
+      m.action("Read", { i: nodes }, (s, { i }) => {
+        const before = s.get(server, i);
+        if (before.role !== "leader" || !rules.mayRead(before)) return;
+        const [next, read] = readers.begin(s);
+        const { me, round } = confirming(before, read, i, rules.others(before, i));
+        return say(next, i, me, round);
+      });
+
+      m.receive("HandleConfirm", net, "Confirm", (s, request) =>
+        fromLeader(s, request, (me) => {
+          const { from, to: i, read } = request;
+          return say(
+            s,
+            i,
+            me,
+            { type: "ConfirmResponse", from: i, to: from, term: me.currentTerm, read },
+            request,
+          );
+        }),
+      );
+
+      m.receive("HandleConfirmResponse", net, "ConfirmResponse", (s, response) => {
+        const { from, to: i, term, read } = response;
+        const me = s.get(server, i);
+        if (term < me.currentTerm || !rules.takes(me, response)) return s;
+        if (term > me.currentTerm) return become(s, i, withTerm(me, term), response);
+        const pending = me.pendingReads.get(read);
+        if (pending === undefined) return s;
+        return become(
+          s,
+          i,
+          me.setIn(["pendingReads", read], changed(pending, { acks: pending.acks.add(from) })),
+          response,
+        );
+      });
+
+      // Leader i answers a confirmed read: to the client, or with the index to the follower that asked.
+      m.action(
+        "AnswerRead",
+        { i: nodes },
+        { read: (s, { i }) => s.get(server, i).pendingReads.keySeq().toSet() },
+        (s, { i, read }) => {
+          const me = s.get(server, i);
+          const { index, origin, acks } = me.pendingReads.get(read)!;
+          if (!rules.isConfirmed(me, acks)) return;
+          const next = become(s, i, me.deleteIn(["pendingReads", read]));
+          if (origin === i) return readers.answer(next, read, index);
+          return next.send(
+            net,
+            marked(me, {
+              type: "ReadIndexResponse",
+              from: i,
+              to: origin,
+              term: me.currentTerm,
+              read,
+              index,
+            }),
+          );
+        },
+      );
+    },
+  });

@@ -1,0 +1,69 @@
+/**
+ * Reads as clients see them, for the modules that serve them. A read must see every write that was committed before it began.
+ *
+ * A read returns the state at an index. Empty entries and configurations are no writes: a client cannot tell that it missed one.
+ */
+import { type Model, type State, type Value, value } from "dscheck";
+import { Map, Record } from "immutable";
+import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
+import { type Entry, hasCommittedInTerm } from "../server.ts";
+
+export interface Reads {
+  readonly rules: ReadRules<ServerWith<this>>;
+}
+
+export interface ReadRules<Me> {
+  /** Whether a leader knows all that was committed before its term (dissertation, section 6.4, step 1). */
+  readonly mayRead: (me: Me) => boolean;
+}
+
+export interface Readers {
+  readonly feature: AnyFeature;
+  /** A client begins a read. Returns the state after that, and the number of the read. */
+  readonly begin: (s: State) => readonly [State, number];
+  /** The client gets the state at this index. */
+  readonly answer: (s: State, read: number, index: number) => State;
+}
+
+type Event = Value<{
+  readonly kind: "write" | "begin" | "answer";
+  readonly read: number;
+  readonly index: number;
+}>;
+
+/** `mustSee`: for each open read, the index of the last write before it. */
+const Observed = Record(
+  { lastWrite: 0, mustSee: Map<number, number>(), answers: "none" as "none" | "fresh" | "stale" },
+  "Observed",
+);
+
+const isWrite = (entry: Entry): boolean =>
+  typeof entry === "number" || !("isNoOp" in entry || "configuration" in entry || "expires" in entry);
+
+export function declareReaders(m: Model, count: number): Readers {
+  const budget = m.budget("reads", count);
+  const observed = m.history("observed", Observed(), (all, { kind, read, index }: Event) => {
+    if (kind === "write") return all.set("lastWrite", Math.max(all.lastWrite, index));
+    if (kind === "begin") return all.set("mustSee", all.mustSee.set(read, all.lastWrite));
+    const isStale = all.answers === "stale" || index < all.mustSee.get(read, 0);
+    return all.merge({ mustSee: all.mustSee.delete(read), answers: isStale ? "stale" : "fresh" });
+  });
+  m.invariant("NoStaleRead", (s) => s.get(observed).answers !== "stale", {
+    premise: (s) => s.get(observed).answers !== "none",
+    meaning: "a read sees every write that was committed before it began",
+  });
+  return {
+    feature: feature<Reads>({
+      name: "reads",
+      ownRules: () => ({ mayRead: hasCommittedInTerm }),
+      committed: (s, index, entry) =>
+        isWrite(entry) ? s.record(observed, value({ kind: "write", read: 0, index })) : s,
+      keeps: allReductions(),
+    }),
+    begin: (s) => {
+      const read = count - s.left(budget) + 1;
+      return [s.spend(budget).record(observed, value({ kind: "begin", read, index: 0 })), read];
+    },
+    answer: (s, read, index) => s.record(observed, value({ kind: "answer", read, index })),
+  };
+}

@@ -1,0 +1,142 @@
+/**
+ * Snapshots that are taken and sent, and logs with an offset (Ongaro, Ousterhout 2014, section 7 and figure 13).
+ *
+ * The first `snapshotIndex` entries of `log` stand for the content of the snapshot, so every property of logs also covers
+ * snapshots. A server neither sends these entries nor compares them: it knows only the index and term of the last one. (A
+ * heartbeat may name an earlier one, which its receiver has acknowledged.) A snapshot is one message, installed in one step.
+ */
+import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
+import { type Header, type Log, lastTerm, termAt } from "../server.ts";
+
+interface InstallSnapshot extends Header {
+  readonly type: "InstallSnapshot";
+  /** Its size is lastIncludedIndex, and its last term is lastIncludedTerm. */
+  readonly snapshot: Log;
+}
+
+export interface Snapshots {
+  readonly fields: { readonly snapshotIndex: number };
+  readonly messages: { readonly InstallSnapshot: InstallSnapshot };
+  readonly rules: OwnRules<ServerWith<this>>;
+}
+
+interface OwnRules<Me> {
+  /** Whether a leader has discarded the entry at this nextIndex. */
+  readonly needsSnapshot: (me: Me, nextIndex: number) => boolean;
+  /** Whether a snapshot tells a follower something new. */
+  readonly installs: (me: Me, snapshot: Log) => boolean;
+  /** Steps 6 to 8 of figure 13: a follower keeps the entries behind the snapshot only if it has its last one. */
+  readonly installed: (me: Me, snapshot: Log) => Me;
+}
+
+export const snapshots = (count: number, restarts: boolean): AnyFeature =>
+  feature<Snapshots>({
+    name: "snapshots",
+    fields: { snapshotIndex: 0 },
+    persistent: ["snapshotIndex"],
+    ownRules: () => ({
+      needsSnapshot: (me, nextIndex) => nextIndex <= me.snapshotIndex,
+      installs: (me, snapshot) => snapshot.size > me.commitIndex,
+      installed: (me, snapshot) => {
+        const { size } = snapshot;
+        const log =
+          termAt(me.log, size) === lastTerm(snapshot) ? snapshot.concat(me.log.skip(size)) : snapshot;
+        return me.merge({ log, snapshotIndex: size, commitIndex: size });
+      },
+    }),
+    rules: ({ maySend, restarted }, rules) => ({
+      offset: (me) => me.snapshotIndex,
+      maySend: (me, j) => maySend(me, j) && !rules.needsSnapshot(me, me.nextIndex.get(j)!),
+      // The entries of the snapshot are committed, so they agree with every leader.
+      compared: ({ snapshotIndex, log }, slice) => {
+        if (slice.prevIndex >= snapshotIndex) return slice;
+        const entries = slice.entries.skip(snapshotIndex - slice.prevIndex);
+        return { prevIndex: snapshotIndex, prevTerm: termAt(log, snapshotIndex) ?? 0, entries };
+      },
+      restarted: (me) => restarted(me).set("commitIndex", me.snapshotIndex),
+    }),
+    ignores: (me, { type, term }, isSilent) =>
+      type === "InstallSnapshot" && isSilent && term < me.currentTerm,
+    // A leader that sends later may send a snapshot in place of an entry. A snapshot keeps a part of the commit index
+    // through a restart, so it matters that a server hears of the rest again.
+    keeps: {
+      ...restingOn("installs", "installed"),
+      sending: false,
+      ...(restarts ? { heartbeats: false } : {}),
+    },
+    // A snapshot brings several entries.
+    waives: ["PermittedLogChange"],
+    declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
+      const budget = m.budget("snapshots", count);
+
+      // Server i replaces its entries up to a committed index by a snapshot.
+      m.action(
+        "TakeSnapshot",
+        { i: nodes },
+        {
+          index: (s, { i }) => {
+            const { snapshotIndex, commitIndex } = s.get(server, i);
+            return Array.from({ length: commitIndex - snapshotIndex }, (_, at) => snapshotIndex + at + 1);
+          },
+        },
+        (s, { i, index }) => become(s.spend(budget), i, s.get(server, i).set("snapshotIndex", index)),
+      );
+
+      // Leader i has discarded the entry that server j needs next.
+      m.action("SendSnapshot", { i: nodes, j: nodes }, (s, { i, j }) => {
+        const me = s.get(server, i);
+        if (me.role !== "leader" || !rules.others(me, i).has(j) || me.awaiting.has(j)) return;
+        if (!rules.needsSnapshot(me, me.nextIndex.get(j)!)) return;
+        const snapshot = me.log.take(me.snapshotIndex);
+        return s
+          .set(server, i, me.set("awaiting", me.awaiting.add(j)))
+          .send(net, marked(me, { type: "InstallSnapshot", from: i, to: j, term: me.currentTerm, snapshot }));
+      });
+
+      // A follower installs a snapshot, and answers as it would to the entries in it.
+      m.receive("HandleInstallSnapshot", net, "InstallSnapshot", (s, request) =>
+        fromLeader(s, request, (before) => {
+          const { from, to: i, snapshot } = request;
+          const me = rules.installs(before, snapshot) ? rules.installed(before, snapshot) : before;
+          const answer = {
+            from: i,
+            to: from,
+            term: me.currentTerm,
+            success: true,
+            matchIndex: snapshot.size,
+          };
+          return say(s, i, me, { type: "AppendEntriesResponse", ...answer }, request);
+        }),
+      );
+
+      m.invariant(
+        "SnapshotIsCommitted",
+        { i: nodes },
+        (s, { i }) => {
+          const { snapshotIndex, commitIndex, log } = s.get(server, i);
+          return snapshotIndex <= Math.min(commitIndex, log.size);
+        },
+        {
+          premise: (s, { i }) => s.get(server, i).snapshotIndex > 0,
+          meaning: "a snapshot covers only entries that its server knows to be committed",
+        },
+      );
+
+      m.stepProperty(
+        "DiscardedIsNotSent",
+        { i: nodes, j: nodes },
+        (before, after, { i, j }) => {
+          const old = before.mailbox(net, j, i);
+          return after
+            .mailbox(net, j, i)
+            .every(
+              (copies, sent) =>
+                sent.type !== "AppendEntries" ||
+                sent.prevIndex >= before.get(server, i).snapshotIndex ||
+                copies <= old.get(sent, 0),
+            );
+        },
+        { only: ["SendAppendEntries"], meaning: "a leader reads no entry that it has discarded" },
+      );
+    },
+  });

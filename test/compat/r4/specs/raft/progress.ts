@@ -1,0 +1,39 @@
+/** Raft: what a leader must be willing to do, so that entries get committed. These are invariants, and need no fairness. */
+import type { Model } from "dscheck";
+import type { Cluster } from "./cluster.ts";
+import { appendEntries, committable, type Rules } from "./protocol.ts";
+import { lastTerm } from "./server.ts";
+
+/** `isQuorum` says what a quorum is in truth. */
+export function declareProgress(
+  m: Model,
+  { nodes, server, rules, marked }: Cluster,
+  isQuorum: Rules["isQuorum"],
+): void {
+  m.invariant(
+    "CommitKeepsUp",
+    { i: nodes },
+    (s, { i }) => {
+      const me = s.get(server, i);
+      if (me.role !== "leader" || lastTerm(me.log) !== me.currentTerm) return true;
+      const isStored = isQuorum(
+        me,
+        (j) => (j === i ? rules.ownMatch(me) : me.matchIndex.get(j)) === me.log.size,
+      );
+      return !isStored || committable(me, i, rules) === me.log.size;
+    },
+    { meaning: "a leader commits its last entry if that is of its term and a quorum has acknowledged it" },
+  );
+
+  m.invariant(
+    "MissingIsSent",
+    { i: nodes },
+    (s, { i }) => {
+      const me = s.get(server, i);
+      return me.nextIndex.every(
+        (next, j) => next > me.log.size || !marked(me, appendEntries(me, i, j, 1, rules)).entries.isEmpty(),
+      );
+    },
+    { meaning: "an AppendEntries to a server that lacks entries would have one" },
+  );
+}

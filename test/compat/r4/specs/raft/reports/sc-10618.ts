@@ -1,0 +1,16 @@
+/** ScyllaDB: a candidate without a vote in the new half of a joint configuration does not vote for itself in the old half. */
+import { defineRaft } from "../define.ts";
+import { type Configurations, configurationAt } from "../modules/configurations.ts";
+
+export default defineRaft<Configurations>({
+  name: "sc-10618",
+  defaults: { nodes: 2, outsiders: 1, joint: true, maxElections: 1, stepDown: 1 },
+  change: {
+    rules: ({ isQuorum }) => ({
+      isQuorum: (me, test) => {
+        const abstains = me.role === "candidate" && !configurationAt(me).voters.has(me.id);
+        return isQuorum(me, (j) => test(j) && !(abstains && j === me.id));
+      },
+    }),
+  },
+});

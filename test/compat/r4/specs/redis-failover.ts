@@ -1,0 +1,117 @@
+/**
+ * Redis Cluster: what an observer makes of a manual failover whose two halves arrive out of order.
+ *
+ * Source: redis/redis issue #13018, repaired by pull request #13055 (2024); valkey issue #1015 and redis pull request #15530
+ * for what the repair left. cluster.c or cluster_legacy.c, clusterProcessPacket.
+ *
+ * P is the primary of some slots and R its replica; C is in another shard and hears of both by links of their own. R takes
+ * over, with a higher epoch, and tells P and C; P becomes R's replica, and tells C. A node can also tell C at any time how it
+ * is. `repair`: none; `takeover` (#13055): who hears that a former primary is now a replica of M gives its slots to M;
+ * `takeover-and-epoch`: and who hears something of an older epoch ignores all of it.
+ */
+import { changed, choice, defineSpec, integer, type Value, value } from "dscheck";
+import { List } from "immutable";
+
+type Name = "P" | "R";
+/** What a node says of itself, or what C takes it for. */
+type Told = Value<{ readonly master: Name | null; readonly epoch: number; readonly hasSlots: boolean }>;
+
+type View = Readonly<Record<Name, Told>>;
+type Repair = "none" | "takeover" | "takeover-and-epoch";
+
+const other = (name: Name): Name => (name === "P" ? "R" : "P");
+
+/** What C makes of a message from a node about itself. */
+function heard(view: View, from: Name, told: Told, repair: Repair): View {
+  const peer = other(from);
+  const [before, theirs] = [view[from], view[peer]];
+  if (repair === "takeover-and-epoch" && told.epoch < before.epoch) return view;
+  const epoch = Math.max(told.epoch, before.epoch);
+  const as = (one: Told, another: Told): View =>
+    from === "P" ? { P: one, R: another } : { P: another, R: one };
+  if (told.master === null) {
+    // Slots belong to who claims them with the highest epoch.
+    const owns = told.epoch > theirs.epoch || !theirs.hasSlots;
+    return as(
+      value({ master: null, epoch, hasSlots: owns }),
+      owns ? changed(theirs, { hasSlots: false }) : theirs,
+    );
+  }
+  if (repair !== "none" && before.master === null && told.epoch >= before.epoch)
+    return as(told, value({ master: null, epoch: told.epoch, hasSlots: before.hasSlots || theirs.hasSlots }));
+  return as(value({ master: peer, epoch, hasSlots: false }), theirs);
+}
+
+export default defineSpec({
+  name: "redis-failover",
+  summary:
+    "Redis Cluster: a failover seen from outside, where replication becomes circular and slots are lost",
+  source: "redis/redis issue #13018, pull request #13055; valkey issue #1015",
+  parameters: {
+    failovers: integer({ default: 1, min: 1, max: 3, meaning: "manual failovers" }),
+    gossips: integer({ default: 1, max: 3, meaning: "times that a node tells C how it is, without reason" }),
+    repair: choice(["none", "takeover", "takeover-and-epoch"], {
+      default: "none",
+      meaning: "what C does about messages out of order",
+    }),
+  },
+  model(m, p) {
+    const primary: Told = value({ master: null, epoch: 1, hasSlots: true });
+    const replica: Told = value({ master: "P", epoch: 1, hasSlots: false });
+    const names: readonly Name[] = ["P", "R"];
+    const is = { P: m.cell("P", primary), R: m.cell("R", replica) };
+    const seen = { P: m.cell("C sees P", primary), R: m.cell("C sees R", replica) };
+    const toC = { P: m.cell("P to C", List<Told>()), R: m.cell("R to C", List<Told>()) };
+    /** R's news for P, or P's for R: the new primary's epoch. */
+    const news = m.cell<Value<{ to: Name; epoch: number }> | null>("news", null);
+    const failovers = m.budget("failovers", p.failovers);
+    const gossips = m.budget("gossips", p.gossips);
+
+    // A replica takes over, and tells its old primary and C.
+    m.action("Failover", { name: names }, (s, { name }) => {
+      const me = s.get(is[name]);
+      if (me.master === null || s.get(news) !== null) return;
+      const now: Told = value({ master: null, epoch: me.epoch + 1, hasSlots: true });
+      return s
+        .spend(failovers)
+        .set(is[name], now)
+        .set(news, value({ to: other(name), epoch: now.epoch }))
+        .update(toC[name], (all) => all.push(now));
+    });
+
+    // The old primary hears of it, becomes a replica, and tells C.
+    m.action("BecomeReplica", {}, (s) => {
+      const told = s.get(news);
+      if (told === null) return;
+      const now: Told = value({ master: other(told.to), epoch: told.epoch, hasSlots: false });
+      return s
+        .set(news, null)
+        .set(is[told.to], now)
+        .update(toC[told.to], (all) => all.push(now));
+    });
+
+    m.action("Gossip", { name: names }, (s, { name }) =>
+      s.spend(gossips).update(toC[name], (all) => all.push(s.get(is[name]))),
+    );
+
+    // C hears from a node how that is.
+    m.action("Hear", { name: names }, (s, { name }) => {
+      const told = s.get(toC[name]).first();
+      if (told === undefined) return;
+      const view = heard({ P: s.get(seen.P), R: s.get(seen.R) }, name, told, p.repair);
+      return s
+        .update(toC[name], (all) => all.shift())
+        .set(seen.P, view.P)
+        .set(seen.R, view.R);
+    });
+
+    m.final("Done", (s) => s.get(news) === null && names.every((name) => s.get(toC[name]).isEmpty()));
+
+    m.invariant("AcyclicReplication", (s) => names.some((name) => s.get(seen[name]).master === null), {
+      meaning: "in C's view nobody is, over others, a replica of itself",
+    });
+    m.invariant("NoSlotLoss", (s) => names.some((name) => s.get(seen[name]).hasSlots), {
+      meaning: "slots that a primary has are somebody's in C's view",
+    });
+  },
+});

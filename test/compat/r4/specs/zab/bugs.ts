@@ -1,0 +1,65 @@
+/** Zab: seeded bugs. Each replaces rules of the protocol; specs/zab.ts has bounds that show it. */
+import type { Rules } from "./protocol.ts";
+import { lastZxid } from "./server.ts";
+
+const BUGS = {
+  none: () => ({}),
+  "own-history": () => ({ isMoreRecent: () => false }),
+  "history-by-epoch-alone": () => ({ isMoreRecent: (one, other) => one.epoch > other.epoch }),
+  "history-by-zxid-alone": () => ({
+    isMoreRecent: (one, other) => lastZxid(one.history) > lastZxid(other.history),
+  }),
+  "longest-history": () => ({ isMoreRecent: (one, other) => one.history.size > other.history.size }),
+  "proposals-to-synced": () => ({ getsProposals: (stage) => stage === "synced" }),
+  "commit-as-acknowledged": () => ({ committedFor: (_, acked) => acked }),
+  "repetition-refused": () => ({ knowsRepetitions: false }),
+  "answer-before-write": () => ({ writes: [["answer"], ["history", "epoch"]] }),
+  "epoch-before-history": () => ({ writes: [["epoch"], ["history", "answer"]] }),
+  "accepted-epoch-not-persisted": ({ restarted }) => ({
+    restarted: (me) => restarted(me).set("acceptedEpoch", me.currentEpoch),
+  }),
+  "current-epoch-not-persisted": ({ restarted }) => ({
+    restarted: (me) => restarted(me).set("currentEpoch", 0),
+  }),
+  "last-transaction-not-persisted": ({ restarted }) => ({
+    restarted: (me) => restarted(me).update("history", (history) => history.butLast()),
+  }),
+  "epoch-not-later": () => ({ newEpoch: (heard) => Math.max(1, heard) }),
+  "promise-not-kept": () => ({ promised: (me) => me }),
+  "commit-without-quorum": ({ isQuorum }) => ({ mayCommit: (count) => isQuorum(count + 1) }),
+  "commit-by-one-acknowledgement": () => ({ commitsAll: false }),
+} satisfies { readonly [name: string]: (rules: Rules) => Partial<Rules> };
+
+export type Bug = keyof typeof BUGS;
+export const BUG_NAMES = Object.keys(BUGS) as Bug[];
+
+interface Circumstances {
+  /** Whether servers find out who leads, by what they have. */
+  readonly isElected: boolean;
+  readonly split: boolean;
+}
+
+/** Seeded bugs that break nothing in some circumstances: there they are not offered. */
+export const NEEDS: readonly {
+  readonly bugs: readonly Bug[];
+  readonly isMet: (p: Circumstances) => boolean;
+  readonly meaning: string;
+}[] = [
+  {
+    // No server in the quorum that elected it has more, so none has anything that is committed and that it lacks.
+    bugs: ["own-history", "history-by-epoch-alone"],
+    isMet: ({ isElected }) => !isElected,
+    meaning:
+      "a leader that is elected for its history has all that is committed, so this bug does no harm: choose another bug, or election=oracle",
+  },
+  {
+    bugs: ["repetition-refused"],
+    isMet: ({ split }) => split,
+    meaning:
+      "no proposal is repeated unless it is a step of its own, so this bug changes nothing: set split=true, or choose another bug",
+  },
+];
+
+export function withBug(rules: Rules, bug: Bug): Rules {
+  return { ...rules, ...BUGS[bug](rules) };
+}

@@ -1,0 +1,371 @@
+/**
+ * Zab: an ensemble of servers. Every action is what one server does with an event, as protocol.ts has it.
+ *
+ * Who leads is not decided here, but in elections.ts.
+ */
+import {
+  type Budget,
+  type History,
+  type IdSet,
+  type Model,
+  type Network,
+  type PerNode,
+  type State,
+  value,
+} from "dscheck";
+import { Map, Set } from "immutable";
+import { atomicConnections, lazyConnections } from "./connections.ts";
+import { declareElection, type ElectionName } from "./elections.ts";
+import { type Calm, calmed } from "./liveness.ts";
+import {
+  following,
+  isSupported,
+  leading,
+  nextZxid,
+  onACK,
+  onACKEPOCH,
+  onACKLD,
+  onCEPOCH,
+  onCOMMIT,
+  onCOMMITLD,
+  onNEWEPOCH,
+  onNEWLEADER,
+  onPROPOSE,
+  PAPER,
+  propose,
+  type Rules,
+  type Surprise,
+  type Turn,
+} from "./protocol.ts";
+import { lookingAgain, type Reductions } from "./reductions.ts";
+import {
+  type Message,
+  type MessageOf,
+  type Node,
+  Server,
+  type ServerRecord,
+  type Summary,
+  type History as Transactions,
+  type Txn,
+  type Zxid,
+} from "./server.ts";
+
+export interface EnsembleOptions {
+  readonly rules: Rules;
+  readonly election: ElectionName;
+  /** Who alone leads from some point on, if there is such a point. */
+  readonly calm?: Calm | null;
+  /** Whether a server may join a leader that has chosen its history. */
+  readonly lateJoin: boolean;
+  /** Whether a leader without a quorum looks for another. */
+  readonly giveUp: boolean;
+  /** Whether a leader gives up when a server that joins has promised a later epoch. */
+  readonly yields?: boolean;
+  /** Whether each end learns for itself that a connection is lost. */
+  readonly lazy: boolean;
+  /** Whether a transaction is appended in one step and proposed in another. */
+  readonly split: boolean;
+  /** Client requests, each a new transaction. */
+  readonly requests: number;
+  /** The latest epoch that is proposed. */
+  readonly maxEpoch: number;
+  readonly disconnect: number;
+  readonly restart: number;
+  /** Whether there are histories of epochs and commits. */
+  readonly ghosts: boolean;
+  readonly reductions: Reductions;
+}
+
+/** Transaction `position` was first committed by the leader of epoch `by`. */
+export interface Commit {
+  readonly position: number;
+  readonly txn: Txn;
+  readonly by: number;
+}
+
+interface Established {
+  readonly epoch: number;
+  readonly history: Transactions;
+}
+
+export interface Histories {
+  /** Epoch -> how many leaders chose a history for it. */
+  readonly leaders: History<Map<number, number>, number>;
+  /** Epoch -> its initial history, once a quorum had that. */
+  readonly established: History<Map<number, Transactions>, Established>;
+  readonly committed: History<Map<number, Commit>, Commit>;
+}
+
+export interface Variables {
+  readonly nodes: IdSet<Node>;
+  readonly server: PerNode<Node, ServerRecord>;
+  readonly net: Network<Message>;
+  readonly requests: Budget;
+  readonly surprises: History<Set<Surprise>, Surprise>;
+  readonly histories: Histories | null;
+  /** Leader i gives up. */
+  readonly resign: (s: State, i: Node) => State;
+}
+
+function declareHistories(m: Model): Histories {
+  return {
+    leaders: m.history("leaders", Map<number, number>(), (all, epoch: number) =>
+      all.update(epoch, 0, (count) => count + 1),
+    ),
+    established: m.history(
+      "established",
+      Map<number, Transactions>(),
+      (all, { epoch, history }: Established) => (all.has(epoch) ? all : all.set(epoch, history)),
+    ),
+    committed: m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
+      commit.by < (all.get(commit.position)?.by ?? Number.POSITIVE_INFINITY)
+        ? all.set(commit.position, commit)
+        : all,
+    ),
+  };
+}
+
+/** Whether a restart, which makes `next` of a server, changes nothing. */
+function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reductions): boolean {
+  if (!reductions.has("forgetting")) return next.equals(me);
+  // Who is looking for a leader holds nothing else (see FieldsOfRole), and what is not read need not be remembered.
+  return (
+    me.role === "looking" &&
+    me.delivered === next.delivered &&
+    me.acceptedEpoch === next.acceptedEpoch &&
+    me.currentEpoch === next.currentEpoch &&
+    me.history.equals(next.history)
+  );
+}
+
+export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
+  const { rules, reductions } = options;
+  const server = m.perNode("server", nodes, Server());
+  const net = m.network<Message>("network", nodes, { kind: "fifo" });
+  const found = declareElection(m, options.election, nodes, server, rules.isQuorum, reductions);
+  const election = options.calm ? calmed(found, options.calm) : found;
+  const requests = m.budget("requests", options.requests);
+  const maxEpoch = m.bound("maxEpoch", options.maxEpoch);
+  const disconnects = m.faultBudget("disconnect", options.disconnect);
+  const restarts = m.faultBudget("restart", options.restart);
+  const surprises = m.history("surprises", Set<Surprise>(), (all, one: Surprise) => all.add(one));
+  const histories = options.ghosts ? declareHistories(m) : null;
+  const ensemble = {
+    nodes,
+    server,
+    net,
+    rules,
+    lookAgain: (s: State, j: Node) =>
+      election.begin(
+        s.update(server, j, (me) => lookingAgain(me, reductions)),
+        j,
+      ),
+  };
+  const { isFree, connect, carries, leave, resign } = options.lazy
+    ? lazyConnections(m, ensemble, disconnects)
+    : atomicConnections(m, ensemble, disconnects);
+
+  /** Server i, which was `before`, has taken its turn. */
+  const take = (s: State, i: Node, before: ServerRecord, { me, says = [], surprise }: Turn): State => {
+    if (surprise !== undefined) return s.record(surprises, surprise);
+    const next = s.set(server, i, me).send(net, ...says.filter((message) => carries(s, message)));
+    return histories === null || me.role !== "leading" ? next : witness(next, before, me, histories);
+  };
+
+  const witness = (
+    s: State,
+    before: ServerRecord,
+    { phase, currentEpoch: epoch, history, delivered }: ServerRecord,
+    { leaders, established, committed }: Histories,
+  ): State => {
+    let next = s;
+    if (phase === "synchronization" && before.phase === "discovery") next = next.record(leaders, epoch);
+    if (phase === "broadcast" && before.phase === "synchronization")
+      next = next.record(established, { epoch, history });
+    for (let position = before.delivered + 1; position <= delivered; position++)
+      next = next.record(committed, value({ position, txn: history.get(position - 1)!, by: epoch }));
+    return next;
+  };
+
+  // --- election ------------------------------------------------------------------------------------------
+
+  const isJoinable = (s: State, i: Node): boolean => {
+    const { role, phase } = s.get(server, i);
+    return role === "leading" && (options.lateJoin || phase === "discovery");
+  };
+
+  /** Server j connects to leader i. */
+  const join = (s: State, i: Node, j: Node): State => {
+    const connected = connect(s, i, j).update(server, i, (leader) =>
+      leader.update("followers", (followers) => followers.set(j, "connected")),
+    );
+    const me = s.get(server, j);
+    return election.end(take(connected, j, me, following(me, j, i)), i, j);
+  };
+
+  const summary = (s: State, i: Node): Summary => {
+    const { currentEpoch: epoch, history } = s.get(server, i);
+    return value({ epoch, history });
+  };
+  const isBehind = (s: State, i: Node, j: Node): boolean => PAPER.isMoreRecent(summary(s, j), summary(s, i));
+
+  if (options.election === "coarse")
+    // Servers that are looking follow the one of them with the most recent history.
+    m.action(
+      "Elect",
+      { i: nodes, others: nodes.subsets(nodes.majority - 1) },
+      (s, { i, others }) => {
+        const isElected =
+          !others.has(i) &&
+          s.get(server, i).role === "looking" &&
+          others.every((j) => s.get(server, j).role === "looking" && !isBehind(s, i, j));
+        return isElected && others.reduce((next, j) => join(next, i, j), s.update(server, i, leading));
+      },
+      { by: ["i", "others"] },
+    );
+  // Server i finds itself leader.
+  else
+    m.action("Lead", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      if (me.role !== "looking" || !election.mayLead(s, i)) return;
+      return election.end(s.set(server, i, leading(me)), i, i);
+    });
+
+  m.action(
+    "Join",
+    { i: nodes, j: nodes },
+    (s, { i, j }) => {
+      if (i === j || !isJoinable(s, i)) return;
+      const me = s.get(server, j);
+      const isReady = reductions.has("joining")
+        ? me.role === "looking"
+        : me.role === "following" && me.leader === null;
+      return isReady && isFree(s, i, j) && election.mayFollow(s, i, j) && join(s, i, j);
+    },
+    { by: ["i", "j"] },
+  );
+
+  if (!reductions.has("joining")) {
+    m.action("Follow", { j: nodes }, (s, { j }) => {
+      const me = s.get(server, j);
+      if (me.role !== "looking" || !nodes.others(j).some((i) => election.mayFollow(s, i, j))) return;
+      return s.set(server, j, me.merge({ role: "following", phase: "discovery" }));
+    });
+    m.action("StopFollowing", { j: nodes }, (s, { j }) => {
+      const { role, leader } = s.get(server, j);
+      return role === "following" && leader === null && leave(s, j);
+    });
+  }
+
+  // A leader without a quorum looks for another, when there is one ("initLimit", "syncLimit").
+  if (options.giveUp && options.election !== "coarse")
+    m.action("GiveUp", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      return me.role === "leading" && !isSupported(me, rules) && !election.isAwaited(s, i) && resign(s, i);
+    });
+
+  // --- messages --------------------------------------------------------------------------------------------
+
+  const receive = <Type extends Message["type"]>(
+    type: Type,
+    from: "leader" | "follower",
+    handle: (me: ServerRecord, message: MessageOf<Type>) => Turn | null,
+  ): void => {
+    m.receive(type, net, type, (s, message) => {
+      const me = s.get(server, message.to);
+      const isKnown = from === "leader" ? me.leader === message.from : me.followers.has(message.from);
+      if (!isKnown) return s.record(surprises, "sender");
+      const turn = handle(me, message as MessageOf<Type>);
+      return turn === null ? leave(s, message.to) : take(s, message.to, me, turn);
+    });
+  };
+
+  // Discovery. The latest epoch is not gone beyond: a quorum that wants another waits.
+  m.receive("CEPOCH", net, "CEPOCH", (s, message) => {
+    const me = s.get(server, message.to);
+    if (!me.followers.has(message.from)) return s.record(surprises, "sender");
+    const isDecided = me.best !== null || me.phase !== "discovery";
+    if (options.yields && isDecided && message.epoch > me.acceptedEpoch) return resign(s, message.to);
+    const turn = onCEPOCH(me, message as MessageOf<"CEPOCH">, rules);
+    const { acceptedEpoch } = turn.me;
+    if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
+    return take(s, message.to, me, turn);
+  });
+  receive("NEWEPOCH", "leader", (me, message) => onNEWEPOCH(me, message, rules));
+  receive("ACKEPOCH", "follower", (me, message) => onACKEPOCH(me, message, rules));
+
+  // Synchronization. Where the writes are several steps, the message is there until the last of them.
+  m.receive(
+    "NEWLEADER",
+    net,
+    "NEWLEADER",
+    (s, message) => {
+      const me = s.get(server, message.to);
+      if (me.leader !== message.from) return s.discard(net, message).record(surprises, "sender");
+      const turn = onNEWLEADER(me, message as MessageOf<"NEWLEADER">, rules);
+      if (turn === null) return leave(s, message.to);
+      return take(turn.isDone ? s.discard(net, message) : s, message.to, me, turn);
+    },
+    { keep: true },
+  );
+  receive("ACKLD", "follower", (me, message) => onACKLD(me, message, rules));
+  receive("COMMITLD", "leader", onCOMMITLD);
+
+  // Broadcast.
+  const proposeNext = (s: State, i: Node): State => {
+    const me = s.get(server, i);
+    return take(s, i, me, propose(me, i, rules));
+  };
+  m.action("Request", { i: nodes }, (s, { i }) => {
+    const me = s.get(server, i);
+    if (me.role !== "leading" || me.phase !== "broadcast") return;
+    const zxid: Zxid = nextZxid(me);
+    const txn = reductions.has("payload") ? zxid : value({ zxid, by: i });
+    const next = s.spend(requests).set(
+      server,
+      i,
+      me.update("history", (history) => history.push(txn)),
+    );
+    return options.split ? next : proposeNext(next, i);
+  });
+  if (options.split)
+    m.action("Propose", { i: nodes }, (s, { i }) => {
+      const { role, phase, proposed, history } = s.get(server, i);
+      return role === "leading" && phase === "broadcast" && proposed < history.size && proposeNext(s, i);
+    });
+  receive("PROPOSE", "leader", (me, message) => onPROPOSE(me, message, rules));
+  receive("ACK", "follower", (me, message) => onACK(me, message, rules));
+  receive("COMMIT", "leader", onCOMMIT);
+
+  // --- restarts ----------------------------------------------------------------------------------------------
+
+  // Server i crashes and comes back with its stable storage. A crash is a restart after which a server does nothing.
+  if (options.restart > 0)
+    m.action(
+      "Restart",
+      { i: nodes },
+      (s, { i }) => {
+        const me = s.get(server, i);
+        const next = rules.restarted(me);
+        if (election.forget === null && isUnchanged(me, next, reductions)) return;
+        const alone = me.role === "leading" ? resign(s, i) : me.leader === null ? s : leave(s, i);
+        const back = alone.spend(restarts).set(server, i, next);
+        return election.forget === null ? back : election.forget(back, i);
+      },
+      { fault: "restart" },
+    );
+
+  // All is done: an end, and no deadlock. Anything else that is stuck is a server that waits for nothing.
+  m.final("Settled", (s) =>
+    nodes.some((i) => {
+      const { role, phase, history, delivered } = s.get(server, i);
+      if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
+      return nodes.others(i).every((j) => {
+        const follower = s.get(server, j);
+        return follower.leader === i && follower.phase === "broadcast" && follower.delivered === delivered;
+      });
+    }),
+  );
+
+  return { nodes, server, net, requests, surprises, histories, resign };
+}

@@ -1,0 +1,112 @@
+/**
+ * Zab: what happens in the end, once nothing goes wrong any more.
+ *
+ * Zab promises progress to a leader that keeps its quorum. An oracle that names one server after another gives it to
+ * nobody; so at some point it stays with its choice: a leader with a quorum, or if there is none, any server. An
+ * election by ZooKeeper's rules needs no such help. All servers run, messages arrive, and what faults are left in the
+ * budgets comes to an end.
+ *
+ * A leader must not wait for its quorum for ever, either. A follower that restarts after it has promised the epoch, and
+ * is back before the leader notices, does not count any more: its promise is lost, and it gives no other for the same
+ * epoch.
+ */
+import type { Cell, Model, State, StateView } from "dscheck";
+import type { Election, ElectionName } from "./elections.ts";
+import type { Variables } from "./ensemble.ts";
+import { isSupported, type Rules } from "./protocol.ts";
+import type { Node } from "./server.ts";
+
+/** Who leads once it is calm; null until then. */
+export type Calm = Cell<Node | null>;
+
+/** An election in which nobody else leads or is followed once it is calm. */
+export function calmed(election: Election, calm: Calm): Election {
+  const among = (s: State, i: Node, before: boolean): boolean =>
+    s.get(calm) === null ? before : s.get(calm) === i;
+  return {
+    ...election,
+    mayLead: (s, i) => among(s, i, election.mayLead(s, i)),
+    mayFollow: (s, i, j) => among(s, i, election.mayFollow(s, i, j)),
+    isAwaited: (s, i) => among(s, i, election.isAwaited(s, i)),
+  };
+}
+
+export interface Parameters {
+  readonly election: ElectionName;
+  readonly giveUp: boolean;
+  readonly lazy: boolean;
+  readonly split: boolean;
+  readonly disconnect: number;
+  readonly restart: number;
+}
+
+export function declareLiveness(
+  m: Model,
+  p: Parameters,
+  { nodes, server, net, resign }: Variables,
+  rules: Rules,
+  calm: Calm | null,
+): void {
+  const isLeader = (s: StateView, i: Node): boolean =>
+    s.get(server, i).role === "leading" && isSupported(s.get(server, i), rules);
+
+  if (calm !== null) {
+    m.action("CalmDown", { i: nodes }, (s, { i }) => {
+      if (s.get(calm) !== null) return;
+      return (isLeader(s, i) || !nodes.some((j) => isLeader(s, j))) && s.set(calm, i);
+    });
+    m.fair("weak", "CalmDown", { per: "group" });
+  }
+
+  // Leader i has a quorum of connections, and nothing more comes of them. It looks for another leader ("initLimit").
+  // The limit is for all that it does until it may broadcast, whoever comes and goes meanwhile.
+  if (p.lazy || p.disconnect + p.restart > 1) {
+    m.action("StopWaiting", { i: nodes }, (s, { i }) => {
+      const isOver = nodes.every((j) => s.channel(net, i, j).isEmpty() && s.channel(net, j, i).isEmpty());
+      return isLeader(s, i) && s.get(server, i).phase !== "broadcast" && isOver && resign(s, i);
+    });
+    m.fair("strong", "StopWaiting");
+  }
+
+  if (p.election === "coarse") m.fair("strong", "Elect", { per: "group" });
+  m.fair("weak", [
+    ...(p.election === "coarse" ? [] : ["Lead"]),
+    ...(p.election === "fast" ? ["Hear"] : []),
+    ...(p.giveUp && p.election !== "coarse" ? ["GiveUp"] : []),
+    ...(p.lazy ? ["FollowerNotices", "LeaderNotices"] : []),
+    ...(p.split ? ["Propose"] : []),
+    "Join",
+    "CEPOCH",
+    "NEWEPOCH",
+    "ACKEPOCH",
+    "NEWLEADER",
+    "ACKLD",
+    "COMMITLD",
+    "PROPOSE",
+    "ACK",
+    "COMMIT",
+  ]);
+
+  // Whatever stops is an end here. Whether it is a good one, the properties tell.
+  m.final("Stopped", () => true);
+
+  const inBroadcast = (s: StateView, i: Node): boolean => s.get(server, i).phase === "broadcast";
+  const isInCharge = (s: StateView, i: Node): boolean =>
+    s.get(server, i).role === "leading" &&
+    inBroadcast(s, i) &&
+    rules.isQuorum(1 + nodes.count((j) => s.get(server, j).leader === i && inBroadcast(s, j)));
+
+  m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
+    meaning: "in the end there is a leader with a quorum that it can broadcast to, and it stays",
+  });
+  m.eventuallyAlways("AllTakePart", { j: nodes }, (s, { j }) => inBroadcast(s, j), {
+    meaning: "in the end every server takes part, whatever it came from",
+  });
+  m.eventuallyAlways(
+    "AllDelivered",
+    { j: nodes },
+    (s, { j }) =>
+      nodes.some((i) => isInCharge(s, i) && s.get(server, i).history.size === s.get(server, j).delivered),
+    { meaning: "in the end every server has delivered all that the leader has" },
+  );
+}

@@ -1,0 +1,433 @@
+/**
+ * Zab: what must hold, and what must be reachable.
+ *
+ * The guarantees are those of the paper (Junqueira, Reed, Serafini: Zab, DSN 2011), stated for everybody who
+ * delivers, and over whole behaviours. The lemmas are facts that their proof leans on; they fail nearer to a mistake.
+ *
+ * Several of these are published in weaker or wrong forms; test/specs/zab-properties.test.ts has those, and what is wrong.
+ */
+import type { Model, StateView } from "dscheck";
+import { is, Set } from "immutable";
+import type { Histories, Variables } from "./ensemble.ts";
+import { isSupported, type Rules } from "./protocol.ts";
+import type { Reductions } from "./reductions.ts";
+import {
+  counterOf,
+  epochOf,
+  isPrefix,
+  lastZxid,
+  type Node,
+  positionOf,
+  type ServerRecord,
+  type History as Transactions,
+  zxidOf,
+} from "./server.ts";
+
+export interface Parameters {
+  readonly nodes: number;
+  readonly requests: number;
+  readonly maxEpoch: number;
+  readonly disconnect: number;
+  readonly restart: number;
+  readonly lazy: boolean;
+  readonly split: boolean;
+  readonly lateJoin: boolean;
+  /** Whether a follower writes an epoch and its initial history in one step. */
+  readonly atomicWrites: boolean;
+  readonly equalEpoch: "uncounted" | "strict" | "counted";
+  readonly reductions: Reductions;
+}
+
+export function declareProperties(m: Model, p: Parameters, variables: Variables, rules: Rules): void {
+  const { nodes, server, net, surprises, histories } = variables;
+  const one = { i: nodes };
+  const two = { i: nodes, j: nodes };
+
+  const historyOf = (s: StateView, i: Node): Transactions => s.get(server, i).history;
+  const epochAt = (s: StateView, i: Node): number => s.get(server, i).currentEpoch;
+  /** What server i has delivered. */
+  const delivered = (s: StateView, i: Node): Transactions => {
+    const count = s.get(server, i).delivered;
+    return historyOf(s, i).take(count);
+  };
+  /** Whether server i leads an epoch, with a history that it chose. */
+  const isPrimary = (s: StateView, i: Node): boolean => {
+    const { role, phase } = s.get(server, i);
+    return role === "leading" && phase !== "discovery";
+  };
+  const inBroadcast = (s: StateView, i: Node): boolean => s.get(server, i).phase === "broadcast";
+  const isComparable = (a: Transactions, b: Transactions): boolean => isPrefix(a, b) || isPrefix(b, a);
+
+  // --- guarantees ----------------------------------------------------------------------------------------
+
+  m.invariant(
+    "Leadership",
+    two,
+    (s, { i, j }) => i === j || !isPrimary(s, i) || !isPrimary(s, j) || epochAt(s, i) !== epochAt(s, j),
+    { meaning: "an epoch has one leader at a time that has chosen a history" },
+  );
+
+  m.invariant(
+    "PrefixConsistency",
+    two,
+    (s, { i, j }) => i === j || isComparable(delivered(s, i), delivered(s, j)),
+    { meaning: "servers deliver the same transactions in the same order" },
+  );
+
+  m.invariant(
+    "LocalPrimaryOrder",
+    one,
+    (s, { i }) => {
+      const txns = delivered(s, i).map(zxidOf);
+      return txns.every((zxid, at) => counterOf(zxid) === 1 || txns.get(at - 1) === zxid - 1);
+    },
+    { meaning: "what is delivered of an epoch is all that its leader proposed before, in that order" },
+  );
+
+  m.invariant(
+    "GlobalPrimaryOrder",
+    one,
+    (s, { i }) => {
+      const txns = delivered(s, i).map(zxidOf);
+      return txns.every((zxid, at) => at === 0 || epochOf(txns.get(at - 1)!) <= epochOf(zxid));
+    },
+    { meaning: "transactions are delivered in the order of their epochs" },
+  );
+
+  m.invariant(
+    "NothingStuck",
+    one,
+    (s, { i }) => {
+      if (!isPrimary(s, i) || !inBroadcast(s, i)) return true;
+      const waiting = s.get(server, i).delivered + 1;
+      if (waiting > historyOf(s, i).size) return true;
+      const { acked } = s.get(server, i);
+      if (!rules.isQuorum(acked.count((position) => position >= waiting) + 1)) return true;
+      return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
+    },
+    { meaning: "with nothing under way, no transaction waits that a quorum has acknowledged" },
+  );
+
+  m.invariant("NoSurprise", (s) => s.get(surprises).isEmpty(), {
+    meaning: "no message comes that ZooKeeper would treat as an error",
+  });
+
+  // --- steps ------------------------------------------------------------------------------------------------
+
+  m.stepProperty(
+    "EpochsMonotonic",
+    one,
+    (before, after, { i }) =>
+      before.get(server, i).acceptedEpoch <= after.get(server, i).acceptedEpoch &&
+      epochAt(before, i) <= epochAt(after, i),
+    { meaning: "no epoch of a server ever decreases, restarts included" },
+  );
+
+  m.stepProperty(
+    "DeliveredMonotonic",
+    one,
+    (before, after, { i }) => before.get(server, i).delivered <= after.get(server, i).delivered,
+    {
+      meaning: "a server forgets what it delivered by a restart alone",
+      except: p.restart > 0 ? ["Restart"] : [],
+    },
+  );
+
+  m.stepProperty(
+    "NoDeliveredTruncation",
+    one,
+    (before, after, { i }) => isPrefix(delivered(before, i), historyOf(after, i)),
+    { meaning: "no server loses a transaction that it delivered" },
+  );
+
+  m.stepProperty(
+    "PrimaryAppendOnly",
+    one,
+    (before, after, { i }) =>
+      !isPrimary(before, i) || !isPrimary(after, i) || isPrefix(historyOf(before, i), historyOf(after, i)),
+    { meaning: "a leader appends to the history that it chose, and changes nothing of it" },
+  );
+
+  m.stepProperty(
+    "DeliveredInBroadcast",
+    one,
+    (before, after, { i }) =>
+      before.get(server, i).delivered >= after.get(server, i).delivered || inBroadcast(after, i),
+    { meaning: "a server delivers in the broadcast phase alone" },
+  );
+
+  // --- lemmas -------------------------------------------------------------------------------------------------
+
+  m.invariant("EpochOrder", one, (s, { i }) => epochAt(s, i) <= s.get(server, i).acceptedEpoch, {
+    meaning: "a server takes a history of an epoch that it promised",
+  });
+
+  m.invariant(
+    "ZxidsIncrease",
+    one,
+    (s, { i }) => {
+      const txns = historyOf(s, i).map(zxidOf);
+      return txns.every((zxid, at) => at === 0 || txns.get(at - 1)! < zxid);
+    },
+    { meaning: "zxids increase along every history" },
+  );
+
+  m.invariant(
+    "TailEpoch",
+    one,
+    (s, { i }) => {
+      const me = s.get(server, i);
+      // Between its two writes a follower may have the history of an epoch that it only promised.
+      return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
+    },
+    { meaning: "no server has a transaction of an epoch that it has not come to" },
+  );
+
+  if (p.atomicWrites)
+    m.invariant(
+      "HistoryConsistency",
+      two,
+      (s, { i, j }) =>
+        i === j ||
+        epochAt(s, i) === 0 ||
+        epochAt(s, i) !== epochAt(s, j) ||
+        isComparable(historyOf(s, i), historyOf(s, j)),
+      { meaning: "of two servers in one epoch, one has all that the other has" },
+    );
+
+  m.invariant(
+    "ProcessConsistency",
+    two,
+    (s, { i, j }) =>
+      s.get(server, j).leader !== i ||
+      !isPrimary(s, i) ||
+      epochAt(s, i) !== epochAt(s, j) ||
+      isPrefix(historyOf(s, j), historyOf(s, i)),
+    { meaning: "a follower that has come to the epoch of its leader has nothing that the leader has not" },
+  );
+
+  if (p.reductions.has("forgetting"))
+    m.invariant(
+      "FieldsOfRole",
+      one,
+      (s, { i }) => {
+        const me = s.get(server, i);
+        if (me.role !== "following" && (me.leader !== null || me.written > 0)) return false;
+        if (me.heard > 0 && (me.phase !== "discovery" || me.best !== null)) return false;
+        if (me.role === "leading")
+          return me.acked.every((position, j) => position > me.delivered || me.followers.has(j));
+        return me.best === null && [me.followers, me.counted, me.acked].every((all) => all.isEmpty());
+      },
+      { meaning: "a server keeps nothing that its role and phase do not use" },
+    );
+
+  if (!p.lazy) declareConnected();
+  if (histories !== null) declareEver(histories);
+  declareGoals();
+
+  // As long as leaders and followers agree on who is connected.
+  function declareConnected(): void {
+    m.invariant("Supported", one, (s, { i }) => !isPrimary(s, i) || isSupported(s.get(server, i), rules), {
+      meaning: "a leader that has chosen a history has a quorum of followers, or gives up",
+    });
+
+    // A transaction that is proposed later may be sent to a follower that has it.
+    if (p.split) return;
+
+    m.invariant(
+      "InStep",
+      two,
+      (s, { i, j }) => {
+        if (s.get(server, j).leader !== i || !inBroadcast(s, i) || !inBroadcast(s, j)) return true;
+        if (!s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty()) return true;
+        const { acked, delivered: count } = s.get(server, i);
+        return acked.get(j) === historyOf(s, j).size && s.get(server, j).delivered === count;
+      },
+      {
+        meaning:
+          "with nothing under way between them, a leader knows what its follower has, and both delivered the same",
+      },
+    );
+  }
+
+  // Over a whole behaviour, also when those who knew have restarted.
+  function declareEver({ leaders, established, committed }: Histories): void {
+    m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
+      meaning: "an epoch has no second leader",
+    });
+
+    m.invariant(
+      "CommittedStable",
+      one,
+      (s, { i }) => {
+        const commits = s.get(committed);
+        return delivered(s, i).every((txn, at) => is(commits.get(at + 1)?.txn, txn));
+      },
+      { meaning: "what a server delivers was committed by a leader, and at its position nothing else" },
+    );
+
+    m.invariant(
+      "CommittedOnQuorum",
+      (s) => {
+        const commits = s.get(committed);
+        return commits.every(({ position, txn }) =>
+          rules.isQuorum(nodes.count((i) => is(historyOf(s, i).get(position - 1), txn))),
+        );
+      },
+      { meaning: "a quorum has every transaction that was ever committed" },
+    );
+
+    m.invariant(
+      "LeaderCompleteness",
+      one,
+      (s, { i }) => {
+        if (!isPrimary(s, i)) return true;
+        const [history, epoch] = [historyOf(s, i), epochAt(s, i)];
+        return s
+          .get(committed)
+          .every(({ position, txn, by }) => by > epoch || is(history.get(position - 1), txn));
+      },
+      { meaning: "a leader has all that was committed in its epoch or before" },
+    );
+
+    m.invariant(
+      "MonotonicRead",
+      one,
+      (s, { i }) => {
+        if (!isPrimary(s, i) || !inBroadcast(s, i)) return true;
+        const [count, epoch] = [s.get(server, i).delivered, epochAt(s, i)];
+        return s.get(committed).every(({ position, by }) => by >= epoch || position <= count);
+      },
+      { meaning: "a leader that takes requests has delivered all that was committed before its epoch" },
+    );
+
+    m.invariant(
+      "InitialHistory",
+      (s) => {
+        const initial = s.get(established);
+        return initial.every((history, epoch) =>
+          initial.every((later, at) => at <= epoch || isPrefix(history, later)),
+        );
+      },
+      { meaning: "an epoch begins with the initial histories of all established ones before it" },
+    );
+
+    m.invariant(
+      "CommitConsistency",
+      one,
+      (s, { i }) => {
+        if (!inBroadcast(s, i)) return true;
+        const initial = s.get(established).get(epochAt(s, i));
+        return initial !== undefined && isPrefix(initial, delivered(s, i));
+      },
+      { meaning: "a server in the broadcast phase has delivered the initial history of its epoch" },
+    );
+
+    m.invariant(
+      "PrimaryIntegrity",
+      one,
+      (s, { i }) => {
+        const txns = delivered(s, i).map(zxidOf);
+        if (txns.isEmpty()) return true;
+        return s
+          .get(established)
+          .every((initial, epoch) =>
+            txns.every((zxid) => epochOf(zxid) >= epoch || positionOf(initial, zxid) > 0),
+          );
+      },
+      {
+        meaning: "who leads an established epoch has delivered all that is ever delivered of earlier ones",
+      },
+    );
+  }
+
+  // What a model must show, or it says nothing. The bounds from which on each is reachable were measured.
+  function declareGoals(): void {
+    const faults = p.disconnect + p.restart;
+    const others = (s: StateView, i: Node, test: (me: ServerRecord) => boolean): boolean =>
+      nodes.others(i).every((j) => test(s.get(server, j)));
+
+    m.reachable("Broadcast", (s) => nodes.some((i) => isPrimary(s, i) && inBroadcast(s, i)));
+
+    m.reachable("DeliveredByAll", (s) => nodes.every((i) => s.get(server, i).delivered > 0), {
+      expected: p.requests >= 1,
+    });
+
+    m.reachable(
+      "AdoptedAndCommitted",
+      (s) =>
+        nodes.some((i) => {
+          const first = delivered(s, i).first();
+          if (first === undefined || !isPrimary(s, i) || epochOf(zxidOf(first)) >= epochAt(s, i))
+            return false;
+          return others(s, i, (me) => me.delivered === 0);
+        }),
+      {
+        meaning: "a leader committed a transaction of an earlier epoch that nobody else had delivered",
+        expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2,
+      },
+    );
+
+    m.reachable(
+      "Discarded",
+      (s) => {
+        const txns = nodes.reduce((all, i) => all.union(historyOf(s, i)), Set<unknown>());
+        return txns.size < variables.requests.limit - s.left(variables.requests);
+      },
+      {
+        meaning: "a transaction that a client asked for is in no history any more",
+        expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
+      },
+    );
+
+    m.reachable(
+      "LateJoiner",
+      (s) =>
+        nodes.some((i) => {
+          const { phase, delivered: count, history, followers } = s.get(server, i);
+          return phase === "broadcast" && history.size > count && followers.includes("asked");
+        }),
+      {
+        meaning: "a follower joins a leader that has a transaction which is not committed",
+        expected: p.requests >= 1 && p.lateJoin && nodes.size >= 3,
+      },
+    );
+
+    const leaves = faults >= 1 && nodes.size >= 3;
+
+    m.reachable(
+      "FollowerLost",
+      (s) =>
+        nodes.some(
+          (i) =>
+            isPrimary(s, i) &&
+            inBroadcast(s, i) &&
+            nodes.others(i).some((j) => epochAt(s, j) === epochAt(s, i) && s.get(server, j).leader === null),
+        ),
+      { meaning: "a leader goes on without a follower that had come to its epoch", expected: leaves },
+    );
+
+    m.reachable(
+      "FollowerBack",
+      (s) =>
+        nodes.some((i) => {
+          if (!isPrimary(s, i)) return false;
+          const { followers, currentEpoch } = s.get(server, i);
+          return nodes.others(i).some((j) => {
+            const me = s.get(server, j);
+            const isAgain = followers.get(j) === "asked" && me.currentEpoch === currentEpoch;
+            return isAgain && me.leader === i && me.phase === "synchronization";
+          });
+        }),
+      {
+        meaning: "a follower that had come to the epoch of its leader promises it again",
+        expected: leaves && p.lateJoin && p.equalEpoch !== "strict",
+      },
+    );
+
+    m.reachable("TwoLeaders", (s) => nodes.count((i) => isPrimary(s, i) && inBroadcast(s, i)) >= 2, {
+      meaning: "the leader of an earlier epoch does not know yet that it is none",
+      expected: p.lazy && p.disconnect >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
+    });
+  }
+}

@@ -1,0 +1,137 @@
+/**
+ * Zab: leaders are elected by votes, as fast-election.ts has it, again and again.
+ *
+ * Servers are told every vote, in order. ZooKeeper repeats votes when nothing comes: here, who begins to look for a leader is told
+ * the votes of all others who do, and who finds one tells them that. A server votes in the step in which it begins; later, its
+ * vote would only arrive later. Who has found a leader that does not lead yet, or no longer, goes on looking; it would try to
+ * connect in vain.
+ *
+ * No server gives a leader up while the election goes on: time-outs are longer. One that is too short is a lost connection, and
+ * has a budget. Without this, servers could go from round to round for ever.
+ */
+import { type IdSet, type Model, type PerNode, type State, value } from "dscheck";
+import { is } from "immutable";
+import type { Election } from "./elections.ts";
+import {
+  decided,
+  isBetter,
+  isElected,
+  isFollowed,
+  type Notification,
+  notification,
+  onFOUND,
+  onVOTE,
+  type Vote,
+  Voter,
+  voting,
+} from "./fast-election.ts";
+import { isNews, type Reductions } from "./reductions.ts";
+import { lastZxid, type Node, type ServerRecord } from "./server.ts";
+
+/** How servers hear of each other. */
+interface Post {
+  /** Server i tells j what it knows. */
+  readonly tell: (s: State, i: Node, j: Node) => State;
+  /** Server j knows something else now. */
+  readonly settle: (s: State, j: Node) => State;
+}
+
+export function votes(
+  m: Model,
+  nodes: IdSet<Node>,
+  server: PerNode<Node, ServerRecord>,
+  isQuorum: (count: number) => boolean,
+  reductions: Reductions,
+): Election {
+  const voter = m.perNode("voter", nodes, Voter());
+  const net = m.network<Notification>("notifications", nodes, { kind: "fifo" });
+
+  const isLooking = (s: State, i: Node): boolean => s.get(server, i).role === "looking";
+
+  const newsOf = (s: State, i: Node, j: Node): Notification => {
+    const { role, leader } = s.get(server, i);
+    return notification(i, j, s.get(voter, i), role === "leading" ? i : leader);
+  };
+
+  const everything: Post = {
+    tell: (s, i, j) => s.send(net, newsOf(s, i, j)),
+    settle: (s) => s,
+  };
+
+  /** The reduction "notifications". */
+  const say = (s: State, i: Node, j: Node): State => {
+    const message = newsOf(s, i, j);
+    const next = s.clear(net, i, j);
+    return isLooking(s, j) && isNews(s.get(voter, j), message) ? next.send(net, message) : next;
+  };
+  const news: Post = {
+    tell: (s, i, j) => (isLooking(s, j) ? say(s, i, j) : say(s, j, i)),
+    settle: (s, j) =>
+      nodes.others(j).reduce((next, i) => {
+        const message = s.channel(net, i, j).first();
+        const isOpen = message !== undefined && isLooking(s, j) && isNews(s.get(voter, j), message);
+        return isOpen ? next : next.clear(net, i, j);
+      }, s),
+  };
+  const { tell, settle } = reductions.has("notifications") ? news : everything;
+
+  const own = (s: State, leader: Node): Vote => {
+    const { currentEpoch, history } = s.get(server, leader);
+    return value({ leader, epoch: currentEpoch, zxid: lastZxid(history) });
+  };
+
+  const tellAll = (s: State, i: Node): State => nodes.others(i).reduce((next, j) => tell(next, i, j), s);
+
+  /** Server i votes, and tells all. */
+  const cast = (s: State, i: Node, me: Voter): State => tellAll(settle(s.set(voter, i, me), i), i);
+
+  const lookers = (s: State, j: Node) => nodes.others(j).filter((i) => isLooking(s, i));
+
+  const begin = (s: State, j: Node): State => {
+    const me = voting(s.get(voter, j), own(s, j));
+    return lookers(s, j).reduce((next, i) => tell(next, i, j), tellAll(s.set(voter, j, me), j));
+  };
+
+  m.initial((s) =>
+    nodes.reduce(
+      tellAll,
+      nodes.reduce((next, i) => next.set(voter, i, voting(Voter(), own(s, i))), s),
+    ),
+  );
+
+  m.receive("Hear", net, (s, message) => {
+    const { from: j, to: i } = message;
+    if (!isLooking(s, i)) return message.type === "VOTE" ? tell(s, i, j) : s;
+    const me = s.get(voter, i);
+    if (message.type === "FOUND") return s.set(voter, i, onFOUND(me, message));
+    const next = onVOTE(me, own(s, i), message, isBetter);
+    return next.round === me.round && is(next.vote, me.vote) ? s.set(voter, i, next) : cast(s, i, next);
+  });
+
+  /** Whether server j knows that leader i was elected. */
+  const hasFound = (s: State, i: Node, j: Node): boolean => {
+    const me = s.get(voter, j);
+    return isElected(me, i, isQuorum) || isFollowed(me, j, i, isQuorum);
+  };
+
+  /** Whether server j will hear something, or can lead or follow a leader. */
+  const isBusy = (s: State, j: Node): boolean =>
+    nodes.others(j).some((i) => !s.channel(net, i, j).isEmpty()) ||
+    (isLooking(s, j) &&
+      nodes.some((i) => (i === j || s.get(server, i).role === "leading") && hasFound(s, i, j)));
+
+  return {
+    begin,
+    forget: (s, j) => {
+      const apart = nodes.others(j).reduce((next, i) => next.disconnect(net, i, j), s);
+      return begin(apart.set(voter, j, Voter()), j);
+    },
+    end: (s, i, j) => {
+      const me = decided(s.get(voter, i).round);
+      return lookers(s, j).reduce((next, k) => tell(next, j, k), settle(s.set(voter, j, me), j));
+    },
+    mayLead: (s, i) => hasFound(s, i, i),
+    mayFollow: hasFound,
+    isAwaited: (s) => nodes.some((j) => isBusy(s, j)),
+  };
+}
