@@ -35,6 +35,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/compat/public-types.test.ts",
   "test/compat/stored/stored.test.ts",
   "test/engine/symmetry.test.ts",
+  "test/guard/discarded-calls.test.ts",
   "test/guard/identity.test.ts",
   "test/package.test.ts",
   "test/reference.test.ts",

@@ -25,10 +25,10 @@ import {
   Stack,
 } from "immutable";
 import { RuleError, ValueError } from "../spec/errors.ts";
+import { fieldNamesOf } from "../spec/field-names.ts";
 import { type Id, type IdSet, ModelValue, membersOf, OrderedId } from "../spec/ids.ts";
 import { factoryOfCopy, findRecordType, recordTypeOf } from "../spec/record-types.ts";
 import { isPlainObject, isValueObject, unfinishedValue } from "../spec/value.ts";
-import { fieldNamesOf } from "./field-names.ts";
 
 const TAG = {
   null: 0,

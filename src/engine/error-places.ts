@@ -6,7 +6,7 @@
 import { callSite, type SourceLocation } from "../spec/call-site.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
-import { isThrownAway, saysUndefined } from "../spec/source-facts.ts";
+import { saysUndefined } from "../spec/source-facts.ts";
 import { type Call, type Operation, State } from "../spec/state.ts";
 import { mapped } from "./mapped.ts";
 import type { ObservedSource } from "./observe.ts";
@@ -29,31 +29,10 @@ export interface Made {
 
 export type Store<Stored> = (outcome: RunOutcome, source: ObservedSource) => Stored;
 
-/**
- * Number of runs that left a state unused, by function. Some functions rightly make states that they then do not need,
- * so the first such runs of each are examined, and then one in so many.
- */
-const wasteful = new WeakMap<object, number>();
-const FIRST_RUNS = 30;
-const RUN_SAMPLE = 64;
-
-/** Returns the call whose state a function threw away, or null. `again` runs the function once more. */
-export function placeThrownAway(
-  run: object,
-  { source }: Made,
-  again: (calls: Calls) => Made,
-): SourceLocation | null {
-  if (source.unusedCount === 0) return null;
-  const runs = wasteful.get(run) ?? 0;
-  wasteful.set(run, runs + 1);
-  if (runs >= FIRST_RUNS && runs % RUN_SAMPLE !== 0) return null;
-  const calls: Calls = new Map();
-  again(calls);
-  for (const { made, stack } of calls.values()) {
-    const place = State.isUsed(made) ? null : callSite(stack);
-    if (place !== null && isThrownAway(place)) return place;
-  }
-  return null;
+/** Returns the call whose state a function threw away, or null. */
+export function placeThrownAway({ source }: Made): SourceLocation | null {
+  const lost = source.discarded?.find(({ made }) => !State.isUsed(made));
+  return lost === undefined ? null : callSite(lost.stack);
 }
 
 /**

@@ -88,7 +88,7 @@ export function partsOf(value: (location: number) => unknown): ObservedParts {
 export class ObservedSource implements Source, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
-  unusedCount = 0;
+  discarded: readonly Call[] | null = null;
   onRead: ((location: number) => void) | null = null;
   readonly calls: Map<Operation, Call> | null;
   received: Source["received"] = null;

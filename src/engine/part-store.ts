@@ -15,6 +15,7 @@
  * to tables behind it: they begin at its size and at every doubling of it, and each is as large as all before.
  */
 import { hash, Map as ImmutableMap, is, isRecord, List } from "immutable";
+import { fieldNamesOf } from "../spec/field-names.ts";
 import type { Model } from "../spec/model.ts";
 import type { FifoRules, UnorderedRules } from "../spec/networks/index.ts";
 import { Disabled, type OperationCode, type PartKind, SENDING } from "../spec/part-kind.ts";
@@ -22,7 +23,6 @@ import { findRecordType, type RecordType, recordTypeOf } from "../spec/record-ty
 import { isValueObject, unfinishedValue } from "../spec/value.ts";
 import { atPath, Codec, compareBytes, type Naming, STRING_LENGTH_MAX } from "./codec.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
-import { fieldNamesOf } from "./field-names.ts";
 import { type ObservedParts, SHAPE } from "./observe.ts";
 import { PartCache } from "./part-cache.ts";
 import type { NameTable, Permutation } from "./permutation.ts";

@@ -18,7 +18,7 @@ const KEPT_SIZE_MAX = 2 ** 24;
 /** The parts of one state. Reads are noted each once, as the location times `step`, plus `first`. */
 class PlainSource implements Source {
   isProperty = false;
-  unusedCount = 0;
+  discarded = null;
   onRead = null;
   readonly calls = null;
   received = null;

@@ -277,8 +277,7 @@ export function runAction(
     perform(instance, message, parts, calls === null ? recorder : null, calls);
   const made = run(null);
   const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
-  const outcomes =
-    error === null ? checked("action", instance.action.name, instance.action, made, store, run) : [];
+  const outcomes = error === null ? checked("action", instance.action.name, made, store, run) : [];
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
   return {
@@ -391,15 +390,14 @@ function performOnce(
 function checked<Stored>(
   kind: FunctionKind,
   name: string,
-  definition: object,
   made: Made,
   store: Store<Stored>,
   again: (calls: Calls) => Made,
 ): Stored[] {
-  const place = placeThrownAway(definition, made, again);
+  const place = placeThrownAway(made);
   if (place !== null)
     throw new RuleError(
-      `${nameOf(kind, name)} makes a state and throws it away; states do not change, so return the new one or go on from it`,
+      `${nameOf(kind, name)} makes a state and throws it away; states do not change, so return the new one or continue with it`,
       name,
       place,
     );
@@ -523,7 +521,7 @@ export function runInitializer<Stored>(
       drop: dropMade,
     });
   const made = run(null);
-  const stored = checked("initial", "m.initial", make, made, ({ operations }) => store(operations), run);
+  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), run);
   made.source.close();
   return stored;
 }

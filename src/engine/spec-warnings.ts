@@ -9,7 +9,7 @@
 import { isCollection, isMap, isRecord } from "immutable";
 import type { SourceLocation } from "../spec/call-site.ts";
 import type { ActionDefinition } from "../spec/definitions.ts";
-import { isNear } from "../spec/did-you-mean.ts";
+import { isNear, isProbe } from "../spec/did-you-mean.ts";
 import { isId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import type { PartKind } from "../spec/part-kind.ts";
@@ -76,8 +76,10 @@ function missedFields(model: Model, valuesOf: (kind: PartKind) => readonly unkno
     const recorder = new Recorder();
     if (bound === undefined) return [];
     supposing(() => ask({ kind: of.kind, of }, bound, parts, parts, recorder));
-    const missed = recorder.missed.find(({ location, field }) =>
-      valuesOf(kindAt(location))?.every((value) => !isValueObject(value) || !(field in value)),
+    const missed = recorder.missed.find(
+      ({ location, field }) =>
+        !isProbe(field) &&
+        valuesOf(kindAt(location))?.every((value) => !isValueObject(value) || !(field in value)),
     );
     if (missed === undefined) return [];
     const { name } = kindAt(missed.location);

@@ -1,29 +1,15 @@
 /**
  * What the collections and records of Immutable.js let pass, and no spec can mean: to compare two of them with `<`, which
- * compares their texts, to throw away what a change of one gives, and to look for a literal among values. They are told in threads
+ * compares their texts, and to look for a literal among values. They are refused in threads
  * that run specs, and nowhere else: the library is not ours.
  */
-import {
-  Collection,
-  Map as ImmutableMap,
-  Set as ImmutableSet,
-  isCollection,
-  isRecord,
-  List,
-  Record,
-} from "immutable";
+import { Collection, Map as ImmutableMap, Set as ImmutableSet, isCollection, List, Record } from "immutable";
 import { RuleError } from "./errors.ts";
-import { THROWN_AWAY } from "./thrown-away.ts";
-
-interface Changeable {
-  readonly __ownerID?: object;
-}
 
 export function refuseMisuse(): void {
   refuseLiterals();
   for (const { prototype } of [Collection, Record] as unknown as { readonly prototype: object }[]) {
     Object.defineProperty(prototype, Symbol.toPrimitive, { value: withoutOrder, configurable: true });
-    Object.defineProperty(prototype, Symbol.for(THROWN_AWAY), { value: refuse, configurable: true });
   }
 }
 
@@ -82,12 +68,4 @@ function withoutOrder(this: object, hint: string): string {
       "compares collections or records with <, which compares their texts; compare a field or the size, or give sort() a function",
     );
   return this.toString();
-}
-
-function refuse(this: Changeable, changed: unknown): void {
-  // Inside withMutations() a collection does change.
-  if (this.__ownerID !== undefined || !(isCollection(changed) || isRecord(changed))) return;
-  throw new RuleError(
-    "changes a collection or record and throws the result away; they do not change, so return the new one or go on from it",
-  );
 }

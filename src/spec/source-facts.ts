@@ -15,7 +15,6 @@ export type CallRange = readonly [line: number, first: number, last: number];
 export interface SourceFacts {
   /** Parameters and arguments that the spec can do without. To read any other that is missing is a mistake. */
   readonly optionalNames: readonly string[];
-  readonly discardedCalls: readonly CallRange[];
   readonly callsWithUndefined: readonly CallRange[];
   /** The first place of each field name, and of each message type as `type: "Ask"`. */
   readonly words: readonly (readonly [word: string, at: Point])[];
@@ -47,11 +46,6 @@ export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts
 export function isOptional(name: string): boolean {
   for (const { optionalNames } of registered().values()) if (optionalNames.includes(name)) return true;
   return false;
-}
-
-/** Whether the source shows that nothing can use the result of the call at a place. */
-export function isThrownAway(place: SourceLocation): boolean {
-  return isAmong(factsAt(place)?.discardedCalls, place);
 }
 
 /** Whether the spec writes `undefined` among the arguments of the call at a place. */

@@ -47,8 +47,8 @@ export interface Source {
   assertOpen(): void;
   /** Properties can read histories, and cannot change the state; actions the other way round. */
   readonly isProperty: boolean;
-  /** How many states were made from others and not used since: neither looked at, changed further, nor returned. */
-  unusedCount: number;
+  /** The states that calls returned to code which ignores the result; null if there are none. */
+  discarded: readonly Call[] | null;
   /** Told where a part is read, while `readsOf` runs. */
   onRead: ((location: number) => void) | null;
   /** The calls that made states, by the operation that each added, in a run that looks for the line of a mistake: it is slow. */
@@ -374,16 +374,12 @@ export class State implements StateView {
   #make(last: Made, fault: FaultKind | null): State {
     this.#use();
     const made = new State(this.#source, last, fault);
-    made.#isUsed = false;
-    this.#source.unusedCount++;
     this.#source.calls?.set(last.operation, { made, stack: new Error() });
     return made;
   }
 
   #use(): void {
-    if (this.#isUsed) return;
     this.#isUsed = true;
-    this.#source.unusedCount--;
   }
 
   #read(kind: PartKind, location: number): unknown {
@@ -449,6 +445,13 @@ export class State implements StateView {
   static sourceOfReturned(state: State): Source {
     state.#use();
     return state.#source;
+  }
+
+  /** Notes that the caller ignores this state. That is a mistake unless the state is read, changed or returned later. @internal */
+  static noteDiscarded(state: State): void {
+    if (state.#last === null) return;
+    state.#isUsed = false;
+    state.#source.discarded = [...(state.#source.discarded ?? []), { made: state, stack: new Error() }];
   }
 
   /** @internal */

@@ -8,6 +8,7 @@
 import { hash, is, type ValueObject } from "immutable";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { RuleError } from "./errors.ts";
+import { fieldNamesOf } from "./field-names.ts";
 import { areIdsNamed } from "./ids.ts";
 import { isOptional } from "./source-facts.ts";
 
@@ -58,7 +59,10 @@ export type Value<T extends object> = Readonly<T> & ValueObject;
 /** Makes a value object: `value({ term: 2, command })`. Equal fields make equal value objects. */
 export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
-  return Object.freeze(Object.assign(Object.create(PROTOTYPE), fields));
+  // A stored value has its fields in this order. A new one must not differ from it in JSON.stringify or Object.values.
+  const made = unfinishedValue();
+  for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
+  return Object.freeze(Object.assign(made, fields)) as Value<T>;
 }
 
 /** A value object with some fields changed: `changed(entry, { term: 3 })`. */

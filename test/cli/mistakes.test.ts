@@ -34,7 +34,7 @@ function check(model: string) {
 }
 
 const THROWN_AWAY =
-  "makes a state and throws it away; states do not change, so return the new one or go on from it";
+  "makes a state and throws it away; states do not change, so return the new one or continue with it";
 
 describe("a state that is thrown away is an error", () => {
   test.each<[string, string]>(
@@ -57,8 +57,8 @@ describe("a state that is thrown away is an error", () => {
       [
         "one change among others",
         `m.action("A", { i: nodes }, (s, { i }) => {
-        s.spend(sends)
-          .set(server, i, Server({ term: 1 })); // wrong
+        s.spend(sends) // wrong
+          .set(server, i, Server({ term: 1 }));
         return s.set(x, 1);
       });`,
       ],

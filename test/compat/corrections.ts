@@ -26,6 +26,7 @@ export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
   {
     program: "r2/specs/raft-pre-vote.ts",
     now: { states: 304 },
-    reason: "The released pre-vote let a server ask only once, so behaviours were missing; now each timeout asks.",
+    reason:
+      "The released pre-vote let a server ask only once, so behaviours were missing; now each timeout asks.",
   },
 ];

@@ -1,48 +1,71 @@
-/** What a text says of a call whose place is known: the statements are printed by esbuild, as the modules of specs are. */
-import { transformSync } from "esbuild";
-import { expect, test } from "vitest";
-import { lintText } from "./lint-text.ts";
+/** Results that a spec throws away, in a spec that is bundled and searched as the command does. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type BundledSpec, bundledText } from "../support/engine.ts";
 
-/** Asks about the call of `mark`. */
-function isMarkThrownAway(source: string): boolean {
-  const { text, facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
-  const before = text!.slice(0, text!.indexOf("mark(")).split("\n");
-  return facts!.discardedCalls.some(
-    ([line, column]) => line === before.length && column === before.at(-1)!.length + 1,
-  );
-}
+const STATE = "makes a state and throws it away";
+const COLLECTION = "changes a collection or record and throws the result away";
 
-test.each([
-  "s.mark();",
-  "function f(s) { if (x) return; s.set(a, 1).mark(b, (n) => { return n + 1; }); }",
-  "s.update(a, (n) => { return n + 1; }).mark(b, 2);",
-  "if (x) s.mark(1); else s.set(2);",
-  "for (const i of all) s.mark(i);",
-  's.get(")").mark("it\'s (", `a ) b`);',
-  "list[0].at.mark({ a: [1, 2], b: 3 });",
-  "function f(s) { const next = s.mark(); return s; } function g(next) { return next; }",
-  "all.forEach((i) => s.mark(i));",
-  "all.forEach(i => s.set(1).mark(i));",
-])("nobody gets what the call gives: %s", (source) => {
-  expect(isMarkThrownAway(source)).toBe(true);
+/** Each statement is part of an action that counts `n` up to 100. The second column is a part of the refusal, or null. */
+const FORMS: readonly (readonly [statement: string, refusal: string | null])[] = [
+  ["s.set(y, 1);", STATE],
+  ["mark(s);", STATE],
+  ["assign(s);", STATE],
+  ["n >= 0 && s.set(y, 1);", STATE],
+  ["n < 0 ? null : mark(s);", STATE],
+  ["const next = s.set(y, 1);", STATE],
+  ["let next = s; next = next.set(y, 1);", STATE],
+  ["nodes.map(() => s.set(y, 1));", STATE],
+  ["[1].forEach(() => { return s.set(y, 1); });", STATE],
+  ["const each = () => s.set(y, 1); [1].forEach(each);", STATE],
+  ["const reset = mark(s); if (n === 100) return reset; if (n === 97) s.set(y, 1);", STATE],
+  ["log.push(1);", COLLECTION],
+  ["log.splice(1);", COLLECTION],
+  ["log.sort();", COLLECTION],
+  ["n >= 0 && log.pop();", COLLECTION],
+  ["[1].forEach((e) => log.push(e));", COLLECTION],
+  ["log.withMutations((all) => all.push(1));", COLLECTION],
+  ["const box = { log }; box?.log.push(1);", COLLECTION],
+  ["bump(me);", COLLECTION],
+  ["append(log);", COLLECTION],
+  ["changed(entry, { term: 2 });", COLLECTION],
+  ["let next = s; const add = () => (next = mark(next)); add(); s = next;", null],
+  ["let next = s; for (const _ of [1, 2]) { if (next.get(y) > 1) return; next = mark(next); }", null],
+  ["const next = mark(s); checked(next);", null],
+  ["checked(me); first(List([log])); void bump(me);", null],
+  [
+    "const all = [[log], [log]]; let k = 0; all[k++].pop(); assert(k === 1 && all[1].length === 1, 'once');",
+    null,
+  ],
+  ["const all = [log]; all.push(log.update(0, (e) => { all.pop(); return e; })); all.pop();", null],
+  ["const none = null; none?.log.push(1); none?.push(1);", null],
+  ["assert(log.withMutations((all) => { all.push(1); }).size === 3, 'pushed');", null],
+  ["assert(log.forEach((e) => checked(e > 5)) === 1, 'false stops the loop');", null],
+];
+
+let spec: BundledSpec;
+beforeAll(async () => {
+  spec = await bundledText(`import { assert, changed, defineSpec, integer, value } from "dscheck";
+import { List, Record } from "immutable";
+const me = Record({ term: 0 }, "Server")(), log = List([2, 1]), entry = value({ term: 1 });
+const bump = (one) => one.set("term", 1), checked = (one) => one, first = (all) => all.first().size;
+function append(all) { all = all.push(1); }
+export default defineSpec({ name: "forms", parameters: { form: integer({ default: 0, meaning: "form" }) }, model(m, p) {
+  const nodes = m.scalarset("node", 2), x = m.cell("x", 0), y = m.cell("y", 0);
+  const mark = (s) => s.set(y, 1);
+  function assign(s) { s = s.set(y, 1); }
+  const forms = [
+${FORMS.map(([statement]) => `(s, n) => { ${statement} return s.set(x, Math.min(n + 1, 100)); },`).join("\n")}
+  ];
+  m.action("Count", (s) => forms[p.form](s, s.get(x)));
+} });`);
 });
+afterAll(() => spec.dispose());
 
-test.each([
-  "s.mark().set(1);",
-  "t = s.mark();",
-  "function f(s) { return s.mark(); }",
-  "function f(s) { return s.update(a, (n) => { return n; }).mark(); }",
-  "const f = (s) => s.mark();",
-  "const f = (s) => { const next = s.mark(); if (x) return; return next; }",
-  "let next = s.mark(); const f = () => { use({ next }); };",
-  "use(s.mark());",
-  "use(1, { a: s.mark() });",
-  "all.map((i) => s.mark(i));",
-  "x && s.mark();",
-  "x ? s.mark() : s;",
-  "function* f(s) { yield s.mark(); }",
-  "s.set(a, s.mark());",
-  "s.update(a, () => s.mark());",
-])("somebody may get it: %s", (source) => {
-  expect(isMarkThrownAway(source)).toBe(false);
-});
+test.each(FORMS.map(([statement, refusal], form) => ({ statement, refusal, form })))(
+  "$statement",
+  async ({ refusal, form }) => {
+    const { failure, violations, states } = await spec.search({ deadlock: false }, { form });
+    if (refusal === null) expect([failure, violations, states.distinct]).toEqual([null, [], 101]);
+    else expect(failure?.message).toContain(refusal);
+  },
+);

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
 
+const LITERAL = "with an object or array literal of the same content";
 const AMBIGUOUS = "compares two equal values by identity";
 
 /**
@@ -49,6 +50,17 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["NAMES.has(me.accepted)", AMBIGUOUS],
   ["new WeakSet([NONE]).has(me.accepted)", AMBIGUOUS],
   ["me.log.asMutable().set(0, NONE).wasAltered()", "calls wasAltered()"],
+  // Literals, and the internals of values.
+  ["me.accepted === { ballot: 1 }", false],
+  ["me.accepted === { ballot: 0 }", LITERAL],
+  ["is(me.log, [NONE, NONE])", LITERAL],
+  ["[{ ballot: 0 }].includes(me.accepted)", LITERAL],
+  ["new Set([{ ballot: 0 }]).has(me.accepted)", LITERAL],
+  ["Object.values(me.log).length === 2", "calls Object.values() on a collection"],
+  ["Object.keys(me.toObject()).length === 4", true],
+  ["isDeepStrictEqual(me.log, List([NONE]).push(NONE)) && !isDeepStrictEqual(me, you.set('term', 1))", true],
+  ["JSON.stringify(value({ b: 1, a: 2 })) === JSON.stringify(value({ a: 2, b: 1 }))", true],
+  ["(console.assert(true, me.term > 0 ? 0 : Date.now()), true)", true],
   // same()
   ["same(me.accepted, NONE) && same(me, you) && same(me.seen, ISet([NONE]))", true],
   ["same(Yes(), No()) || same(List([1]), Stack([1])) || same(IMap([[1, Yes()]]), IMap([[1, No()]]))", false],
@@ -75,6 +87,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
 
 const HEAD = `import { defineSpec, integer, flag, same, value } from "dscheck";
 import assert from "node:assert";
+import { isDeepStrictEqual } from "node:util";
 import { is, List, Map as IMap, Record, Set as ISet, Stack } from "immutable";
 const [NONE, OTHER] = [value({ ballot: 0 }), value({ ballot: 1 })];
 const Server = Record({ term: 0, accepted: NONE, log: List([NONE, NONE]), seen: ISet([NONE]) }, "Server");

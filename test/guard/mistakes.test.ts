@@ -72,8 +72,8 @@ test.each([
   expect(lintText(`${printed("")}${comment}\n${transformSync(code!).code}`).mistake).toBeUndefined();
 });
 
-test("statements that change something ask what they ignore", () => {
-  const asked = (source: string): boolean => lintText(printed(source)).text!.includes("thrown away");
+test("statements that call a changing method have their result checked", () => {
+  const asked = (source: string): boolean => lintText(printed(source)).text!.includes("droppedChange");
   for (const source of [
     "log.push(1);",
     "if (x) me.set('a', 1);",

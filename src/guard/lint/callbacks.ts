@@ -5,7 +5,7 @@ import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";
 
 const TESTS: ReadonlySet<string | null> = new Set([
   ...["every", "some", "filter", "filterNot", "count", "find", "findIndex", "findLast", "findLastIndex"],
-  ...["takeWhile", "skipWhile"],
+  ...["takeWhile", "skipWhile", "takeUntil", "skipUntil", "findKey", "findEntry", "maxBy", "minBy", "sortBy"],
 ]);
 const MAP_TESTS: ReadonlySet<string | null> = new Set([
   ...[

@@ -4,7 +4,6 @@ import type { Node, NodeOf } from "./syntax.ts";
 
 export class Findings {
   readonly optionalNames = new Set<string>();
-  readonly discardedCalls = new Set<NodeOf<"CallExpression">>();
   readonly callsWithUndefined = new Set<NodeOf<"CallExpression">>();
   readonly words = new Map<string, Node>();
   readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
@@ -22,7 +21,6 @@ export class Findings {
     };
     return {
       optionalNames: [...this.optionalNames].sort(),
-      discardedCalls: [...this.discardedCalls].map(rangeOf),
       callsWithUndefined: [...this.callsWithUndefined].map(rangeOf),
       words: [...this.words].map(([word, { start }]) => [word, pointOf(start)]),
       recordsCalls: this.recordsCalls,

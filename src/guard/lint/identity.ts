@@ -23,7 +23,12 @@ const WRAPPERS: ReadonlyMap<string | null, string> = new Map([
   ["wasAltered", "altered"],
 ]);
 
-const ASSERTIONS: readonly unknown[] = ["assert", "assert/strict", "node:assert", "node:assert/strict"];
+const ASSERTIONS: readonly unknown[] = ["assert", "assert/strict", "util"].flatMap((name) => [
+  name,
+  `node:${name}`,
+]);
+
+const OBJECT_METHODS: readonly (string | null)[] = ["is", "keys", "values", "entries"];
 
 const TABLES: readonly (string | null)[] = ["Set", "Map", "WeakSet", "WeakMap"];
 
@@ -36,11 +41,16 @@ export const identity: Rule = (module) => {
     const isShorthand = parent.type === "Property" && parent.shorthand;
     if (TABLES.includes(name)) edits.replace(node, `${isShorthand ? `${name}: ` : ""}${RUNTIME}.Spec${name}`);
     const isTakenApart = parent.type === "VariableDeclarator" && parent.id.type === "ObjectPattern";
-    if (name === "Object" && (isTakenApart || propertyName(parent) === "is"))
+    if (name === "Object" && (isTakenApart || OBJECT_METHODS.includes(propertyName(parent))))
       edits.replace(node, `${RUNTIME}.objects`);
   };
   return {
     Identifier: global,
+    CallExpression({ callee }) {
+      const imported = module.importOf(callee);
+      if (imported?.name === "is" && imported.from.endsWith("/immutable.es.js"))
+        edits.replace(callee, `${RUNTIME}.is`);
+    },
     BinaryExpression(node) {
       const call = OPERATORS[node.operator];
       if (call === undefined || isPrimitive(module, node.left) || isPrimitive(module, node.right)) return;
@@ -136,7 +146,7 @@ function isWritten(module: ParsedModule, node: Node): boolean {
   return ["UpdateExpression", "ArrayPattern", "RestElement"].includes(parent.type);
 }
 
-function lastOptionalLink(node: Node): Node | null {
+export function lastOptionalLink(node: Node): Node | null {
   if (node.type !== "MemberExpression" && node.type !== "CallExpression") return null;
   return node.optional
     ? node

@@ -3,10 +3,10 @@ import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { callFacts } from "./call-facts.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
+import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
 import { identity, RUNTIME } from "./identity.ts";
-import { ignoredChanges } from "./ignored-changes.ts";
 import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
@@ -16,6 +16,7 @@ import { watchChanges } from "./watch-changes.ts";
 
 /** If two rules wrap the same node, the earlier one is outside. */
 const RULES: readonly Rule[] = [
+  discarded,
   identity,
   printedClocks,
   callbacks,
@@ -23,7 +24,6 @@ const RULES: readonly Rule[] = [
   callFacts,
   names,
   sideEffects,
-  ignoredChanges,
   watchChanges,
 ];
 

@@ -86,6 +86,8 @@ class Flow {
       case "CallExpression":
       case "NewExpression":
         return this.#isPrintedByCall(parent, node);
+      case "ConditionalExpression":
+        return parent.test !== node && this.isOnlyPrinted(parent);
       case "LogicalExpression":
         return (parent.right === node || this.#isPrintOrNote(parent.right)) && this.isOnlyPrinted(parent);
       // A loop that only waits.

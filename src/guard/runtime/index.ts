@@ -5,20 +5,27 @@
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
-import { isCompound, isObject } from "../../engine/identity/same.ts";
+import { haveSameContent, isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
+import { isId } from "../../spec/ids.ts";
 import { Unordered } from "../../spec/unordered.ts";
 import { isLoading, watchClocks } from "./clocks.ts";
+import { listing, refuseLookalikes } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
+export { discarding, dropped, droppedChange, unread } from "./discarded.ts";
+export { is } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();
 refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
 
+const objectsAreIdentical = (a: unknown, b: unknown, isMoot?: () => boolean): boolean =>
+  identical(a, b, isMoot) || refuseLookalikes(a, b);
+
 /** `a === b` */
 export function strict(a: unknown, b: unknown): boolean {
-  return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
+  return typeof a === "object" && typeof b === "object" ? objectsAreIdentical(a, b) : a === b;
 }
 
 /**
@@ -26,10 +33,12 @@ export function strict(a: unknown, b: unknown): boolean {
  * that the comparison would stop with, the answer does not matter, and the evaluation needs no second attempt.
  */
 export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean): unknown {
-  return (isObject(a) && isObject(b) ? identical(a, b, () => rest() === stops) : a === b) ? stops : rest();
+  return (isObject(a) && isObject(b) ? objectsAreIdentical(a, b, () => rest() === stops) : a === b)
+    ? stops
+    : rest();
 }
 
-/** Makes the assertions of Node.js compare as `===` does in a spec. Called by bundles that import them. */
+/** Makes the assertions of Node.js compare as `===` does in a spec, and its deep comparisons as `same` does. Called by bundles that import them. */
 export function watchAssertions(): void {
   const assert = createRequire(import.meta.url)("node:assert") as { readonly strict: object };
   for (const owner of [assert, assert.strict])
@@ -39,18 +48,33 @@ export function watchAssertions(): void {
         original(...(isValue(given[0]) && identical(given[0], given[1]) ? given.with(1, given[0]) : given)),
       );
     }
+  const deep = ["deepEqual", "notDeepEqual", "deepStrictEqual", "notDeepStrictEqual", "isDeepStrictEqual"];
+  for (const owner of [assert, assert.strict, createRequire(import.meta.url)("node:util") as object])
+    for (const name of deep.filter((one) => one in owner)) {
+      const original = Reflect.get(owner, name) as (...given: unknown[]) => unknown;
+      Reflect.set(owner, name, (a: unknown, b: unknown, ...rest: unknown[]) => {
+        // The original compares the internals of Immutable.js, which depend on how a value was made.
+        if (!isCompound(a) || !isCompound(b)) return original(a, b, ...rest);
+        return original(a, haveSameContent(a, b) ? a : { differs: b }, ...rest);
+      });
+    }
   syncBuiltinESMExports();
 }
 
 /** `a == b` */
 export function loose(a: unknown, b: unknown): boolean {
   // biome-ignore lint/suspicious/noDoubleEquals: this function stands for that operator.
-  return isObject(a) && isObject(b) ? identical(a, b) : a == b;
+  return isObject(a) && isObject(b) ? objectsAreIdentical(a, b) : a == b;
 }
 
-/** Stands for `Object` where `is` is taken from it. */
+/** Stands for `Object` where `is`, `keys`, `values` or `entries` is taken from it. */
 export const objects: object = Object.create(Object, {
-  is: { value: (a: unknown, b: unknown): boolean => (isObject(a) ? identical(a, b) : Object.is(a, b)) },
+  is: {
+    value: (a: unknown, b: unknown): boolean => (isObject(a) ? objectsAreIdentical(a, b) : Object.is(a, b)),
+  },
+  keys: { value: listing("keys") },
+  values: { value: listing("values") },
+  entries: { value: listing("entries") },
 });
 
 /** The discriminant of a `switch`. It stands for itself where a case matches, and is a new object otherwise. */
@@ -94,6 +118,8 @@ class Searched {
     const items = self instanceof Searched ? self.#items : self;
     const [wanted, ...rest] = given;
     const method = Array.isArray(items) ? items[name] : Array.prototype[name];
+    if (isObject(wanted) && !isId(wanted) && Array.isArray(items))
+      for (const item of Unordered.itemsOf(items)) refuseLookalikes(item, wanted);
     if (!isValue(wanted)) return Reflect.apply(method, items, given);
     if (name === "includes" && rest.length === 0) {
       const all = Unordered.itemsOf(items);

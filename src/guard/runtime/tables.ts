@@ -5,6 +5,8 @@
 import { hash } from "immutable";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { holdsView } from "../../engine/record-view.ts";
+import { isPlainObject, isValueObject } from "../../spec/value.ts";
+import { refuseLookalikes } from "./literals.ts";
 
 /** The keys of one table that are values, so that an equal one can be found. */
 class Keys {
@@ -65,6 +67,8 @@ class Index {
 
 interface Table {
   has(key: unknown): boolean;
+  /** Weak tables lack it. */
+  keys?(): Iterable<unknown>;
 }
 type Method = (this: Table, key: unknown, item?: unknown) => unknown;
 type TableClass = (new (items?: never) => Table) & { readonly prototype: Table };
@@ -73,6 +77,17 @@ const indexes = new WeakMap<Table, Index>();
 
 /** Stands for a key that the table does not have. */
 const MISSING = {};
+
+/** Tables that were given a value object as a key, and those that were given an object literal. */
+const [withValues, withLiterals] = [new WeakSet<Table>(), new WeakSet<Table>()];
+
+function refuseLookalikeKeys(table: Table, key: unknown, adds: boolean): void {
+  const isLiteral = isPlainObject(key);
+  if (!isLiteral && !isValueObject(key)) return;
+  if (adds) (isLiteral ? withLiterals : withValues).add(table);
+  if ((isLiteral ? withValues : withLiterals).has(table))
+    for (const stored of table.keys?.() ?? []) refuseLookalikes(stored, key);
+}
 
 function comparingValues<Native extends object>(native: Native): Native {
   const Base = native as unknown as TableClass;
@@ -101,6 +116,7 @@ function comparingValues<Native extends object>(native: Native): Native {
     const original = Reflect.get(Base.prototype, name) as Method;
     const adds = !["has", "get", "delete"].includes(name);
     define(name, function (key, item) {
+      if (typeof key === "object") refuseLookalikeKeys(this, key, adds);
       if (!isValue(key)) return original.call(this, key, item);
       const index = indexOf(this);
       const stored = index.find(key, (one) => nativeHas.call(this, one));

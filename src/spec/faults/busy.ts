@@ -91,7 +91,7 @@ function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environ
 /** A step that fails or asserts ends the work, too: the search reports it in that action, and not in Tick. */
 function tried(s: State, finishes: () => boolean): boolean {
   const source = State.sourceOfReturned(s);
-  const { unusedCount } = source;
+  const { discarded } = source;
   try {
     return finishes();
   } catch {
@@ -99,7 +99,7 @@ function tried(s: State, finishes: () => boolean): boolean {
   } finally {
     takeBrokenRule();
     takeFailedAssertion();
-    source.unusedCount = unusedCount;
+    source.discarded = discarded;
   }
 }
 
