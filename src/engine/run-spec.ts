@@ -30,7 +30,7 @@ import {
 } from "../spec/errors.ts";
 import { withNames } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
-import { takeOrderRead } from "../spec/order-reads.ts";
+import { takeOrderRead, traversals } from "../spec/order-reads.ts";
 import { Disabled, type OperationCode, type PartKind } from "../spec/part-kind.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../spec/state.ts";
 import { Unordered } from "../spec/unordered.ts";
@@ -88,6 +88,16 @@ export function readsOrder(): boolean {
   return hasReadOrder;
 }
 
+let callCount = 0;
+let traversingCallCount = 0;
+
+/** Calls `run`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
+export function watchingOrder<T>(run: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
+  const [calls, traversingCalls] = [callCount, traversingCallCount];
+  const made = run();
+  return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
+}
+
 class Thrown {
   readonly error: Error;
   constructor(thrown: unknown) {
@@ -106,6 +116,7 @@ function call<T>(
   takeOrderRead();
   takeFailedAssertion();
   let made: T | Thrown;
+  const traversalsBefore = traversals();
   watcher?.begins(kind, name);
   try {
     made = run();
@@ -113,6 +124,8 @@ function call<T>(
     made = new Thrown(thrown);
   }
   hasReadOrder = takeOrderRead();
+  callCount++;
+  if (traversals() !== traversalsBefore) traversingCallCount++;
   watcher?.ends();
   const failed = takeFailedAssertion();
   // A false assertion counts even if a `try` in the spec caught it.

@@ -54,6 +54,13 @@ export function takeOrderRead(): boolean {
   return was;
 }
 
+let traversalCount = 0;
+
+/** How often this thread has gone through a Set or Map with several members, by any method, such as `every`. */
+export function traversals(): number {
+  return traversalCount;
+}
+
 /** Has the Sets and Maps of this thread note it from now on. */
 export function watchOrderReads(): void {
   if (isWatching) return;
@@ -66,9 +73,18 @@ export function watchOrderReads(): void {
   for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
     for (const name of methodsOf(prototype))
       if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
+  // Every traversal ends in one of these two, also that of a Set.
+  for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
   // These go through inner collections by a private method, and the result has their order.
   for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
     wrap(prototype, "flatten", notingInner);
+}
+
+function counting(original: Method): Method {
+  return function (first, second) {
+    if (this.size > 1) traversalCount++;
+    return original.call(this, first, second);
+  };
 }
 
 /** Wraps a method that reads the order of the collections inside a collection. */

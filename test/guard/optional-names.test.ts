@@ -20,7 +20,11 @@ test.each([
   ["/* p.max ?? 0, { max = 1 } */", []],
   ['const help = "max?: p.max ?? 0";', []],
   ["function f(max?: number) {}", []],
-])("%s", async (source, names) => {
+  ["const half = all.get(0)! / 2; type A = { slow?: 1 }; const third = n / 3;", ["slow"]],
+  ["const isOdd = !/{max?: /.test(text); type A = { 'slow'?: 1; default?: 2 };", ["slow", "default"]],
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this text is source code.
+  ["const text = `${{ a: 1 }.a} max?:`; class A { run(max?: 1, o?: { slow?: 1 }) {} }", ["slow"]],
+])("%s", (source, names) => {
   const { facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
-  expect([...(await optionalInTypes([source])), ...facts!.optionalNames]).toEqual(names);
+  expect([...optionalInTypes([source]), ...facts!.optionalNames]).toEqual(names);
 });

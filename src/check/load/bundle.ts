@@ -188,7 +188,7 @@ export async function bundle(
     const linted = lint(text, sourceFilesOf(metafile), {
       rules,
       runtimeUrl: RUNTIME_URL,
-      optionalNames: await optionalInTypes(sources),
+      optionalNames: optionalInTypes(sources),
     });
     if ("mistake" in linted) {
       const place = sourcePlace({ file, ...linted.position }, locator(file))!;

@@ -1,27 +1,23 @@
-/** Finds the properties that a spec's types declare as optional: `{ slow?: boolean }`. A bundle has no types. */
-import { keyName } from "../../guard/lint/parsed-module.ts";
-import type { Node } from "../../guard/lint/syntax.ts";
+/**
+ * Finds the properties that a spec's types declare as optional: `{ slow?: boolean }`. A bundle has no types. Tokens suffice for
+ * this, and cost a tenth of what parsing TypeScript does.
+ */
+import { tokensOf } from "../../guard/lint/syntax.ts";
 
 /** `sources`: the texts of the spec's own TypeScript files. */
-export async function optionalInTypes(sources: readonly string[]): Promise<string[]> {
-  // The parser is slow, and most files need none.
-  const candidates = sources.filter((text) => text.includes("?:"));
-  if (candidates.length === 0) return [];
-  const { parse } = await import("./typescript-syntax.ts");
+export function optionalInTypes(sources: readonly string[]): string[] {
+  return sources.filter((text) => text.includes("?:")).flatMap(optionalIn);
+}
+
+function optionalIn(source: string): string[] {
+  const tokens = tokensOf(source);
   const names: string[] = [];
-  const visit = (node: unknown): void => {
-    if (typeof node !== "object" || node === null) return;
-    const { optional, key, computed } = node as { optional?: boolean; key?: Node; computed?: boolean };
-    const name = optional === true && key !== undefined ? keyName(key, computed === true) : null;
-    if (name !== null) names.push(name);
-    for (const field in node) if (field !== "loc") visit(node[field as keyof typeof node]);
-  };
-  for (const text of candidates)
-    try {
-      visit(parse(text));
-    } catch (error) {
-      // esbuild knows syntax that this parser does not. The spec is then refused if it reads a name that it lacks.
-      if (!(error instanceof SyntaxError)) throw error;
-    }
+  const open: string[] = [];
+  for (const [at, { label, value }] of tokens.entries()) {
+    if (["{", "${", "(", "["].includes(label)) open.push(label);
+    else if (["}", ")", "]"].includes(label)) open.pop();
+    else if (tokens[at + 1]?.label === "?" && tokens[at + 2]?.label === ":" && open.at(-1) === "{")
+      names.push(String(value));
+  }
   return names;
 }

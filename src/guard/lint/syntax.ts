@@ -18,6 +18,34 @@ export function parseJavaScript(source: string, comments: Comment[] = []): NodeO
   });
 }
 
+export interface Token {
+  /** `name`, `string`, a keyword, or the sign itself. */
+  readonly label: string;
+  readonly value: unknown;
+}
+
+/** Returns the tokens of TypeScript, without comments. They end at a sign that JavaScript lacks, such as that of a decorator. */
+export function tokensOf(source: string): Token[] {
+  const scanner = Parser.tokenizer(source, { sourceType: "module", ecmaVersion: "latest" });
+  const tokens: Token[] = [];
+  try {
+    for (const token of scanner) {
+      const value: unknown = Reflect.get(token, "value");
+      // After the `!` of `a! / 2` the scanner would expect a regular expression.
+      if (
+        value === "!" &&
+        ["name", ")", "]"].includes(tokens.at(-1)?.label ?? "") &&
+        source[token.start - 1] !== " "
+      )
+        Reflect.set(scanner, "exprAllowed", false);
+      tokens.push({ label: token.type.label, value });
+    }
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  return tokens;
+}
+
 /** Returns the parts of a node in the order of the text, without types. */
 export function partsOf(node: Node): Node[] {
   const parts: Node[] = [];

@@ -12,8 +12,8 @@
  * has been shown to be symmetric in every state that agrees with its audited runs.
  *
  * audit-plan.ts chooses the runs that are audited in this way, among them all that read ids in an order. Every other run gets
- * a short audit: it is repeated once on reversed collections, and once with the order of all ids reversed. That exchanges
- * the first and the last of any ids. If a result differs, the run is audited like a chosen one.
+ * a short audit: it is repeated with the order of all ids reversed, which exchanges the first and the last of any ids. If it
+ * goes through a Set or Map, or there are no such ids, it is repeated on reversed collections. If a result differs, the run is audited like a chosen one.
  *
  * Broken rules are reported when the level ends (broken-rules.ts).
  */
@@ -27,7 +27,8 @@ import { avalanche } from "../../engine/part-store.ts";
 import type { NameTable } from "../../engine/permutation.ts";
 import { remembersCalls } from "../../engine/recorded-calls.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/renamings.ts";
-import { readsOrder } from "../../engine/run-spec.ts";
+import { readsOrder, watchingOrder } from "../../engine/run-spec.ts";
+import { splittingOf } from "../../engine/split/split-model.ts";
 import type { Run } from "../../engine/transitions.ts";
 import { impure, RuleError } from "../../spec/errors.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/ids.ts";
@@ -207,11 +208,14 @@ export class Audit {
   }
 
   #passesShortAudit<Made>(run: AuditedRun<Made>): boolean {
-    if (!(run.hasSameEffectAgain?.() ?? run.isRepeatable())) return false;
-    if (this.#reversal === null) return true;
-    const renamed = run.under(this.#reversal);
-    const again = renamed.make();
-    return again !== null && renamed.told(again.made) === run.toldUnder(this.#renamings[0]!);
+    if (this.#reversal !== null) {
+      const renamed = run.under(this.#reversal);
+      const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
+      if (again === null || renamed.told(again.made) !== run.toldUnder(this.#renamings[0]!)) return false;
+      // That was a repetition too, and reversed collections would show nothing new. Split variables count no traversals.
+      if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
+    }
+    return run.hasSameEffectAgain?.() ?? run.isRepeatable();
   }
 
   /**
