@@ -196,6 +196,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/check/",
   "src/explore/server.ts",
   "src/guard/environment-reads.ts",
+  "src/guard/printed.ts",
   "src/guard/runtime/",
   "src/report/formats/html.ts",
   "src/search/checkpoint-file.ts",

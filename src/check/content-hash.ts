@@ -9,8 +9,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
+import { readPrinted } from "../guard/printed.ts";
 import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
-import { readPrinted } from "./load/printed.ts";
 import { packageVersion } from "./version.ts";
 
 export function hashOf(content: string | Uint8Array): string {

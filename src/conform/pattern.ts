@@ -1,9 +1,11 @@
 /** Compares what a log shows (`Shown` in map.ts) with values of a spec, and says where they differ. */
 import { type Map as ImmutableMap, isCollection, isList, isMap, isOrdered, isRecord } from "immutable";
+import { unambiguous } from "../engine/identity/comparisons.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
 import { didYouMean, isNear } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
 import { isId, nameOfId, withNames } from "../spec/ids.ts";
+import { textOfFunction } from "../spec/source-facts.ts";
 import { Unordered } from "../spec/unordered.ts";
 import { isPlainObject, isValueObject } from "../spec/value.ts";
 import type { Itf } from "../walk/trace.ts";
@@ -122,7 +124,7 @@ export function valueAtPath(value: unknown, [key, ...rest]: readonly string[]): 
 
 export function patternToItf(pattern: unknown): Itf {
   if (pattern === ABSENT) return word("absent");
-  if (typeof pattern === "function") return word(String(pattern).replaceAll(/\s+/g, " "));
+  if (typeof pattern === "function") return word(textOfFunction(pattern).replaceAll(/\s+/g, " "));
   if (Array.isArray(pattern)) return pattern.map(patternToItf);
   if (!isPlainObject(pattern)) return toItf(pattern);
   const entries = Object.entries(pattern).map(([key, part]) => [key, patternToItf(part)] as const);
@@ -171,7 +173,13 @@ function partOf(value: object, key: string): unknown {
 function passes(test: (value: unknown) => unknown, value: unknown): boolean {
   let answer: unknown;
   try {
-    answer = withNames(true, () => test(value instanceof Bag ? value.items : value));
+    answer = unambiguous({
+      attempt: () => withNames(true, () => test(value instanceof Bag ? value.items : value)),
+      agree: Object.is,
+      drop: () => {},
+      canCopy: false,
+      refusal: (message, stack) => Object.assign(stack, { message: `it ${message}` }),
+    });
   } catch (cause) {
     throw new MapError(`a test of the map threw: ${messageOf(cause)}`, { cause });
   }

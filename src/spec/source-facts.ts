@@ -43,6 +43,23 @@ export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts
   return null;
 }
 
+let unedit: (file: string, piece: string) => string | null = () => null;
+
+/** Sets the function that undoes the edits of the lint rules in a piece of a bundle. */
+export function uneditWith(undo: typeof unedit): void {
+  unedit = undo;
+}
+
+/** Returns the text of a function without the calls that the lint rules put into it. */
+export function textOfFunction(run: unknown): string {
+  const text = String(run);
+  for (const url of text.includes("__") ? registered().keys() : []) {
+    const original = unedit(bundlePath(url), text);
+    if (original !== null) return original;
+  }
+  return text;
+}
+
 export function isOptional(name: string): boolean {
   for (const { optionalNames } of registered().values()) if (optionalNames.includes(name)) return true;
   return false;

@@ -71,6 +71,21 @@ const conform = (words: string): Ran =>
   dscheck(["conform", ...words.split(" "), "spec.ts"], scratch.directory);
 const reportOf = (words: string): ConformReport =>
   JSON.parse(conform(`${words} --workers 1 --format json`).stdout);
+
+test("a test of a map is printed as written, and may not compare equal values by identity", () => {
+  const test = (text: string) => mapText("unseen: [],", `look: { state: (e) => (${text}) },`);
+  scratch.write("look.ndjson", logText("look 3"));
+  scratch.write("tests.ts", test("{ clock: (now) => now === e[1] }"));
+  expect(conform("look.ndjson --map tests.ts").stdout).toContain("(now) => now === e[1]");
+  scratch.write(
+    "identity.ts",
+    test('{ node: { n1: (me) => me !== me.set("count", 9).set("count", me.count) } }'),
+  );
+  expect(conform("look.ndjson --map identity.ts").stderr).toContain(
+    "depends on the identity of two equal values",
+  );
+});
+
 const read = (name: string): string => readFileSync(join(scratch.directory, name), "utf8");
 
 const ROUND = logText("pass n1; take n2; pass n2; take n1");

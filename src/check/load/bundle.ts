@@ -17,13 +17,13 @@ import type { BuildFailure, Location, Message, Metafile, Plugin } from "esbuild"
 import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
 import type { SourceFile } from "../../guard/lint/parsed-module.ts";
 import type { Rule } from "../../guard/lint/rule.ts";
+import { readPrinted, writePrinted } from "../../guard/printed.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Place } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
-import { readPrinted, writePrinted } from "./printed.ts";
 import { statOf } from "./stat.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 

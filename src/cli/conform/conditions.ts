@@ -5,12 +5,12 @@
  * is wrapped in a call that returns its value. No line of the bundle moves, so its source map stays right.
  */
 import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
-import { readPrinted } from "../../check/load/printed.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
 import { afterEdits } from "../../guard/lint/edits.ts";
 import type { Rule } from "../../guard/lint/rule.ts";
 import { type Node, partsOf } from "../../guard/lint/syntax.ts";
+import { readPrinted } from "../../guard/printed.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 

@@ -8,9 +8,9 @@
  * out alike.
  */
 
-import type { Printed } from "../../check/load/printed.ts";
 import { beforeEdits } from "../../guard/lint/edits.ts";
 import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
+import type { Printed } from "../../guard/printed.ts";
 import type { SourceLocation } from "../../spec/definitions.ts";
 import type { Model } from "../../spec/model.ts";
 

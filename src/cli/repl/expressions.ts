@@ -6,6 +6,7 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { withoutTypes } from "../../check/load/bundle.ts";
+import { same } from "../../engine/identity/same.ts";
 import type { Asked, Question } from "../../explore/session.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../../spec/errors.ts";
@@ -79,6 +80,7 @@ export class Expressions {
     const meaning = this.#names.get(name);
     if (meaning !== undefined) return meaning(this.#asked!);
     if (this.#kept.has(name)) return this.#kept.get(name);
+    if (name === "same") return same;
     if (name in globalThis) return (globalThis as Record<string, unknown>)[name];
     const hint = didYouMean(name, this.names);
     throw new Error(

@@ -12,12 +12,14 @@ import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
 import { sideEffects } from "./side-effects.ts";
+import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
 
 /** If two rules wrap the same node, the earlier one is outside. */
 const RULES: readonly Rule[] = [
   discarded,
   identity,
+  spreads,
   printedClocks,
   callbacks,
   comparedNew,
@@ -29,7 +31,7 @@ const RULES: readonly Rule[] = [
 
 export interface Linted extends Edited {
   readonly facts: SourceFacts;
-  /** Paths of the spec's files that import by a computed name. */
+  /** Paths of the spec's files that import by a computed name, or load a file through `process`. */
   readonly computedImports: readonly string[];
 }
 

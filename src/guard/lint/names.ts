@@ -14,7 +14,16 @@ export const names: Rule = (module) => {
     if (name !== null && module.isOwn(node)) optionalNames.add(name);
   };
   return {
-    MemberExpression: (node) => noteWord(propertyName(node), node.property),
+    MemberExpression(node) {
+      const name = propertyName(node);
+      noteWord(name, node.property);
+      if ((name === "loadEnvFile" || name === "getBuiltinModule") && module.isOwn(node))
+        computedImports.add(module.fileOf(node)!.path!);
+    },
+    ImportSpecifier(node) {
+      if (keyName(node.imported, false) === "loadEnvFile" && module.isOwn(node))
+        computedImports.add(module.fileOf(node)!.path!);
+    },
     Property({ key, computed, value }) {
       const name = keyName(key, computed);
       noteWord(name, key);

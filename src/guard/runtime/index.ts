@@ -8,17 +8,21 @@ import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
 import { haveSameContent, isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isId } from "../../spec/ids.ts";
+import { uneditWith } from "../../spec/source-facts.ts";
 import { Unordered } from "../../spec/unordered.ts";
+import { unedited } from "../printed.ts";
 import { isLoading, watchClocks } from "./clocks.ts";
-import { listing, refuseLookalikes } from "./literals.ts";
+import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
 export { discarding, dropped, droppedChange, unread } from "./discarded.ts";
-export { is } from "./literals.ts";
+export { copied, is } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();
+uneditWith(unedited);
 refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
+watchLiterals();
 
 const objectsAreIdentical = (a: unknown, b: unknown, isMoot?: () => boolean): boolean =>
   identical(a, b, isMoot) || refuseLookalikes(a, b);

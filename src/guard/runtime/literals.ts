@@ -1,8 +1,16 @@
 /**
- * Refuses two uses of values whose result depends on how dscheck stores them: comparing a value with an equal object or array
- * literal, as after `s.send(net, STOP)`, and listing the properties of an immutable collection or record.
+ * Refuses two kinds of mistake that the compiler accepts and that make a test constant: comparing a value with an equal object or
+ * array literal, as after `s.send(net, STOP)`, and listing or spreading the properties of an immutable collection or record.
  */
-import { is as areEqual, isImmutable, isList, List } from "immutable";
+import {
+  is as areEqual,
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  isImmutable,
+  isList,
+  isSet,
+  List,
+} from "immutable";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { haveSameContent } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
@@ -11,17 +19,47 @@ import { isPlainObject, isValueObject, value } from "../../spec/value.ts";
 
 function isLiteralOf(stored: unknown, literal: unknown): boolean {
   if (isValueObject(stored)) return isPlainObject(literal) && haveSameContent(stored, value(literal));
-  const isArray = Array.isArray(literal) && !(literal instanceof Unordered);
-  return isArray && isList(stored) && haveSameContent(stored, List(literal));
+  if (!Array.isArray(literal)) return false;
+  const items = Unordered.itemsOf(literal);
+  if (isSet(stored)) return haveSameContent(stored, ImmutableSet(items));
+  return isList(stored) && haveSameContent(stored, List(items));
 }
 
 /** Call this for two objects that were found to differ. */
 export function refuseLookalikes(a: unknown, b: unknown): false {
   if (currentAttempt() !== null && (isLiteralOf(a, b) || isLiteralOf(b, a)))
     throw new RuleError(
-      "compares a value with an object or array literal of the same content, which is always false; write the literal as value({ ... }) or List([...]), and compare with same(a, b)",
+      "compares a value with an object or array literal of the same content, which is always false; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
     );
   return false;
+}
+
+/** Makes `equals`, and the look-ups of a Map or Set that collections.ts leaves out, refuse such literals in this thread. */
+export function watchLiterals(): void {
+  const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
+    const original = Reflect.get(prototype, name) as (first: unknown, second: unknown) => unknown;
+    function value(this: never, first: unknown, second: unknown): unknown {
+      if (typeof first === "object" && (Array.isArray(first) || isPlainObject(first))) check(this, first);
+      return original.call(this, first, second);
+    }
+    Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+  };
+  for (const { prototype } of [List, ImmutableSet]) watch(prototype, "equals", refuseLookalikes);
+  // A Set keeps its members in a Map.
+  for (const name of ["get", "remove", "delete"])
+    watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) =>
+      map.some((_, key) => refuseLookalikes(key, literal)),
+    );
+}
+
+/** Gets the object that a spread, a rest pattern or `Object.assign` has made. */
+export function copied<T>(object: T): T {
+  if ((object as { readonly _values?: unknown } | undefined)?._values !== undefined && isPlainObject(object))
+    if (Object.hasOwn(object, "__ownerID"))
+      throw new RuleError(
+        "spreads a record, which copies the internals of Immutable.js and none of its fields; write me.merge({ ... }), or spread me.toObject()",
+      );
+  return object;
 }
 
 /** Stands for `is` of Immutable.js in a bundle. */

@@ -1,0 +1,30 @@
+/** `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies to guard/runtime/literals.ts. */
+import { RUNTIME } from "./identity.ts";
+import { propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import type { Node } from "./syntax.ts";
+
+export const spreads: Rule = (module) => {
+  const check = (node: Node, key = ""): void => {
+    if (module.isOwn(node)) module.edits.wrap(node, `${key}${RUNTIME}.copied(`, ")");
+  };
+  return {
+    ObjectExpression(node) {
+      if (node.properties.some(({ type }) => type === "SpreadElement")) check(node);
+    },
+    CallExpression(call) {
+      const { callee } = call;
+      if (callee.type === "MemberExpression" && propertyName(callee) === "assign")
+        if (module.globalNameOf(callee.object) === "Object") check(call);
+    },
+    RestElement(rest) {
+      if (module.parentOf(rest)!.type !== "ObjectPattern") return;
+      for (const reference of module.variableOf(rest.argument)?.references ?? []) {
+        const use = reference.identifier as Node;
+        const parent = module.parentOf(use)!;
+        if (!reference.isReadOnly() || parent.type === "ExportSpecifier") continue;
+        check(use, parent.type === "Property" && parent.shorthand ? `${module.textOf(use)}: ` : "");
+      }
+    },
+  };
+};

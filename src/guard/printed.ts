@@ -1,0 +1,36 @@
+/**
+ * A bundle as esbuild printed it, before the lint rules edited it. Hashes, comparisons and source maps refer to that text.
+ * It is stored beside the bundle.
+ */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { beforeEdits, type Shifts } from "./lint/edits.ts";
+
+export interface Printed {
+  readonly text: string;
+  readonly shifts: Shifts;
+}
+
+export function writePrinted(file: string, printed: Printed): void {
+  writeFileSync(`${file}.printed`, JSON.stringify(printed));
+}
+
+export function readPrinted(file: string): Printed {
+  // The bundle of a spec in TLA+ is not edited.
+  if (!existsSync(`${file}.printed`)) return { text: readFileSync(file, "utf8"), shifts: {} };
+  return JSON.parse(readFileSync(`${file}.printed`, "utf8")) as Printed;
+}
+
+/** Returns what a piece of an edited bundle was before the edits; null if the bundle does not contain it. */
+export function unedited(file: string, piece: string): string | null {
+  const edited = readFileSync(file, "utf8");
+  const start = edited.indexOf(piece);
+  if (start === -1) return null;
+  const { text, shifts } = readPrinted(file);
+  const lines = text.split("\n");
+  const originalOffset = (offset: number): number => {
+    const before = edited.slice(0, offset).split("\n");
+    const { line, column } = beforeEdits(shifts, { line: before.length, column: before.at(-1)!.length + 1 });
+    return lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, column - 1);
+  };
+  return text.slice(originalOffset(start), originalOffset(start + piece.length));
+}

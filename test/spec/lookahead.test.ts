@@ -1,0 +1,85 @@
+/** Questions about declarations that come later, and what the packaged Raft and Zab do with the answers. */
+import { expect, test } from "vitest";
+import { declareCluster } from "../../specs/raft/cluster.ts";
+import { paperRules } from "../../specs/raft/protocol.ts";
+import raft from "../../specs/raft.ts";
+import { declareEnsemble } from "../../specs/zab/ensemble.ts";
+import { PAPER } from "../../specs/zab/protocol.ts";
+import zab from "../../specs/zab.ts";
+import { defineSpec } from "../../src/spec/define-spec.ts";
+import type { Model } from "../../src/spec/model.ts";
+import { explore, modelOf } from "../support/engine.ts";
+
+test("properties and faults are known before they are declared", () => {
+  let answers: boolean[] = [];
+  modelOf((m) => {
+    answers = [
+      ...["Later", "Goal", "Absent"].map((name) => m.hasProperty(name)),
+      ...["rot", "off", "crash", "loss"].map((name) => m.hasFault(name)),
+    ];
+    const nodes = m.scalarset("node", 2);
+    m.action("Step", { i: nodes }, (s) => s);
+    m.invariant("Later", () => true);
+    m.reachable("Goal", () => true);
+    m.faultBudget("rot", 1);
+    m.faultBudget("off", 0);
+    m.faults(nodes, { crash: 1 });
+  });
+  expect(answers).toEqual([true, false, false, true, false, true, false]);
+});
+
+test("an answer that contradicts itself is refused", () => {
+  expect(() => modelOf((m) => !m.hasProperty("Odd") && m.invariant("Odd", () => true))).toThrow(
+    'm.hasProperty("Odd") has no answer',
+  );
+});
+
+function ownRaft(m: Model, more: object = {}): void {
+  const nodes = m.scalarset("node", 2);
+  declareCluster(m, nodes, { maxElections: 1, requests: 1, rules: paperRules(nodes), ...more });
+}
+
+test("a cluster needs no faults and no properties, and then has no reduction that rests on them", () => {
+  const model = modelOf((m) => ownRaft(m, { broken: true, features: 2, faults: 1, restarts: true }));
+  expect(model.reductions).toEqual([]);
+  expect(explore(model, { deadlock: false }).violations).toEqual([]);
+});
+
+test("a cluster sees a fault that only the command line names", () => {
+  const spec = defineSpec({ name: "own", parameters: {}, model: (m) => ownRaft(m) });
+  const actions = (given: Record<string, number>) => spec.instantiate(spec.resolve(given)).ignores.length;
+  expect([actions({}), actions({ amnesia: 1 })]).toEqual([1, 0]);
+});
+
+test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose property is missing", () => {
+  const search = (rule: object, unreduced: "nothing" | "joining" = "nothing") => {
+    const model = modelOf((m) => {
+      const isQuorum = (count: number) => count >= 2;
+      const bounds = { requests: 0, maxEpoch: 1, disconnect: 1, restart: 0, ghosts: true, unreduced };
+      const rules = { ...PAPER, isQuorum, mayCommit: isQuorum, ...rule };
+      const flags = { lateJoin: true, giveUp: true, lazy: false, split: false };
+      declareEnsemble(m, m.scalarset("node", 3), { ...bounds, ...flags, rules, election: "oracle" });
+    });
+    expect(model.reductions).toEqual([]);
+    return explore(model, { deadlock: false, audit: false }).distinct;
+  };
+  expect(search({ equalEpoch: "strict" })).toBe(search({ followsEqualEpoch: false }));
+  expect(search({ equalEpoch: "strict" })).not.toBe(search({}));
+  expect(search({}, "joining")).toBeGreaterThan(search({}));
+});
+
+test("Zab has FieldsOfRole also where a seeded bug switches the reduction forgetting off", () => {
+  const model = zab.instantiate(zab.resolve({ bug: "accepted-epoch-not-persisted" }));
+  expect(model.properties.map(({ name }) => name)).toContain("FieldsOfRole");
+});
+
+test("removed parameters of Raft stand for values of unreduced", () => {
+  expect(
+    [{ sending: "later" }, { refusals: true }, { sending: "at-once" }].map(
+      (given) => raft.resolve(given).unreduced,
+    ),
+  ).toEqual(["sending", "refusals", "nothing"]);
+  expect(() => raft.resolve({ sending: "later", refusals: true })).toThrow(
+    "conflicts with unreduced=sending",
+  );
+});
