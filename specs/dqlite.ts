@@ -3,7 +3,8 @@
  *
  * MALLORY found that a server of dqlite fails an assertion when it must remove entries from its log (Meng, Pirlea,
  * Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11; canonical/raft issue #291). See
- * raft/features/dqlite-disk.ts for the disk and the defects, and bugs/mallory-11.ts for what each leads to.
+ * raft/features/dqlite-disk.ts for the disk, its defects and its assertions. bugs/mallory-11.ts separates what was
+ * published from what is inferred; bugs/cr-372.ts and bugs/cr-450.ts show two of the defects.
  */
 import { choice, defineSpec, faultBudget, integer, value } from "dscheck";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
@@ -45,6 +46,10 @@ export default defineSpec({
       meaning: "losses of power; a write is on disk when it is done, so each is one more restart",
     }),
     writeError: faultBudget({ default: 0, meaning: "writes of a follower that fail" }),
+    lostSegment: faultBudget({
+      default: 0,
+      meaning: "deletions of the open segment files of a running server",
+    }),
     crash: faultBudget({ default: 0, meaning: "servers that crash for good" }),
     partition: faultBudget({ default: 0, meaning: "partitions into two sides" }),
     start: choice(["empty", "partition"], {

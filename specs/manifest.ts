@@ -810,6 +810,32 @@ const checks: readonly RecordedCheck[] = [
     small: false,
   },
   {
+    spec: "dqlite.ts",
+    parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
+    properties: [],
+    expect: "violated:HandleAppendEntries",
+    counts: { traceLength: 9 },
+    origin: "reference",
+    source: "dscheck 0.3.0; the assertion of canonical/raft#291, after an open segment was deleted",
+  },
+  {
+    spec: "dqlite.ts",
+    parameters: { nodes: 2, snapshots: 0, writeError: 1, defect: "failed-write-kept" },
+    properties: [],
+    counts: { distinct: 693, generated: 1070, depth: 17 },
+    origin: "reference",
+    source: "dscheck 0.3.0; two servers reach no assertion after a failed write",
+  },
+  {
+    spec: "dqlite.ts",
+    parameters: { requests: 3, defect: "truncation-lost" },
+    properties: [],
+    counts: { distinct: 530244, generated: 1821207, depth: 33 },
+    origin: "recorded",
+    source: "dscheck 0.3.0; the defect of canonical/raft#372 alone reaches no assertion",
+    small: false,
+  },
+  {
     spec: "raft-members.ts",
     counts: { distinct: 4146, generated: 12628, depth: 22 },
     origin: "reference",
@@ -1212,7 +1238,7 @@ const checks: readonly RecordedCheck[] = [
     counts: { distinct: 5685788, generated: 32556965, depth: 57 },
     ...MEASURED,
   },
-  // Published reports on the modules, and their repairs; docs/RAFT.md has the sources.
+  // Published reports on the modules, and their repairs; their files in specs/bugs have the sources.
   {
     spec: "raft/reports/or-753.ts",
     properties: ["StateMachineSafety"],

@@ -30,3 +30,15 @@ export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
       "The released pre-vote let a server ask only once, so behaviours were missing; now each timeout asks.",
   },
 ];
+
+/** Today's dqlite.ts where it differs from the one of 1ed564e and dd74878. test/specs/dqlite.test.ts searches both. */
+export const CORRECTIONS_OF_DQLITE = [
+  {
+    set: { requests: 1, snapshots: 0, writeError: 1, defect: "failed-write-kept" },
+    properties: ["LeaderCompleteness"],
+    before: { failed: ["LeaderCompleteness"] },
+    now: { failed: [], distinct: 4612 },
+    reason:
+      "A follower acknowledged an entry that it had only in memory, which canonical/raft does not; two requests still give a counterexample.",
+  },
+] as const;

@@ -32,6 +32,7 @@ const cases: readonly Case[] = [
   [raft, { nodes: 2, requests: 1, restart: 1 }],
   [dqlite, { nodes: 2, requests: 1 }],
   [dqlite, { nodes: 2, snapshots: 0, restart: 0, writeError: 1, defect: "failed-write-kept" }],
+  [dqlite, { nodes: 2, maxElections: 1, lostSegment: 1 }],
   [raftMembers, { nodes: 2, founders: 2, does: "remove-itself", writes: "late-asserting" }],
   [raftClients, { nodes: 2, maxElections: 1, retries: 1, partition: 1 }],
   [raftModules, { nodes: 2, maxElections: 1, readIndex: true, leaderWrites: true, checkQuorum: true }],

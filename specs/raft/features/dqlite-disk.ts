@@ -12,9 +12,15 @@
  *                      wait for, and is never done on disk (issue #372, pull request #435, 2023).
  *   failed-write-kept  A follower whose write fails keeps the entry in memory (issue #450, pull request #466, 2023).
  *
- * Abstractions: a write is done before its handler ends, or has failed then. A snapshot has the entries that it stands for,
- * and the log in memory keeps them: dqlite leaves 8192 entries behind a snapshot, so that nobody in a short run is sent the
- * snapshot itself. A server that cannot read its disk does not start; it is as one that takes no step.
+ * A truncation has two assertions (uv_truncate.c):
+ *   index < uv->append_next_index  The entry was written. Issue #450 reports this one; failed-write-kept violates it.
+ *   i < n_segments                 A closed segment contains the entry. MALLORY reported this one (issue #291). It fails
+ *                                  after the fault lostSegment, with or without a defect. The library has no repair for it.
+ *
+ * Abstractions: a write is done before its handler ends, or has failed then. A leader counts its whole log as stored. A
+ * snapshot has the entries that it stands for, and the log in memory keeps them: dqlite leaves 8192 entries behind a
+ * snapshot, so that no server in a short run is sent the snapshot itself. A server that cannot read its disk does not
+ * restart. A server stops only by a crash, never by a shutdown that closes its segments.
  */
 import {
   assert,
@@ -36,12 +42,17 @@ interface SegmentFields {
   /** The index of its first entry: in the name of a closed one; of others, only the running server knows it. */
   readonly first: number;
   readonly log: Log;
-  /** closing: owned by the barrier of a snapshot, and an open one to whoever reads the disk. */
-  readonly state: "open" | "closing" | "closed";
+  /**
+   * closing: the barrier of a snapshot owns it, and a restart reads it as an open segment.
+   * unlinked: it is open and its file was deleted. Writes to it still succeed.
+   * missing: its file was deleted, so a barrier fails to close it. The server continues without noticing.
+   */
+  readonly state: "open" | "closing" | "closed" | "unlinked" | "missing";
 }
 type SegmentRecord = RecordOf<SegmentFields>;
 const Segment = Record<SegmentFields>({ first: 1, log: List(), state: "open" }, "Segment");
 type Segments = List<SegmentRecord>;
+type SegmentState = SegmentFields["state"];
 
 interface DiskFields {
   readonly snapshot: Log;
@@ -53,6 +64,16 @@ type DiskRecord = RecordOf<DiskFields>;
 const Disk = Record<DiskFields>({ snapshot: List(), segments: List(), taking: 0 }, "Disk");
 
 const lastIndex = ({ first, log }: SegmentRecord): number => first + log.size - 1;
+const takesWrites = ({ state }: SegmentRecord): boolean => state === "open" || state === "unlinked";
+const isOpenFile = ({ state }: SegmentRecord): boolean => state === "open" || state === "closing";
+
+/** Returns the segments with their states replaced as `changes` says. */
+function withStates(
+  segments: Segments,
+  changes: { readonly [Before in SegmentState]?: SegmentState },
+): Segments {
+  return segments.map((segment) => segment.set("state", changes[segment.state] ?? segment.state));
+}
 
 // --- what is done to a disk ------------------------------------------------------------------------------
 
@@ -62,7 +83,7 @@ function written(disk: DiskRecord, index: number, entry: Entry): DiskRecord {
   const last = segments.last();
   return disk.set(
     "segments",
-    last?.state === "open"
+    last !== undefined && takesWrites(last)
       ? segments.set(-1, last.set("log", last.log.push(entry)))
       : segments.push(Segment({ first: index, log: List([entry]) })),
   );
@@ -76,30 +97,35 @@ function closedIn(segments: Segments): Segments {
   return closed.filterNot(isReplaced).sortBy(({ first }) => first);
 }
 
-/** Without the entries from `index` on; null if no segment has that entry, which uv_truncate.c asserts. */
+/** Returns the disk without the entries from `index` on, or null if no closed segment contains that entry. */
 function truncated(disk: DiskRecord, index: number): DiskRecord | null {
-  const closed = closedIn(disk.segments.map((segment) => segment.set("state", "closed")));
+  const segments = withStates(disk.segments, { open: "closed", closing: "closed", unlinked: "missing" });
+  const closed = closedIn(segments);
   const at = closed.findIndex((segment) => segment.first <= index && index <= lastIndex(segment));
   if (at < 0) return null;
   const cut = closed.get(at)!;
   const rest = cut.set("log", cut.log.take(index - cut.first));
-  return disk.set("segments", rest.log.isEmpty() ? closed.take(at) : closed.take(at).push(rest));
+  const kept = rest.log.isEmpty() ? closed.take(at) : closed.take(at).push(rest);
+  // The server still counts their entries as written.
+  const missing = segments.filter(({ state, first }) => state === "missing" && first < index);
+  return disk.set(
+    "segments",
+    kept.concat(missing).sortBy(({ first }) => first),
+  );
 }
 
 /** The snapshot is written, and the segments of its barrier are closed. */
 function withSnapshot(disk: DiskRecord, log: Log): DiskRecord {
   return Disk({
     snapshot: log.take(disk.taking),
-    segments: disk.segments.map((segment) =>
-      segment.state === "closing" ? segment.set("state", "closed") : segment,
-    ),
+    segments: withStates(disk.segments, { closing: "closed" }),
   });
 }
 
 /** What a start makes of a disk (uv.c, uvLoadSnapshotAndEntries and uvFilterSegments); null if it gives up. */
 function loaded({ snapshot, segments }: DiskRecord): { readonly disk: DiskRecord; readonly log: Log } | null {
   const closed = closedIn(segments);
-  const open = segments.filter(({ state }) => state !== "closed");
+  const open = segments.filter(isOpenFile);
   // The longest list of closed segments without a gap, from the last one back.
   let from = Math.max(0, closed.size - 1);
   while (from > 0 && lastIndex(closed.get(from - 1)!) === closed.get(from)!.first - 1) from--;
@@ -117,10 +143,10 @@ function loaded({ snapshot, segments }: DiskRecord): { readonly disk: DiskRecord
   return kept.isEmpty() ? { disk: Disk({ snapshot }), log: snapshot } : null;
 }
 
-/** The last index that the running server takes for written. */
-function storedIn({ segments }: DiskRecord): number {
+/** Returns the last index that the running server counts as written. A failed write does not raise it (uv_append.c). */
+function storedIn({ snapshot, segments }: DiskRecord): number {
   const last = segments.last();
-  return last ? lastIndex(last) : 0;
+  return last ? lastIndex(last) : snapshot.size;
 }
 
 // --- the feature -----------------------------------------------------------------------------------------
@@ -133,6 +159,8 @@ export interface DiskOptions {
   readonly restart: number;
   /** Writes of a follower that fail. */
   readonly writeError: number;
+  /** Deletions of the open segment files of a running server; 0 unless given. */
+  readonly lostSegment?: number;
 }
 
 export interface Disks {
@@ -145,20 +173,30 @@ export interface Disks {
 }
 
 export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions): Disks {
-  const { defect } = options;
+  const { defect, lostSegment = 0 } = options;
   const disk = m.perNode("disk", nodes, Disk());
   const snapshots = m.budget("snapshots", options.snapshots);
   const restart = m.faultBudget("restart", options.restart);
   const writeError = m.faultBudget("writeError", options.writeError);
   let servers: Cluster;
 
+  /** Returns how many entries of a log of this size the server has written: all, unless it keeps those that failed. */
+  const storedOf = (mine: DiskRecord, size: number): number =>
+    defect === "failed-write-kept" ? Math.min(size, storedIn(mine)) : size;
+
+  /** The disk numbers entries itself, so an entry that follows a failed write gets the index of that write. */
+  const write = (mine: DiskRecord, index: number, entry: Entry): DiskRecord =>
+    written(mine, storedOf(mine, index - 1) + 1, entry);
+
   const appended = (s: State, i: Node, me: ServerRecord): State =>
-    s.update(disk, i, (before) => written(before, me.log.size, me.log.last()!));
+    s.update(disk, i, (before) => write(before, me.log.size, me.log.last()!));
 
   const store = (s: State, i: Node, me: ServerRecord, answer: Stored): Outcome => {
     const { server, net } = servers;
     const { log, commitIndex: known } = s.get(server, i);
-    const became = (next: State, entries: Log, matchIndex: number): State => {
+    // A follower acknowledges only what it has written.
+    const became = (next: State, entries: Log, matching: number): State => {
+      const matchIndex = defect === "failed-write-kept" ? storedOf(next.get(disk, i), matching) : matching;
       const commitIndex = Math.max(known, Math.min(me.commitIndex, matchIndex));
       return next
         .set(server, i, me.merge({ log: entries, commitIndex }))
@@ -170,7 +208,8 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
 
     let mine = s.get(disk, i);
     if (index <= log.size) {
-      const isLost = defect === "truncation-lost" && mine.segments.every(({ state }) => state !== "open");
+      assert(index <= storedOf(mine, log.size), "the truncation index is below the index of the next write");
+      const isLost = defect === "truncation-lost" && !mine.segments.some(takesWrites);
       // The message waits for the barrier of the snapshot.
       if (mine.taking > 0 && !isLost) return;
       if (mine.taking === 0) {
@@ -180,12 +219,10 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
       }
     }
     const all = me.log.reduce(
-      (made, entry, at) => (at + 1 < index ? made : written(made, at + 1, entry)),
+      (made, entry, at) => (at + 1 < index ? made : write(made, at + 1, entry)),
       mine,
     );
-    // A server says what it has stored, which is less than it has if it forgot that a write failed.
-    const stored = options.writeError > 0 ? Math.min(answer.matchIndex, storedIn(all)) : answer.matchIndex;
-    const done = became(s.set(disk, i, all), me.log, stored);
+    const done = became(s.set(disk, i, all), me.log, answer.matchIndex);
     if (options.writeError === 0) return done;
     const left = defect === "failed-write-kept" ? me.log : me.log.take(index - 1);
     const failed = became(s.spend(writeError).set(disk, i, mine), left, index - 1);
@@ -205,9 +242,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         const taking = mine.set("taking", commitIndex);
         const closing = taking.set(
           "segments",
-          mine.segments.map((segment) =>
-            segment.state === "open" ? segment.set("state", "closing") : segment,
-          ),
+          withStates(mine.segments, { open: "closing", unlinked: "missing" }),
         );
         const isDone = defect === "no-barrier" || closing.equals(taking);
         return s.spend(snapshots).set(disk, i, isDone ? withSnapshot(taking, log) : closing);
@@ -232,6 +267,22 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         },
         { fault: "restart" },
       );
+
+    // Something outside server i deletes its open segment files while it runs.
+    if (lostSegment > 0) {
+      const losses = m.faultBudget("lostSegment", lostSegment);
+      m.action(
+        "LoseSegment",
+        { i: nodes },
+        (s, { i }) => {
+          const mine = s.get(disk, i);
+          if (!mine.segments.some(isOpenFile)) return;
+          const segments = withStates(mine.segments, { open: "unlinked", closing: "missing" });
+          return s.spend(losses).set(disk, i, mine.set("segments", segments));
+        },
+        { fault: "other" },
+      );
+    }
 
     m.invariant(
       "DiskIsMemory",
