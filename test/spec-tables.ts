@@ -21,7 +21,7 @@ function table(header: readonly string[], lines: readonly (readonly string[])[])
 /** A row for each spec: what it is, where it comes from, its largest recorded row, and how many there are. */
 export async function specTable(): Promise<string> {
   const isClassic = (file: string): boolean => file.startsWith("classic/");
-  // docs/RAFT.md lists the reports, which are variants of one spec.
+  // The reports are variants of one spec, and the table of published bugs lists them.
   const files = [...new Set(rows.map((row) => row.spec))]
     .filter((file) => !file.startsWith("raft/reports/"))
     .sort((a, b) => +isClassic(a) - +isClassic(b));

@@ -5,6 +5,8 @@ import camunda5360 from "./camunda-5360.ts";
 import copycat265 from "./copycat-265.ts";
 import cr196 from "./cr-196.ts";
 import cr320 from "./cr-320.ts";
+import cr372 from "./cr-372.ts";
+import cr450 from "./cr-450.ts";
 import crFig8 from "./cr-fig8.ts";
 import dq323 from "./dq-323.ts";
 import dq324 from "./dq-324.ts";
@@ -14,6 +16,9 @@ import et5468 from "./et-5468.ts";
 import et7331 from "./et-7331.ts";
 import et8243 from "./et-8243.ts";
 import et10998 from "./et-10998.ts";
+import hr308 from "./hr-308.ts";
+import hr398 from "./hr-398.ts";
+import hr483 from "./hr-483.ts";
 import mallory11 from "./mallory-11.ts";
 import microraft1 from "./microraft-1.ts";
 import microraft2 from "./microraft-2.ts";
@@ -21,7 +26,13 @@ import microraft3 from "./microraft-3.ts";
 import microraft4 from "./microraft-4.ts";
 import microraft5 from "./microraft-5.ts";
 import microraft6 from "./microraft-6.ts";
+import nats5689 from "./nats-5689.ts";
+import nats7600 from "./nats-7600.ts";
+import nats7698 from "./nats-7698.ts";
+import or753 from "./or-753.ts";
+import or1749 from "./or-1749.ts";
 import or1796 from "./or-1796.ts";
+import or1808 from "./or-1808.ts";
 import or2091 from "./or-2091.ts";
 import raftDisruption from "./raft-disruption.ts";
 import rd9688 from "./rd-9688.ts";
@@ -30,6 +41,7 @@ import rr14 from "./rr-14.ts";
 import rr17 from "./rr-17.ts";
 import rr52 from "./rr-52.ts";
 import sc10618 from "./sc-10618.ts";
+import tikv9239 from "./tikv-9239.ts";
 import zabBroadcast from "./zab-broadcast.ts";
 import zabDisk from "./zab-disk.ts";
 import zabEqualEpoch from "./zab-equal-epoch.ts";
@@ -56,6 +68,8 @@ import zkRepairs from "./zk-repairs.ts";
 
 const bugs: readonly PublishedBug[] = [
   mallory11,
+  cr372,
+  cr450,
   dq323,
   dq324,
   cr196,
@@ -73,9 +87,19 @@ const bugs: readonly PublishedBug[] = [
   camunda5356,
   camunda5360,
   copycat265,
+  or753,
+  or1749,
   or1796,
+  or1808,
   or2091,
   sc10618,
+  tikv9239,
+  nats5689,
+  nats7600,
+  nats7698,
+  hr308,
+  hr398,
+  hr483,
   raftDisruption,
   rd9688,
   rd13018,

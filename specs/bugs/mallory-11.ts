@@ -1,49 +1,33 @@
-/** dqlite: the truncation that MALLORY found to fail. See ../raft/features/dqlite-disk.ts for the disk and its defects. */
+/** dqlite: the truncation that MALLORY found to fail. ../raft/features/dqlite-disk.ts describes the disk. */
 import type { PublishedBug } from "dscheck";
 
 export default {
   id: "mallory-11",
   system: "dqlite",
-  symptom: "A server aborts when it must remove entries from its log, or loses one that was committed",
+  symptom: "A server aborts when it must truncate its log after a snapshot (the snapshot-truncation bug)",
   happened:
-    "MALLORY, a fuzzer that drives partitions and crashes, found a server of dqlite that fails an assertion when it removes entries that conflict with a new leader's: no segment on disk has the entry from which on it is to truncate. Upstream closed the matching report as a fault of the test harness; three defects in the same code were repaired by themselves.",
+    "The fuzzer MALLORY cut two of five servers off, with an entry that the others lacked, and crashed their leader. After the partition healed, the second server had to remove that entry and failed. The paper attributes this to a snapshot. The matching report, #291, is the assertion i < n_segments: no closed segment contains the index of the truncation. A maintainer found that the server's open segment file was missing, but did not find out why. The report was closed with a change to the test harness; the library still has the assertion.",
   inference:
-    "Which defect MALLORY met. The published assertion follows here from a failed write (#450), which the paper does not mention. A truncation that is lost while a snapshot is taken (#372) leads to the published situation, and to the loss of a committed entry, but not to the assertion.",
+    "The cause in MALLORY's run is unknown, so every cause shown here is inferred. Runs 1 and 2 show defect #372, in which a snapshot makes a truncation fail. It fits the paper's account, but we know of no source that links it to MALLORY, and here it does not reach the assertion. Run 3 reaches the assertion by deleting the open segment file, a fault that we assume from the maintainer's finding. No repair of that assertion is claimed. For the repair of #372, see dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",
+    "https://github.com/canonical/dqlite/issues/591",
     "https://github.com/canonical/raft/issues/372",
-    "https://github.com/canonical/raft/issues/450",
   ],
   runs: [
     {
-      shows: "the published assertion: a truncation finds no segment",
+      shows:
+        "defect #372, from the initial state: a snapshot makes a truncation fail, so the old entry stays on disk",
       spec: "dqlite.ts",
-      parameters: {
-        nodes: 5,
-        requests: 2,
-        snapshots: 0,
-        restart: 0,
-        writeError: 1,
-        defect: "failed-write-kept",
-      },
-      properties: [],
-      expect: "violated:HandleAppendEntries",
-      steps: 13,
-      seconds: 4,
-    },
-    {
-      shows: "a committed entry is lost, because a truncation was",
-      spec: "dqlite.ts",
-      parameters: { nodes: 3, maxElections: 3, requests: 3, defect: "truncation-lost" },
-      properties: ["LeaderCompleteness"],
-      expect: "violated:LeaderCompleteness",
-      steps: 20,
-      seconds: 19,
+      parameters: { requests: 3, restart: 0, defect: "truncation-lost" },
+      expect: "violated:DiskIsMemory",
+      steps: 16,
+      seconds: 3,
     },
     {
       shows:
-        "as published: servers 1 and 2 cut off with an entry that the others have not, and a snapshot on the way",
+        "the published scenario, with defect #372 as the inferred cause: five servers, and a partition that cuts off n1 and n2",
       spec: "dqlite.ts",
       parameters: {
         nodes: 5,
@@ -56,23 +40,17 @@ export default {
       },
       expect: "violated:DiskIsMemory",
       steps: 12,
-      seconds: 15,
+      seconds: 5,
     },
     {
-      shows: "repaired: no write that failed is kept",
+      shows:
+        "the published assertion, i < n_segments, with a deleted open segment as the inferred cause; #372 and #450 are repaired here",
       spec: "dqlite.ts",
-      parameters: { nodes: 5, requests: 2, snapshots: 0, restart: 0, writeError: 1 },
-      expect: "holds",
-      steps: null,
-      seconds: 45,
-    },
-    {
-      shows: "repaired: a truncation waits for the snapshot",
-      spec: "dqlite.ts",
-      parameters: { nodes: 3, requests: 3 },
-      expect: "holds",
-      steps: null,
-      seconds: 30,
+      parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
+      properties: [],
+      expect: "violated:HandleAppendEntries",
+      steps: 9,
+      seconds: 1,
     },
   ],
 } satisfies PublishedBug;

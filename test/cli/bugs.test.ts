@@ -12,17 +12,36 @@ describe("the registry", () => {
     expect(bugs.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());
   });
 
-  test.each(bugs.map((bug) => [bug.id, bug] as const))(
-    "%s can be run, and has a repaired variant",
-    (_, bug) => {
-      for (const { spec, expect: outcome, steps } of bug.runs) {
-        expect(existsSync(join(ROOT, "specs", spec)), spec).toBe(true);
-        expect(steps === null).toBe(outcome === "holds");
-      }
-      expect(bug.runs.some((run) => run.expect === "holds")).toBe(true);
-      expect(bug.sources.length).toBeGreaterThan(0);
-    },
-  );
+  test("shows every file of specs/raft/reports, under the name of the file", () => {
+    const isShown = (file: string): boolean =>
+      bugs.some(({ id, runs }) => `${id}.ts` === file && runs[0]!.spec === `raft/reports/${file}`);
+    expect(readdirSync(join(ROOT, "specs/raft/reports")).filter((file) => !isShown(file))).toEqual([]);
+  });
+
+  test("has a repair for every bug but MALLORY's, of which none is known", () => {
+    const unrepaired = bugs.filter(({ runs }) => runs.every((run) => run.expect !== "holds"));
+    expect(unrepaired.map(({ id }) => id)).toEqual(["mallory-11"]);
+  });
+
+  test("begins mallory-11 with defect #372 from the initial state, then the published scenario and assertion", () => {
+    const { runs } = bugs.find(({ id }) => id === "mallory-11")!;
+    expect(runs[0]!.shows).toMatch(/^defect #372/);
+    expect(
+      runs.map(({ parameters: { defect, start, lostSegment } }) => ({ defect, start, lostSegment })),
+    ).toEqual([
+      { defect: "truncation-lost" },
+      { defect: "truncation-lost", start: "partition" },
+      { lostSegment: 1 },
+    ]);
+  });
+
+  test.each(bugs.map((bug) => [bug.id, bug] as const))("%s can be run, and has a source", (_, bug) => {
+    for (const { spec, expect: outcome, steps } of bug.runs) {
+      expect(existsSync(join(ROOT, "specs", spec)), spec).toBe(true);
+      expect(steps === null).toBe(outcome === "holds");
+    }
+    expect(bug.sources.length).toBeGreaterThan(0);
+  });
 
   test("has runs that are small enough for every run of the suite, and others", () => {
     const small = bugs.flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run).small));

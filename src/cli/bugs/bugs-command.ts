@@ -44,7 +44,7 @@ function listing(bugs: readonly BugRow[], patterns: readonly Pattern[], nearest:
   const none = "No pattern or published bug has all these words";
   const shown = [...patterns, ...nearest];
   if (bugs.length + shown.length === 0) return `${none}; see dscheck bugs for all of them.\n`;
-  const reproduce = "npx dscheck reproduce ID shows one, with its shortest trace and its repair.\n";
+  const reproduce = "npx dscheck reproduce ID shows one: its shortest trace, and any known repair.\n";
   if (shown.length === 0) return `${bugTable(bugs, paint(), width())}\n${reproduce}`;
   return [
     nearest.length > 0 ? `${none}. These patterns come nearest:\n` : "Patterns of fault tolerance\n",

@@ -1,0 +1,31 @@
+/** hashicorp/raft: a transfer makes a non-voter a candidate. */
+import type { PublishedBug } from "dscheck";
+
+export default {
+  id: "hr-398",
+  system: "hashicorp/raft",
+  symptom: "A non-voter becomes leader for a short time after a leadership transfer",
+  happened:
+    "A leader could choose a non-voter as the target of a transfer, and that server started an election. The repair makes the leader choose among voters.",
+  inference:
+    "The trace ends when the non-voter is a candidate. The repair here is in the target, which ignores the request.",
+  sources: ["https://github.com/hashicorp/raft/pull/398"],
+  runs: [
+    {
+      shows: "a transfer makes a non-voter a candidate",
+      spec: "raft/reports/hr-398.ts",
+      parameters: {},
+      expect: "violated:OnlyVotersStand",
+      steps: 5,
+      seconds: 1,
+    },
+    {
+      shows: "repaired: a non-voter ignores a transfer",
+      spec: "raft/reports/hr-398.ts",
+      parameters: { changed: false },
+      expect: "holds",
+      steps: null,
+      seconds: 1,
+    },
+  ],
+} satisfies PublishedBug;

@@ -1,0 +1,29 @@
+/** NATS: a leader that removes itself counts itself. */
+import type { PublishedBug } from "dscheck";
+
+export default {
+  id: "nats-7600",
+  system: "NATS",
+  symptom: "A leader commits its own removal without a majority of the remaining servers",
+  happened: "A leader counted its own acknowledgement even when it was no longer a member.",
+  inference: null,
+  sources: ["https://github.com/nats-io/nats-server/pull/7600"],
+  runs: [
+    {
+      shows: "a leader that removes itself counts itself",
+      spec: "raft/reports/nats-7600.ts",
+      parameters: {},
+      expect: "violated:CommittedByVoters",
+      steps: 10,
+      seconds: 1,
+    },
+    {
+      shows: "repaired: only members count for a commit",
+      spec: "raft/reports/nats-7600.ts",
+      parameters: { changed: false },
+      expect: "holds",
+      steps: null,
+      seconds: 1,
+    },
+  ],
+} satisfies PublishedBug;

@@ -1,0 +1,31 @@
+/** NATS: a leader that steps down forgets its vote. */
+import type { PublishedBug } from "dscheck";
+
+export default {
+  id: "nats-7698",
+  system: "NATS",
+  symptom: "Two leaders in one term after a leader stepped down",
+  happened:
+    "A server reset its vote when it stepped down as leader, and during a leadership transfer. It could then vote again in the same term.",
+  inference: "The reset during a transfer is not modelled.",
+  sources: ["https://github.com/nats-io/nats-server/pull/7698"],
+  runs: [
+    {
+      shows: "a leader that steps down forgets its vote",
+      spec: "raft/reports/nats-7698.ts",
+      parameters: {},
+      properties: ["ElectionSafety"],
+      expect: "violated:ElectionSafety",
+      steps: 9,
+      seconds: 1,
+    },
+    {
+      shows: "repaired: a server keeps its vote until its term changes",
+      spec: "raft/reports/nats-7698.ts",
+      parameters: { changed: false },
+      expect: "holds",
+      steps: null,
+      seconds: 1,
+    },
+  ],
+} satisfies PublishedBug;
