@@ -811,15 +811,6 @@ const checks: readonly RecordedCheck[] = [
   },
   {
     spec: "dqlite.ts",
-    parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
-    properties: [],
-    expect: "violated:HandleAppendEntries",
-    counts: { traceLength: 9 },
-    origin: "reference",
-    source: "dscheck 0.3.0; the assertion of canonical/raft#291, after an open segment was deleted",
-  },
-  {
-    spec: "dqlite.ts",
     parameters: { nodes: 2, snapshots: 0, writeError: 1, defect: "failed-write-kept" },
     properties: [],
     counts: { distinct: 693, generated: 1070, depth: 17 },

@@ -31,7 +31,7 @@ export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
   },
 ];
 
-/** Today's dqlite.ts where it differs from the one of 1ed564e and dd74878. test/specs/dqlite.test.ts searches both. */
+/** Today's dqlite.ts where it differs from that of 1ed564e and dd74878. test/specs/dqlite.test.ts checks each entry. */
 export const CORRECTIONS_OF_DQLITE = [
   {
     set: { requests: 1, snapshots: 0, writeError: 1, defect: "failed-write-kept" },
