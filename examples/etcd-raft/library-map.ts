@@ -6,49 +6,66 @@ import { defineMap, type EventRule, type ShownState } from "dscheck";
 import type { Message } from "../../specs/systems/etcd-raft/node.ts";
 import type spec from "../../specs/systems/etcd-raft.ts";
 
-export interface Line {
-  readonly event: {
-    readonly name: string;
-    readonly nid: string;
-    readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
-    readonly role: keyof typeof ROLES;
-    /** The last index. */
-    readonly log: number;
-    readonly conf: readonly [incoming: string[], outgoing: string[]];
-    readonly msg?: Omit<Message, "from" | "to" | "entries"> & { from: string; to: string; entries: number };
-    readonly prop?: { readonly cc?: { newconf?: string[]; changes?: { nid: string; action: string }[] } };
-    /** In events of the application. */
-    readonly index?: number;
-  };
+export interface TracingEvent {
+  readonly name: string;
+  readonly nid: string;
+  readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
+  readonly role: keyof typeof ROLES;
+  /** The last index. */
+  readonly log: number;
+  readonly conf: readonly [incoming: string[], outgoing: string[]];
+  readonly msg?: Omit<Message, "from" | "to" | "entries"> & { from: string; to: string; entries: number };
+  readonly prop?: { readonly cc?: { newconf?: string[]; changes?: { nid: string; action: string }[] } };
+  /** In events of the application. */
+  readonly index?: number;
 }
 
-type Rule = EventRule<typeof spec, Line>;
+/** A logger may put the event into a field `event`, as in tla/example.ndjson. */
+export interface Line {
+  readonly event: TracingEvent;
+}
+
+export type AnyLine = Line | TracingEvent;
+
+export function eventOf(line: AnyLine): TracingEvent {
+  const event = (
+    "event" in line && typeof line.event === "object" ? line.event : line
+  ) as TracingEvent | null;
+  if (typeof event?.name !== "string")
+    throw new Error('the line is no TracingEvent: it has no "name", neither at the top nor in "event"');
+  return event;
+}
+
+type Rule = EventRule<typeof spec, AnyLine>;
 type State = ShownState<typeof spec>;
 
 const ROLES = { StateFollower: "follower", StateCandidate: "candidate", StateLeader: "leader" } as const;
 
 const id = (nid: string): string => `n${nid}`;
-export const self = ({ event }: Line) => ({ i: id(event.nid) });
+export const self = (line: AnyLine) => ({ i: id(eventOf(line).nid) });
 /** Returns what a line shows of a variable of its own node. */
-export const mine = <T>({ event }: Line, shown: T) => ({ [id(event.nid)]: shown });
+export const mine = <T>(line: AnyLine, shown: T) => ({ [self(line).i]: shown });
 
-export const stored = ({ event: { state, log } }: Line) => ({
-  currentTerm: state.term,
-  votedFor: state.vote === "0" ? null : id(state.vote),
-  commitIndex: state.commit,
-  log: { size: log },
+export const stored = (line: AnyLine) => {
+  const { state, log } = eventOf(line);
+  return {
+    currentTerm: state.term,
+    votedFor: state.vote === "0" ? null : id(state.vote),
+    commitIndex: state.commit,
+    log: { size: log },
+  };
+};
+
+const memory = (line: AnyLine): State => ({
+  server: mine(line, { ...stored(line), role: ROLES[eventOf(line).role] }),
+  library: mine(line, { voters: eventOf(line).conf[0].map(id) }),
 });
 
-const memory = (line: Line): State => ({
-  server: mine(line, { ...stored(line), role: ROLES[line.event.role] }),
-  library: mine(line, { voters: line.event.conf[0].map(id) }),
-});
+const newVoters = (line: AnyLine): string[] => (eventOf(line).prop?.cc?.newconf ?? []).map(id);
+const configuration = (line: AnyLine): State => ({ library: mine(line, { voters: newVoters(line) }) });
 
-const newVoters = ({ event }: Line): string[] => (event.prop?.cc?.newconf ?? []).map(id);
-const configuration = (line: Line): State => ({ library: mine(line, { voters: newVoters(line) }) });
-
-function message({ event }: Line) {
-  const { type, from, to, term, index, logTerm, entries, commit, reject } = event.msg!;
+function message(line: AnyLine) {
+  const { type, from, to, term, index, logTerm, entries, commit, reject } = eventOf(line).msg!;
   const fields = {
     type,
     from: id(from),
@@ -63,10 +80,10 @@ function message({ event }: Line) {
   return reject ? fields : { ...fields, logTerm };
 }
 
-const queued = (line: Line): State => ({
+const queued = (line: AnyLine): State => ({
   outbox: mine(line, { has: { [message(line).to]: { has: message(line) } } }),
 });
-const link = (line: Line) => ({ ...self(line), j: message(line).to });
+const link = (line: AnyLine) => ({ ...self(line), j: message(line).to });
 
 /** The line is written before the message is looked at. */
 const receive = (action: string): Rule => ({ action, message, before: memory });
@@ -76,13 +93,13 @@ const applyChange: Rule = { action: "ApplyChange", arguments: self, before: memo
 
 const proposeChange = (change: string): Rule => ({
   action: "ProposeChange",
-  arguments: (line) => ({ ...self(line), j: id(line.event.prop!.cc!.changes![0]!.nid), change }),
+  arguments: (line) => ({ ...self(line), j: id(eventOf(line).prop!.cc!.changes![0]!.nid), change }),
   before: memory,
 });
 
 /** The library writes some events for several purposes; they are told apart here. */
-function kind(line: Line): string {
-  const { name, msg, state, log, conf, prop } = line.event;
+function kind(line: AnyLine): string {
+  const { name, msg, state, log, conf, prop } = eventOf(line);
   if (msg !== undefined) return `${name.startsWith("Send") ? "Send" : "Receive"} ${msg.type}`;
   if (name === "ChangeConf") return `ChangeConf ${prop!.cc!.changes!.map(({ action }) => action).join()}`;
   if (name === "BecomeFollower" && state.term === 1 && log === 0) return "Bootstrapping";
@@ -92,7 +109,7 @@ function kind(line: Line): string {
   return conf[0].length === 0 ? "First configuration" : name;
 }
 
-export default defineMap<typeof spec, Line>({
+export default defineMap<typeof spec, AnyLine>({
   // Budgets above 0 are lifted.
   parameters: {
     founders: 0,
@@ -104,7 +121,7 @@ export default defineMap<typeof spec, Line>({
     atomicReady: true,
   },
   kind,
-  machine: ({ event }) => event.nid,
+  machine: (line) => eventOf(line).nid,
   unseen: [],
   events: {
     // It is written before the hard state is read: its term is 0, and its commit index that of the snapshot.
@@ -112,7 +129,7 @@ export default defineMap<typeof spec, Line>({
       action: "Restart",
       arguments: self,
       before: (line) => ({
-        disk: mine(line, { log: { size: line.event.log }, snapshot: line.event.state.commit }),
+        disk: mine(line, { log: { size: eventOf(line).log }, snapshot: eventOf(line).state.commit }),
       }),
     },
     Bootstrapping: "ignore",
@@ -132,7 +149,7 @@ export default defineMap<typeof spec, Line>({
     BecomeLeader: { state: memory },
     // It is written in the middle of a step: vote, log and commit index may still change.
     BecomeFollower: {
-      state: (line) => ({ server: mine(line, { currentTerm: line.event.state.term, role: "follower" }) }),
+      state: (line) => ({ server: mine(line, { currentTerm: eventOf(line).state.term, role: "follower" }) }),
     },
     Replicate: { action: "Propose", arguments: self, before: memory },
     Commit: { state: memory },
@@ -154,7 +171,7 @@ export default defineMap<typeof spec, Line>({
     "Send MsgVoteResp": {
       state: (line) => {
         const { votedFor: _, ...rest } = stored(line);
-        return { ...queued(line), server: mine(line, { ...rest, role: ROLES[line.event.role] }) };
+        return { ...queued(line), server: mine(line, { ...rest, role: ROLES[eventOf(line).role] }) };
       },
     },
     "Send MsgAppResp": answer,
