@@ -6,6 +6,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { grouped } from "../report/layout.ts";
+import { inheritedArguments, inheritedEnvironment } from "../search/node-options.ts";
 import type { Progress, SearchHooks } from "../search/result.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { EXIT, UserError } from "./errors.ts";
@@ -41,7 +42,8 @@ export class CheckProcess {
   /** Starts the process. It loads its modules while it waits for the check. */
   constructor(environment = withHugePages(process.env) ?? process.env) {
     const child = fork(fileURLToPath(new URL("./process-main.js", import.meta.url)), [], {
-      env: environment,
+      env: inheritedEnvironment(environment),
+      execArgv: inheritedArguments(process.execArgv),
       stdio: ["ignore", "inherit", "inherit", "ipc"],
       serialization: "advanced",
     });

@@ -13,6 +13,7 @@ import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/s
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
 import type { Violation } from "../walk/trace.ts";
 import type { CheckpointWriter } from "./checkpoint-writer.ts";
+import { threadOptions } from "./node-options.ts";
 import type {
   CheckpointOptions,
   LoadedSpec,
@@ -215,7 +216,7 @@ class Search {
     };
     this.#pool.acquire(
       new URL("./worker-thread.js", import.meta.url),
-      { workerData, execArgv: [], resourceLimits: { maxOldGenerationSizeMb: this.#heapMiB } },
+      { workerData, ...threadOptions(), resourceLimits: { maxOldGenerationSizeMb: this.#heapMiB } },
       (error, thread) => {
         if (error !== null) return this.#fail(`a worker thread did not start: ${error.message}`);
         this.#workers.push(thread);

@@ -3,6 +3,7 @@
  * returns, the command can still end, and an error that a spec throws later ends only its thread.
  */
 import { Worker } from "node:worker_threads";
+import { threadOptions } from "../../search/node-options.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -64,7 +65,7 @@ export class SpecThread<Module> {
     const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls };
     this.#worker = new Worker(new URL("./spec-thread-program.js", import.meta.url), {
       workerData,
-      execArgv: [],
+      ...threadOptions(),
     });
     // A caller that does not use `failure` has its answer by then, so this is no unhandled rejection.
     this.failure.catch(() => {
