@@ -4,6 +4,7 @@
  */
 import type { CheckReport, ReportedChange, ReportedStep, ReportedViolation } from "../report/formats/json.ts";
 import { format, listItems, mapEntries, ownerText, recordFields, setMembers } from "../report/itf.ts";
+import { jsonMistake } from "../report/json-mistake.ts";
 import { grouped, plural } from "../report/layout.ts";
 import { inNotation } from "../report/notation.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
@@ -58,7 +59,9 @@ function parsed(text: string): CheckReport {
   try {
     report = JSON.parse(text) as typeof report;
   } catch {
-    throw new ReportFileError("it is no JSON; `dscheck SPEC --format json` prints a report");
+    throw new ReportFileError(
+      `it is no JSON: ${jsonMistake(text)}; \`dscheck SPEC --format json\` prints a report`,
+    );
   }
   if (typeof report?.dscheck !== "string" || !Array.isArray(report.violations))
     throw new ReportFileError("it is no report of a check; `dscheck SPEC --format json` prints one");

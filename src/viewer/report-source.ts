@@ -2,6 +2,8 @@
  * The source of a report's page: the run that is in the page, or another one that was opened in it, from a file or out of
  * the page's address. Nothing is asked of any server, and none learns of it: what follows the # stays in the browser.
  */
+
+import { decoded } from "../report/decoded.ts";
 import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "./pack.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
 import { LINK, type Opened, type ReportCommands, type Snapshot, type TraceSource } from "./source.ts";
@@ -32,7 +34,10 @@ export class ReportSource implements TraceSource {
   readonly reports: ReportCommands = {
     open: async (file) => {
       try {
-        this.#show(snapshotOfReport(await file.text()), { from: file.name, error: null });
+        this.#show(snapshotOfReport(decoded(new Uint8Array(await file.arrayBuffer()))), {
+          from: file.name,
+          error: null,
+        });
       } catch (error) {
         const why = error instanceof ReportFileError ? error.message : "it could not be read";
         this.#show(this.#shown, { from: null, error: `${file.name} is not shown: ${why}.` });

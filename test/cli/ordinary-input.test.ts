@@ -91,7 +91,9 @@ test.each<[string, BufferEncoding, string]>([
 
 test("a trace that is no JSON any more", () => {
   scratch.write("t.json", '{ "violations": [], }');
-  expect(run("replay", "t.json").stderr).toMatch(/^dscheck: t\.json: this is not JSON: .*\n$/);
+  expect(run("replay", "t.json").stderr).toBe(
+    'dscheck: t.json: this is not JSON: unexpected } at column 21: { "violations": [], }\n',
+  );
 });
 
 test("a spec of the package by its name, where there is no such file", () => {

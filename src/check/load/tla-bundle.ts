@@ -4,12 +4,12 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { decoded } from "../../report/decoded.ts";
 import { collectModules, environmentNames, type SourceText } from "../../tla/sources.ts";
 import { placedError } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { type Bundle, type BundledFiles, displayPath, openBundle } from "./bundle.ts";
-import { decoded } from "./encoding.ts";
 import { statOf } from "./stat.ts";
 import { foundFiles, type TlaFiles } from "./tla-files.ts";
 

@@ -3,6 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { LogPlace } from "../../conform/result.ts";
+import { jsonMistake } from "../../report/json-mistake.ts";
 import { messageOf } from "../../spec/errors.ts";
 
 export const STANDARD_INPUT = "-";
@@ -80,8 +81,16 @@ export function* jsonLines(
       event = JSON.parse(text);
     } catch {
       if (bytes.at(-1) !== NEWLINE && isUnfinished(text)) return onCut(at);
-      const start = text.length > 40 ? `${text.slice(0, 40)}...` : text;
-      throw new LogError(at, `the line is not JSON: ${start}; a log has one JSON value on each line`);
+      // Blanks at the beginning count as columns.
+      const mistake = jsonMistake(
+        text.padStart(
+          bytes
+            .toString()
+            .replace(/^\ufeff/, "")
+            .trimEnd().length,
+        ),
+      );
+      throw new LogError(at, `the line is not JSON: ${mistake}; a log has one JSON value on each line`);
     }
     if (!isUtf8(bytes)) throw new LogError(at, "the line is not UTF-8; convert the log");
     yield { ...at, text, event };

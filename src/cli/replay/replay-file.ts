@@ -1,9 +1,10 @@
 /** Replays a file: a scenario, or a recorded trace. */
 import { readFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { decoded } from "../../check/load/encoding.ts";
 import type { RawOptions } from "../../check/options.ts";
 import { type ReplayRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
+import { decoded } from "../../report/decoded.ts";
+import { jsonMistake } from "../../report/json-mistake.ts";
 
 export interface FileOptions {
   /** The violation of a JSON document, by its number or its property. */
@@ -57,16 +58,6 @@ function readText(file: string): string {
           ? "is a directory; name a scenario or a trace"
           : (error as Error).message;
     throw new UserError(EXIT.option, `${file}: ${what}`);
-  }
-}
-
-/** Returns why a text is not JSON; null if it is. */
-function jsonMistake(text: string): string | null {
-  try {
-    JSON.parse(text);
-    return null;
-  } catch (error) {
-    return (error as Error).message;
   }
 }
 
