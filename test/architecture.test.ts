@@ -1,7 +1,7 @@
 /** Who imports whom: the layers of the package, the places of its dependencies, and no paths of one machine. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { builtinModules } from "node:module";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 
@@ -26,7 +26,7 @@ const DYNAMIC =
 function importsOf(file: string, text: string): Import[] {
   const found: Import[] = [];
   const add = (specifier: string, typeOnly: boolean, lazy: boolean): void => {
-    const target = specifier.startsWith(".") ? join(file, "..", specifier) : specifier;
+    const target = specifier.startsWith(".") ? posix.join(file, "..", specifier) : specifier;
     found.push({ file, specifier, target, typeOnly, lazy });
   };
   for (const [, type, specifier] of text.matchAll(STATIC)) add(specifier!, type !== undefined, false);
@@ -40,7 +40,7 @@ function filesUnder(path: string): string[] {
   if (!statSync(absolute).isDirectory()) return [path];
   return readdirSync(absolute)
     .sort()
-    .flatMap((name) => filesUnder(join(path, name)));
+    .flatMap((name) => filesUnder(posix.join(path, name)));
 }
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
@@ -134,6 +134,8 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/itf.ts",
     "src/report/notation.ts",
     "src/report/changes.ts",
+    "src/report/decoded.ts",
+    "src/report/json-mistake.ts",
     "src/report/endless.ts",
     "src/report/messages.ts",
     "src/report/layout.ts",
@@ -202,6 +204,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/checkpoint-writer.ts",
   "src/search/disk/directory-storage.ts",
   "src/search/disk/directory-watch.ts",
+  "src/search/replace-file.ts",
   "src/search/spec-console.ts",
   "src/search/search.ts",
   "src/search/worker-thread.ts",

@@ -27,7 +27,7 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { EXIT, UserError } from "./errors.ts";
 
-const LOCK = "checkpoint.lock";
+export const LOCK = "checkpoint.lock";
 
 const RENEWED_MS = 5_000;
 const SILENT_MS_MAX = 60_000;

@@ -6,9 +6,9 @@
 /**
  * Signals, and the exit codes of a process that they end: 128 plus the number of the signal. SIGHUP comes when the
  * terminal is closed or its connection is lost. It also reaches a process under `nohup`, as Node.js does not keep that
- * a signal was ignored.
+ * a signal was ignored. SIGBREAK is Ctrl-Break on Windows; other systems never send it.
  */
-const SIGNALS = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
+const SIGNALS = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143, SIGBREAK: 149 } as const;
 
 type Signal = keyof typeof SIGNALS;
 

@@ -7,7 +7,17 @@ import { controlGroups } from "./control-groups.ts";
  * The share of the limit that a search uses if the user names no amount. The rest is for other processes and the
  * system.
  */
-export const DEFAULT_SHARE = 0.75;
+export function defaultShare(platform = process.platform): number {
+  return commitsAtOnce(platform) ? 0.1 : 0.75;
+}
+
+/**
+ * Whether the system charges memory to RAM and page file when it is reserved, and not when it is first touched. A search
+ * reserves over four times its limit, and there all of that must fit.
+ */
+export function commitsAtOnce(platform = process.platform): boolean {
+  return platform === "win32";
+}
 
 /** Returns the bytes that the machine or the innermost limiting control group allows. `root` is for tests. */
 export function memoryLimitBytes(machineBytes = totalmem(), root = "/"): number {

@@ -248,7 +248,7 @@ export const OPTION_TABLE = {
       name: "max-memory",
       of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "spark"],
       value: "SIZE",
-      help: "4GiB, 512MiB, 75% or bytes (default: 75% of machine or container)",
+      help: "4GiB, 512MiB, 75% or bytes (default: 75% of machine or container; Windows: 10%)",
     },
     decides: "stopped",
     inConfig: true,

@@ -12,7 +12,7 @@ import type { ParameterValue } from "../spec/parameters.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { EXIT, UserError } from "./errors.ts";
 import { type Expectation, OUTCOMES } from "./exit-code.ts";
-import { DEFAULT_SHARE, memoryLimitBytes, parseMemory } from "./memory.ts";
+import { defaultShare, memoryLimitBytes, parseMemory } from "./memory.ts";
 import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 import { processorCount } from "./processors.ts";
 
@@ -190,7 +190,7 @@ class Reader {
   memory(key: keyof CheckOptions): number {
     const limitBytes = memoryLimitBytes();
     const given = this.#raw[key];
-    if (given === undefined) return Math.floor(limitBytes * DEFAULT_SHARE);
+    if (given === undefined) return Math.floor(limitBytes * defaultShare());
     const bytes =
       typeof given === "number" || typeof given === "string" ? parseMemory(String(given), limitBytes) : null;
     if (bytes === null)

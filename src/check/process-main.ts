@@ -59,4 +59,4 @@ process.on("disconnect", () => {
   process.kill(process.pid, "SIGKILL");
 });
 // Signals go to all processes of a terminal or group. The process that started this one decides what follows.
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => {});
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const) process.on(signal, () => {});

@@ -1,14 +1,35 @@
-/** Commands as text that can be pasted into a shell. */
+/** Commands as text that can be pasted into a shell: sh, bash and zsh, or on Windows PowerShell and cmd.exe. */
 
 export function shellCommand(words: readonly string[]): string {
   return ["npx", "dscheck", ...words].map(shellWord).join(" ");
 }
 
 export function shellWord(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: bash and zsh read them by number
-  const controls = /[\u0000-\u001f\u007f]/g;
-  if (!controls.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
+  return process.platform === "win32" ? windowsWord(word) : posixWord(word);
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: shells read them by number
+const CONTROLS = /[\u0000-\u001f\u007f]/g;
+
+export function posixWord(word: string): string {
+  // zsh replaces `=name` by the path of a command.
+  if (/^(?!=)[\w@%+=:,./-]+$/.test(word)) return word;
+  if (word.search(CONTROLS) < 0) return `'${word.replaceAll("'", "'\\''")}'`;
   const escaped = word.replaceAll(/[\\']/g, "\\$&");
-  return `$'${escaped.replaceAll(controls, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, "0")}`)}'`;
+  return `$'${escaped.replaceAll(CONTROLS, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, "0")}`)}'`;
+}
+
+/**
+ * Double quotes mean the same to PowerShell and cmd.exe. The two have no common form for a word with characters that are
+ * special even there, so such a word is written for PowerShell, which also takes typographic quotes for quotes.
+ */
+export function windowsWord(word: string): string {
+  // In PowerShell a comma makes a list, and @ at the beginning names a variable.
+  if (/^(?!@)[\w@%+=:./-]+$/.test(word)) return word;
+  if (word.search(CONTROLS) >= 0) {
+    const escaped = word.replaceAll(/["$`\u201c-\u201e]/g, "`$&");
+    return `"${escaped.replaceAll(CONTROLS, (char) => `$([char]${char.charCodeAt(0)})`)}"`;
+  }
+  if (!/["$`\u201c-\u201e]|\\$/.test(word)) return `"${word}"`;
+  return `'${word.replaceAll(/['\u2018-\u201b]/g, "$&$&")}'`;
 }

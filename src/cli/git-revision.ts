@@ -4,10 +4,11 @@
  * of the repository stay as they are. Packages are not tracked, so the directories in which they are installed now are
  * linked.
  */
-import { existsSync, mkdirSync, realpathSync, statSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, statSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../check/errors.ts";
 import { displayPath } from "../check/load/bundle.ts";
+import { realPath, slashed } from "../check/paths.ts";
 import { git, repositoryRoot, whyNoGit } from "./git.ts";
 
 export interface FileAtRevision {
@@ -31,13 +32,13 @@ export function fileAtRevision(file: string, revision: string, directory: string
       EXIT.option,
       `--base ${revision}: ${whyNoGit(folder) ?? `git knows no working tree of ${displayPath(path)}`}`,
     );
-  const toplevel = realpathSync(top);
+  const toplevel = realPath(top);
   const commit = revision.startsWith("-")
     ? null
     : git(["rev-parse", "--verify", "--quiet", `${revision}^{commit}`], toplevel);
   if (commit === null)
     throw new UserError(EXIT.option, `--base ${revision}: the git repository ${top} has no such revision`);
-  const inside = relative(toplevel, join(realpathSync(folder), basename(path))).replaceAll("\\", "/");
+  const inside = relative(toplevel, join(realPath(folder), basename(path))).replaceAll("\\", "/");
   if (git(["cat-file", "-t", `${commit}:${inside}`], toplevel) !== "blob")
     throw new UserError(EXIT.option, `--base ${revision}: there is no ${inside} in that revision`);
   const root = join(directory, "base");
@@ -45,7 +46,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
   const index = { GIT_INDEX_FILE: join(directory, "base-index") };
   const isWritten =
     git(["read-tree", commit], toplevel, index) !== null &&
-    git(["checkout-index", "--all", "--quiet", `--prefix=${root}/`], toplevel, index) !== null;
+    git(["checkout-index", "--all", "--quiet", `--prefix=${slashed(root)}/`], toplevel, index) !== null;
   if (!isWritten || !existsSync(join(root, inside)))
     throw new UserError(EXIT.system, `--base ${revision}: git could not write the files of that revision`);
   linkPackages(toplevel, root, dirname(inside));

@@ -24,6 +24,8 @@ export async function main(words: readonly string[]): Promise<void> {
     code = await reportError(error, words);
   }
   finished = true;
+  // A full pipe may not have taken all of standard error yet, and `exit` would drop the rest.
+  if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   process.exit(code);
 }
 

@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { displayPath } from "../check/load/bundle.ts";
+import { slashed } from "../check/paths.ts";
 
 const SPECS = new URL("../../specs/", import.meta.url);
 
@@ -21,7 +22,7 @@ const OF_SPECS: ReadonlySet<string> = new Set([
 
 /** Returns the absolute path of the packaged spec that a word names, or null. A file of that name comes first. */
 export function packagedSpec(word: string): string | null {
-  const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(word) ?? [];
+  const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(slashed(word)) ?? [];
   if (name === undefined || existsSync(word)) return null;
   const found = [`${name}.ts`, `classic/${name}.ts`].map((file) => fileURLToPath(new URL(file, SPECS)));
   return found.find((path) => existsSync(path)) ?? null;
@@ -44,7 +45,7 @@ export function withPackagedSpecs(
     const path = packagedSpec(word);
     if (path === null) return word;
     const shown = displayPath(path);
-    if (/[./]/.test(word)) tell(`there is no ${word} here; this is ${shown}`);
+    if (/[./]/.test(slashed(word))) tell(`there is no ${word} here; this is ${shown}`);
     return shown;
   });
 }

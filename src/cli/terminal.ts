@@ -21,6 +21,9 @@ export async function printOn(text: string): Promise<void> {
   if (!(await write(text))) process.exit(NOBODY_READS);
 }
 
+/** Windows reports a closed pipe as EOF, and macOS a closed socket as ENOTCONN. */
+const READER_GONE: ReadonlySet<unknown> = new Set(["EPIPE", "EOF", "ENOTCONN", "ERR_STREAM_DESTROYED"]);
+
 /** Resolves to false if the reader has gone. Rejects if the text is lost for another reason, such as a full disk. */
 function write(text: string): Promise<boolean> {
   return new Promise((done, failed) => {
@@ -28,7 +31,7 @@ function write(text: string): Promise<boolean> {
       const code = (error as NodeJS.ErrnoException | null | undefined)?.code;
       if (error === null || error === undefined) done(true);
       // A destroyed stream has failed before for the same reason. A terminal that was closed answers with EIO.
-      else if (code === "EPIPE" || code === "ERR_STREAM_DESTROYED") done(false);
+      else if (READER_GONE.has(code)) done(false);
       else if (code === "EIO" && process.stdout.isTTY === true) done(false);
       else failed(new UserError(EXIT.system, `cannot write to standard output: ${error.message}`));
     });

@@ -1,5 +1,7 @@
 /** How CI systems name files: relative to the root of the repository, with slashes. */
 
+const DRIVE = /^[A-Za-z]:(?:\/|$)/;
+
 export interface SourceRoot {
   /** The root of the repository, an absolute path. */
   readonly root: string;
@@ -16,11 +18,21 @@ export function repositoryPath(file: string, source: SourceRoot | undefined): st
   if (source === undefined) return path;
   const absolute = simplified(isAbsolute(path) ? path : `${slashed(source.directory)}/${path}`);
   const root = simplified(slashed(source.root));
-  return absolute.startsWith(`${root}/`) ? absolute.slice(root.length + 1) : path;
+  // Windows ignores case: an editor may start a shell in c:/, and git says C:/.
+  const folded = (text: string): string => (DRIVE.test(root) ? text.toLowerCase() : text);
+  return folded(absolute).startsWith(folded(`${root}/`)) ? absolute.slice(root.length + 1) : path;
+}
+
+/** Returns a path with slashes as a URI: a `file:` URL if it is absolute, else a relative reference. */
+export function uriOf(path: string): string {
+  const escaped = path.split("/").map(encodeURIComponent).join("/");
+  if (DRIVE.test(path)) return `file:///${escaped.replace("%3A", ":")}`;
+  if (path.startsWith("//")) return `file:${escaped}`;
+  return isAbsolute(path) ? `file://${escaped}` : escaped;
 }
 
 export function isAbsolute(path: string): boolean {
-  return path.startsWith("/") || /^[A-Za-z]:\//.test(path);
+  return path.startsWith("/") || DRIVE.test(path);
 }
 
 function slashed(path: string): string {

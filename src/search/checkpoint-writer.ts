@@ -1,6 +1,6 @@
 /** Writes the checkpoints of one search, one at a time, from the thread that started it and while the workers go on. */
 import { randomUUID } from "node:crypto";
-import { type FileHandle, open, readdir, rename, rm, rmdir } from "node:fs/promises";
+import { type FileHandle, open, readdir, rm, rmdir } from "node:fs/promises";
 import { endianness } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -18,6 +18,7 @@ import {
 } from "./checkpoint-file.ts";
 import { DirectoryWatch } from "./disk/directory-watch.ts";
 import { numberInName, StateFiles } from "./disk/state-files.ts";
+import { replaceFile } from "./replace-file.ts";
 import type { CheckpointOptions } from "./result.ts";
 
 /** How long workers may take to meet; until then a savepoint from before will not do. */
@@ -204,7 +205,7 @@ export class CheckpointWriter {
     });
     const partial = `${MANIFEST}.${randomUUID()}`;
     await this.#filed(partial, (handle) => writeAll(handle, Buffer.from(text)));
-    await rename(join(this.#directory, partial), join(this.#directory, MANIFEST));
+    replaceFile(join(this.#directory, partial), join(this.#directory, MANIFEST));
     await this.#syncDirectory();
     return true;
   }

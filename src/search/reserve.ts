@@ -15,8 +15,9 @@ export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): 
   } catch (error) {
     // So Node.js says that a SharedArrayBuffer cannot be made.
     if (!(error instanceof RangeError)) throw error;
+    const limits = process.platform === "win32" ? "the page file" : "ulimit -v, vm.overcommit_memory";
     throw new AddressSpaceError(
-      `cannot reserve addresses for --max-memory ${(bytesMax / 2 ** 30).toFixed(2)} GiB, which are some four times as much; lower it, or raise what limits them (ulimit -v, vm.overcommit_memory)`,
+      `cannot reserve addresses for --max-memory ${(bytesMax / 2 ** 30).toFixed(2)} GiB, which are some four times as much; lower it, or raise what limits them (${limits})`,
     );
   }
 }

@@ -1,4 +1,5 @@
 /** Places in a spec's source, read from stacks. That is slow: for declarations, and for what is wrong. */
+import { pathOf } from "./file-url.ts";
 
 /** Where something stands in a source: the file, and the line and column counted from 1. */
 export interface SourceLocation {
@@ -12,7 +13,10 @@ export const COPY = "?copy";
 
 /** The package's own code, and the library that runs functions of a spec. */
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
-const IMMUTABLE = "/node_modules/immutable/";
+const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
+
+/** `at name (place)` or `at place`. A path may have brackets, a drive or a server; `<anonymous>` is no path. */
+const FRAME = /(?:\(|^at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:[\\/]|\\\\)[^<>]*?):(\d+):(\d+)\)?$/;
 
 let placed: SourceLocation | null = null;
 
@@ -38,18 +42,12 @@ export function callSite(error?: Error): SourceLocation | null {
   const known = error === undefined ? placed : ownPlaceOf(error);
   if (known !== null) return known;
   for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
-    // `at name (place)` or `at place`. A path may have brackets; `<anonymous>` is no path.
-    const match = /(?:\(|^at (?:async )?)((?:file:\/\/|\/)[^<>]*?):(\d+):(\d+)\)?$/.exec(line.trim());
+    const match = FRAME.exec(line.trim());
     if (match === null) continue;
     const url = match[1]!;
     const file = pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
-    if (file.startsWith(OWN_DIRECTORY) || file.includes(IMMUTABLE)) continue;
+    if (file.startsWith(OWN_DIRECTORY) || IMMUTABLE.test(file)) continue;
     return { file, line: Number(match[2]), column: Number(match[3]) };
   }
   return null;
-}
-
-/** Stacks name modules by URL, in which letters may be percent-encoded, and other files by path. */
-export function pathOf(place: string): string {
-  return place.startsWith("file://") ? decodeURIComponent(place.slice("file://".length)) : place;
 }

@@ -2,7 +2,8 @@
  * What the lint rules found in the source of a spec (see guard/lint). A bundle carries these facts as data, and registers
  * them in each thread or process that imports it. A module that was not bundled has no facts.
  */
-import { COPY, pathOf, type SourceLocation } from "./call-site.ts";
+import { COPY, type SourceLocation } from "./call-site.ts";
+import { pathOf } from "./file-url.ts";
 
 /** The key of the global Map from the URL of a bundle to its facts. */
 export const FACTS = "dscheck: source facts";

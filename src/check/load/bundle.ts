@@ -11,7 +11,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire, SourceMap, type SourceMapPayload } from "node:module";
-import { extname, join, relative, resolve, sep } from "node:path";
+import { extname, join, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { BuildFailure, Location, Message, Metafile, Plugin } from "esbuild";
 import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
@@ -21,6 +21,7 @@ import type { SourceLocation } from "../../spec/definitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Place } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
+import { isSamePath, pathInside, slashed } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
 import { readPrinted, writePrinted } from "./printed.ts";
@@ -112,8 +113,8 @@ export function specPath(spec: string | URL): string {
 
 /** Returns a path as a user reads it: relative to the working directory if it lies inside. */
 export function displayPath(path: string): string {
-  const inside = relative(process.cwd(), path);
-  if (inside === "" || inside.startsWith("..")) return path;
+  const inside = pathInside(process.cwd(), path);
+  if (inside === null || inside === "") return slashed(path);
   // Otherwise the command at the end of a report would take the file for an option.
   return inside.startsWith("-") ? `./${inside}` : inside;
 }
@@ -408,7 +409,7 @@ function otherTexts(texts: Texts): Plugin {
     name: "other-texts",
     setup({ onLoad }) {
       onLoad({ filter: /.*/ }, ({ path }) => {
-        const contents = texts.get(path);
+        const [, contents] = [...texts].find(([file]) => isSamePath(file, path)) ?? [];
         return contents === undefined ? undefined : { contents, loader: /ts$/.test(path) ? "ts" : "js" };
       });
     },

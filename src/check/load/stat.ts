@@ -21,9 +21,15 @@ export function statOf(path: string): Stats | undefined {
 
 /** Whether a path or `file:` URL that a user wants to read is the file at a path that would be written. */
 export function isSameFile(given: string, path: string): boolean {
-  const written = statOf(path);
-  const read = written === undefined ? undefined : statOf(pathOf(given));
-  return written !== undefined && read?.ino === written.ino && read.dev === written.dev;
+  const written = identityOf(path);
+  return written !== null && written === identityOf(pathOf(given));
+}
+
+function identityOf(path: string): string | null {
+  if (statOf(path) === undefined) return null;
+  // Windows numbers files with 64 bits, and as doubles the numbers of two files may be equal.
+  const { dev, ino } = statSync(path, { bigint: true });
+  return `${dev} ${ino}`;
 }
 
 function pathOf(given: string): string {

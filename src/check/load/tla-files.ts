@@ -2,6 +2,7 @@
 import { dirname, extname, relative, resolve } from "node:path";
 import type { TlaFiles } from "../../report/run-info.ts";
 import { EXIT, UserError } from "../errors.ts";
+import { slashed } from "../paths.ts";
 import { statOf } from "./stat.ts";
 
 export type { TlaFiles };
@@ -41,5 +42,5 @@ export function storedFiles(spec: string, files: TlaFiles): TlaFiles {
 
 /** Returns paths relative to the working directory for stored ones. */
 export function restoredFiles(spec: string, stored: TlaFiles): TlaFiles {
-  return mapFiles(stored, (path) => relative(".", resolve(dirname(spec), path)) || ".");
+  return mapFiles(stored, (path) => slashed(relative(".", resolve(dirname(spec), path))) || ".");
 }

@@ -3,9 +3,10 @@
  * run: there the report follows what the command prints.
  */
 import { rmSync, writeFileSync } from "node:fs";
-import { dirname, relative, resolve, sep } from "node:path";
+import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import { isSamePath, slashed } from "../../check/paths.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
 import type { ReportFile, ReportInput } from "../../report/kinds.ts";
 import type { RunInfo } from "../../report/run-info.ts";
@@ -49,8 +50,9 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
       );
     return { kind, file };
   });
-  const files = targets.map(({ file }) => (file === STANDARD_OUTPUT ? file : resolve(file)));
-  const repeated = files.findIndex((file, at) => files.indexOf(file) !== at);
+  const repeated = targets.findIndex(({ file }, at) =>
+    targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
+  );
   if (repeated >= 0) throw new UserError(EXIT.option, `--report: ${targets[repeated]!.file} is given twice`);
   return targets;
 }
@@ -86,9 +88,7 @@ export async function writeReports(targets: readonly Target[], given: ReportInpu
 /** Returns a function that gives the path of the spec as seen from a file in another directory. */
 export function specFrom({ run }: { readonly run: Pick<RunInfo, "file"> }): (file: string) => string {
   return (file) => {
-    const path = relative(dirname(resolve(file)), resolve(run.file))
-      .split(sep)
-      .join("/");
+    const path = slashed(relative(dirname(resolve(file)), resolve(run.file)));
     return /^\.{0,2}\//.test(path) || /^[A-Za-z]:/.test(path) ? path : `./${path}`;
   };
 }

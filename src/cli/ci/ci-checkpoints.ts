@@ -9,7 +9,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { lockCheckpoint } from "../../check/checkpoint-lock.ts";
+import { LOCK, lockCheckpoint } from "../../check/checkpoint-lock.ts";
 import { aboutIn, outdated } from "../../check/checkpoints.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -192,7 +192,9 @@ export class CiCheckpoints {
     try {
       const release = lockCheckpoint(directory);
       if (!isEmpty(directory)) this.#warn(why);
-      rmSync(directory, { recursive: true, force: true });
+      // Windows may keep a directory that has an open file. `release` closes the lock, and then removes both.
+      for (const file of readdirSync(directory))
+        if (file !== LOCK) rmSync(join(directory, file), { recursive: true, force: true });
       release();
     } catch {
       // Another process has the search, or removes it.

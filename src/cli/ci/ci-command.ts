@@ -5,6 +5,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options.ts";
+import { realPath } from "../../check/paths.ts";
 import { packageVersion } from "../../check/version.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { plural } from "../../report/layout.ts";
@@ -172,5 +173,5 @@ function rootOf({
   directory,
 }: Pick<LoadedConfig, "directory">): { root: string; directory: string } | undefined {
   const root = repositoryRoot(directory) ?? process.env.GITHUB_WORKSPACE ?? process.env.CI_PROJECT_DIR;
-  return root === undefined || root === "" ? undefined : { root, directory: process.cwd() };
+  return root === undefined || root === "" ? undefined : { root, directory: realPath(process.cwd()) };
 }

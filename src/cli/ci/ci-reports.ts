@@ -15,6 +15,7 @@ import {
 import { dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
+import { pathInside, slashed } from "../../check/paths.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/kinds.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
@@ -68,7 +69,7 @@ export class ReportDirectory {
     if (sarif !== null) this.#write(null, "sarif", "results.sarif", sarif);
     if (wants("markdown")) this.#write(null, "markdown", "summary.md", ciMarkdown(rows, end));
     for (const row of rows) await this.#traces(row);
-    const names = this.#files.map(({ file }) => relative(this.#directory, resolve(file)));
+    const names = this.#files.map(({ file }) => slashed(relative(this.#directory, resolve(file))));
     this.#try(() => writeFileSync(join(this.#directory, LIST), `${JSON.stringify(names, null, 2)}\n`));
     return this.#files;
   }
@@ -100,7 +101,7 @@ export class ReportDirectory {
     const names = listIn(readFileSync(list, "utf8"));
     return names
       .map((name) => resolve(this.#directory, String(name)))
-      .filter((file) => !relative(this.#directory, file).startsWith(".."));
+      .filter((file) => pathInside(this.#directory, file) !== null);
   }
 
   #try(work: () => void): void {

@@ -17,13 +17,14 @@
  * A spec that may read files or the network has no key, as what it reads cannot be in one.
  */
 import { randomUUID } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
 import { FORMATS } from "../../formats.ts";
 import type { ReportInput } from "../../report/kinds.ts";
+import { replaceFile } from "../../search/replace-file.ts";
 import { decisiveOptions } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 
@@ -119,7 +120,7 @@ export class ResultCache {
       mkdirSync(this.#directory, { recursive: true });
       const entry: Entry = { key, hash: hashOf(JSON.stringify(data)), data };
       writeFileSync(partial, JSON.stringify(entry));
-      renameSync(partial, file);
+      replaceFile(partial, file);
     } catch (error) {
       rmSync(partial, { force: true });
       throw new UserError(

@@ -27,13 +27,16 @@ import { conformText } from "./conform-text.ts";
 import type { Judged } from "./conform-thread.ts";
 import { STANDARD_INPUT } from "./json-lines.ts";
 import type { Setup, SubjectInfo } from "./subject.ts";
+import { expandWildcards } from "./wildcards.ts";
 
 /** Time to explain where a search has stopped. */
 const GRACE_MS = 3000;
 
 const USAGE = "write dscheck conform LOG... --map MAP SPEC";
 
-export async function conformCommand(given: Arguments, json: boolean): Promise<number> {
+export async function conformCommand(typed: Arguments, json: boolean): Promise<number> {
+  const specs = [...typed.specs.slice(0, -1).flatMap(expandWildcards), ...typed.specs.slice(-1)];
+  const given = { ...typed, specs };
   const began = performance.now();
   const map = given.values.get("map")?.[0];
   if (map === undefined) throw wrongOption(`no map given; ${USAGE}`);

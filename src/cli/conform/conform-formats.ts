@@ -6,7 +6,7 @@ import { snapshotPage } from "../../report/formats/html.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { isAbsolute, repositoryPath, type SourceRoot } from "../../report/source-root.ts";
+import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
 import type { ShownTrace } from "../../viewer/source.ts";
 import type { ReadValue, TraceStep } from "../../walk/trace.ts";
 import { jsonText } from "../terminal.ts";
@@ -45,8 +45,7 @@ function github({ report, sourceRoot }: FormatInput): string {
 function sarif({ report, sourceRoot, category }: FormatInput): string {
   const findings = report.logs.flatMap(findingsOf);
   const located = ({ file, line }: LogPlace): object => {
-    const path = repositoryPath(file, sourceRoot);
-    const uri = (isAbsolute(path) ? "file://" : "") + path.split("/").map(encodeURIComponent).join("/");
+    const uri = uriOf(repositoryPath(file, sourceRoot));
     return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } };
   };
   const results = findings.map((finding) => {

@@ -1,5 +1,4 @@
 /** One of the two versions that are compared: its name, and the thread that has loaded its spec. */
-import { sep } from "node:path";
 import { runCheck } from "../../check/check.ts";
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
@@ -101,7 +100,7 @@ export class VersionThread {
   #renamed(value: unknown): unknown {
     const { root } = this.source;
     if (root === null) return value;
-    const directory = `${displayPath(root.path)}${sep}`;
+    const directory = `${displayPath(root.path)}/`;
     const rename = (one: unknown): unknown => {
       if (typeof one === "string") return one.replaceAll(directory, `${root.name}:`);
       if (typeof one !== "object" || one === null || ArrayBuffer.isView(one)) return one;

@@ -5,10 +5,12 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { isAbsolute, join, relative, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, UserError } from "../../check/errors.ts";
+import { pathInside } from "../../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/temporary-directory.ts";
+import { jsonMistake } from "../../report/json-mistake.ts";
 import { repositoryRoot } from "../git.ts";
 
 export interface Dependency {
@@ -93,8 +95,7 @@ export function wrongDependency(
       : null;
   const file = resolve(project, path);
   if (!existsSync(file)) return `names ${path} for dscheck, which was missing`;
-  const inside = relative(repositoryRoot(project) ?? project, file);
-  return inside.startsWith("..") || isAbsolute(inside)
+  return pathInside(repositoryRoot(project) ?? project, file) === null
     ? `has dscheck from ${path}, outside of the project, where no other machine finds it`
     : null;
 }
@@ -114,11 +115,21 @@ function isFromRegistry(project: string, lockFile: string): boolean {
   );
 }
 
-/** Returns the content of a package.json; {} if it is no JSON. npm reports that when the user installs. */
+/** Returns the content of a package.json; {} if it is no JSON. */
 function manifestIn(text: string): Manifest {
   try {
-    return (JSON.parse(text) as Manifest | null) ?? {};
+    return (JSON.parse(withoutMark(text)) as Manifest | null) ?? {};
   } catch {
     return {};
   }
+}
+
+/** Returns why the text of a package.json is not JSON; null if it is. */
+export function manifestMistake(text: string): string | null {
+  return jsonMistake(withoutMark(text));
+}
+
+/** Editors on Windows may write a byte order mark, which npm accepts. */
+function withoutMark(text: string): string {
+  return text.replace(/^\ufeff/, "");
 }

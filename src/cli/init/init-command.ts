@@ -3,9 +3,10 @@
  * new or an existing project. It never overwrites or changes a file. It lists the files that are there already, with
  * what they lack.
  */
-import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
+import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/shell.ts";
 import { columns } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
@@ -23,7 +24,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   if (existsSync(named) && !statSync(named).isDirectory())
     throw new UserError(EXIT.option, `${given}: is a file; name the directory of the project`);
   attempt(given ?? ".", () => mkdirSync(named, { recursive: true }));
-  const directory = realpathSync(named);
+  const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));
   const project = { directory, name: projectName(directory), manager: packageManager(has) };
   const dscheck = ownDependency();
@@ -87,7 +88,7 @@ function installSteps(
   const wrote = (start: string): boolean => written.some(({ path }) => path.startsWith(start));
   const has = (path: string): boolean => existsSync(join(directory, path));
   const steps: string[][] = [];
-  const from = relative(realpathSync("."), directory);
+  const from = slashed(relative(realPath("."), directory));
   if (from !== "") steps.push([`cd ${shellWord(from)}`, ""]);
   const textOf = (path: string): string => (has(path) ? readFileSync(join(directory, path), "utf8") : "");
   if (setting?.isMade(textOf) === false) steps.push([setting.command, setting.why]);

@@ -1,5 +1,7 @@
 /** The files that `dscheck init` writes: path and content of each, and what to say if it is there already. */
-import { type Dependency, packed, wrongDependency } from "./dependency.ts";
+
+import { shellWord } from "../../check/shell.ts";
+import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
 import type { Start } from "./start.ts";
 
 export interface InitFile {
@@ -57,7 +59,7 @@ const MANAGERS: readonly PackageManager[] = [
     setUp: ["corepack enable", "pnpm install --frozen-lockfile"],
     run: "pnpm exec",
     setting: {
-      command: "pnpm approve-builds '!esbuild'",
+      command: `pnpm approve-builds ${shellWord("!esbuild")}`,
       why: "pnpm 11 fails until that is decided, and dscheck needs no script of esbuild",
       isMade: (textOf) => /\besbuild\b/.test(textOf("pnpm-workspace.yaml")),
     },
@@ -107,6 +109,8 @@ export function initFiles(
         }),
       what: `dscheck ${dscheck.version} and the script "check"`,
       lacks: (present) => {
+        const mistake = manifestMistake(present.toString());
+        if (mistake !== null) return `is not JSON: ${mistake}; repair it before the commands below`;
         const wrong = wrongDependency(present.toString(), directory, dscheck, manager.lockFile);
         return wrong === null ? null : `${wrong}; the ${manager.name} command below mends that`;
       },

@@ -25,6 +25,12 @@ import { jsonText, print } from "../terminal.ts";
 const PROCESS_BYTES = 2 ** 30;
 
 export async function sparkCommand(given: Arguments, json: boolean): Promise<number> {
+  // The driver connects to a Unix socket, and the cluster runs the Node.js that it is sent.
+  if (process.platform === "win32")
+    throw new UserError(
+      EXIT.system,
+      "dscheck spark does not run on Windows; start it in WSL or on a machine of the cluster",
+    );
   const { spark, storage } = sparkOptions(given);
   const checked = checkOptions(rawOptions(given), "command");
   const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;

@@ -1,6 +1,7 @@
 /** `dscheck suite`. */
 import { EXIT, UserError } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { commitsAtOnce } from "../../check/memory.ts";
 import { checkOptions } from "../../check/options.ts";
 import { processorCount } from "../../check/processors.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -27,7 +28,7 @@ export async function suiteCommand(given: Arguments, json: boolean): Promise<num
   if (!json) await printOn(`${suiteHeader()}\n`);
   // Small models gain more from running side by side than from several workers. Large ones need all cores, and the
   // memory.
-  const share = !given.flags.has("all") && !given.values.has("workers");
+  const share = !given.flags.has("all") && !given.values.has("workers") && !commitsAtOnce();
   const done = await runSuite(rows, {
     resources: share ? { ...resources(given), workers: "1" } : resources(given),
     together: share ? processorCount() : 1,

@@ -5,6 +5,7 @@
  */
 import { existsSync, type FSWatcher, statSync, watch } from "node:fs";
 import { dirname } from "node:path";
+import { realPath } from "../../check/paths.ts";
 
 /** Several events within this time are one save. */
 const SETTLE_MS = 60;
@@ -74,7 +75,8 @@ export class FileWatcher {
     for (const [directory, identity] of wanted) {
       if (this.#directories.has(directory)) continue;
       try {
-        const watcher = watch(directory, () => this.#settle(SETTLE_MS, false));
+        // Some versions of libuv abort if Windows reports a change under another name of the directory.
+        const watcher = watch(realPath(directory), () => this.#settle(SETTLE_MS, false));
         watcher.on("error", () => {
           watcher.close();
           this.#directories.delete(directory);

@@ -11,7 +11,7 @@ import { afterLast, isTemporal } from "../endless.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
 import type { ReportInput } from "../kinds.ts";
 import type { RunInfo } from "../run-info.ts";
-import { isAbsolute, repositoryPath } from "../source-root.ts";
+import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { type Remark, type RemarkKind, remarksOf } from "../text/remarks.ts";
 import { verdictInWords } from "../text/text.ts";
 import { toldAction, toldChanges, toldMessage } from "../told.ts";
@@ -299,9 +299,7 @@ function location(place: Place, { sourceRoot }: ReportInput, name: string | null
 }
 
 function artifact(path: string): JsonObject {
-  const escaped = path.split("/").map(encodeURIComponent).join("/");
-  if (!isAbsolute(path)) return { uri: escaped, uriBaseId: "%SRCROOT%" };
-  return { uri: `file://${path.startsWith("/") ? "" : "/"}${escaped.replace(/^([A-Za-z])%3A/, "$1:")}` };
+  return isAbsolute(path) ? { uri: uriOf(path) } : { uri: uriOf(path), uriBaseId: "%SRCROOT%" };
 }
 
 function notification(remark: Remark, input: ReportInput): JsonObject {

@@ -7,6 +7,7 @@ import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
+import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
 import { toldLines } from "./replay-json.ts";
 
@@ -77,6 +78,8 @@ export function comment(start: string, given: string): string {
 
 /** A path with slashes as a relative URL: what would begin its query or fragment is encoded. */
 function relativeUrl(path: string): string {
+  // No relative path leads to another drive.
+  if (isAbsolute(path)) return uriOf(path);
   return path.replaceAll(/[%?#"\\\s]/g, encodeURIComponent);
 }
 

@@ -1,0 +1,26 @@
+/** Puts a complete file in the place of another. */
+import { renameSync } from "node:fs";
+
+/** Windows refuses with these while another program, such as a virus scanner, has one of the two files open. */
+const BUSY: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
+const TRIES_MAX = 20;
+const PAUSE_MS = 50;
+
+/** Renames a file. On Windows it may block for a second. The last two parameters are for tests. */
+export function replaceFile(
+  from: string,
+  to: string,
+  platform = process.platform,
+  rename = renameSync,
+): void {
+  for (let tries = 1; ; tries++)
+    try {
+      rename(from, to);
+      return;
+    } catch (error) {
+      if (platform !== "win32" || tries === TRIES_MAX || !BUSY.has((error as NodeJS.ErrnoException).code))
+        throw error;
+      // Nothing notifies this word: the wait on it is a sleep.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS);
+    }
+}
