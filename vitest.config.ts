@@ -1,4 +1,5 @@
 import { availableParallelism } from "node:os";
+import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
 import { NIGHTLY_FILES, SLOW_FILES } from "./test/slow-files.ts";
 import { plainExports } from "./test/support/plain-exports.ts";
@@ -16,10 +17,11 @@ const LEFT_OUT = process.env.DSCHECK_SHORT === "1" ? NIGHTLY_FILES : [];
 
 export default defineConfig({
   plugins: [plainExports],
-  resolve: { alias: { dscheck: new URL("./src/index.ts", import.meta.url).pathname } },
+  resolve: { alias: { dscheck: fileURLToPath(new URL("./src/index.ts", import.meta.url)) } },
   test: {
     // Most wait for processes, which begin with work for one core. Without this a machine with two runs one file at a time.
-    maxWorkers: Math.max(2, availableParallelism() - 1),
+    // Windows has memory for only two searches at a time (src/check/memory.ts), and some tests run two.
+    maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
     // Otherwise each use of a name from immutable goes through a Proxy.
     deps: { interopDefault: false },
     testTimeout: 180_000,

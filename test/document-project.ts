@@ -18,9 +18,9 @@ export class DocumentProject {
   constructor(text: string) {
     const modules = join(this.#scratch.directory, "node_modules");
     mkdirSync(modules);
-    symlinkSync(ROOT, join(modules, "dscheck"));
+    symlinkSync(ROOT, join(modules, "dscheck"), "junction");
     for (const name of ["immutable", "vitest"])
-      symlinkSync(join(ROOT, "node_modules", name), join(modules, name));
+      symlinkSync(join(ROOT, "node_modules", name), join(modules, name), "junction");
     this.write("package.json", '{ "type": "module", "private": true }');
     for (const [, name, content] of text.matchAll(/^```ts file=(\S+)\n([\s\S]*?)^```$/gm))
       this.write(name!, content!);

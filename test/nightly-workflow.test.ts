@@ -31,6 +31,12 @@ test("it runs the full form of the tests, every recorded model, and every file o
   expect(files.filter((name) => !filters.some((filter) => name.includes(filter)))).toEqual([]);
 });
 
+test("it runs the README's two commands on Windows and macOS", () => {
+  const readme = [...readFileSync(join(ROOT, "README.md"), "utf8").matchAll(/^npm ci && .*$/gm)].flat();
+  expect(jobs.platforms).toMatchObject({ strategy: { matrix: { os: ["windows-latest", "macos-latest"] } } });
+  expect(jobs.platforms!.steps.flatMap(({ run }) => run ?? [])).toEqual(readme);
+});
+
 test("it restores the next seed before the written specs, and saves it also after a failure", () => {
   const { steps } = jobs["written-specs"]!;
   const at = steps.findIndex(({ run }) => run === "npm run test:nightly -- written-specs");

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { cleanEnvironment, ROOT, Scratch } from "./cli/binary.ts";
+import { NO_SHELL_SCRIPTS } from "./support/platform.ts";
 
 let scratch = new Scratch();
 afterEach(() => {
@@ -12,7 +13,7 @@ afterEach(() => {
   scratch = new Scratch();
 });
 
-test.each([
+test.skipIf(NO_SHELL_SCRIPTS).each([
   ["v1.2.3", "## 1.2.3, 2024-02-29", null],
   ["v1.2.4", "## 1.2.3, 2024-02-29", "v1.2.4: package.json has version 1.2.3, whose tag is v1.2.3\n"],
   ["v1.2.3", "## 1.2.2, 2024-02-29", 'v1.2.3: CHANGELOG.md has no line "## 1.2.3, YYYY-MM-DD"\n'],
@@ -55,7 +56,7 @@ test("npm has nothing to correct in package.json when it publishes", () => {
   const file = scratch.write("package.json", text);
   scratch.write("bin/dscheck.js", "");
   const env = { ...cleanEnvironment(), npm_config_update_notifier: "false" };
-  const fix = spawnSync("npm", ["pkg", "fix"], { cwd: scratch.directory, env, encoding: "utf8" });
+  const fix = spawnSync("npm pkg fix", { shell: true, cwd: scratch.directory, env, encoding: "utf8" });
   expect([fix.status, fix.stderr]).toEqual([0, ""]);
   expect(readFileSync(file, "utf8")).toBe(text);
 });

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
+import { slashed } from "../src/check/paths.ts";
 import { cleanEnvironment, ROOT } from "./cli/binary.ts";
 import { NIGHTLY_FILES, SLOW_FILES } from "./slow-files.ts";
 
@@ -25,10 +26,10 @@ test("every test file is either quick or slow, by what vitest itself finds", () 
     encoding: "utf8",
   });
   const listed = (JSON.parse(stdout) as { file: string; projectName: string }[]).map(
-    ({ file, projectName }) => `${projectName} ${relative(ROOT, file)}`,
+    ({ file, projectName }) => `${projectName} ${slashed(relative(ROOT, file))}`,
   );
   const files = readdirSync(join(ROOT, "test"), { recursive: true, encoding: "utf8" })
-    .map((name) => join("test", name))
+    .map((name) => slashed(join("test", name)))
     .filter((file) => file.endsWith(".test.ts") && !OTHERS.test(file));
   expect(listed.sort()).toEqual(
     files.map((file) => `${SLOW_FILES.includes(file) ? "slow" : "quick"} ${file}`).sort(),

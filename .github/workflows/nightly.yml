@@ -1,7 +1,7 @@
 name: nightly
 
 # Every recorded model and every published bug, also those that take minutes; every reduction with every seeded bug; random
-# specs for an hour; dscheck as its users install it.
+# specs for an hour; dscheck as its users install it; Windows and macOS.
 on:
   schedule:
     - cron: "17 2 * * *"
@@ -118,6 +118,23 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run test:nightly -- installed
+
+  # The README's two commands. test/support/platform.ts says which tests Windows skips, and why.
+  platforms:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "22"
+          cache: npm
+      - run: npm ci && npx dscheck specs/raft.ts --nodes 3
+      - run: npm ci && npm test
 
   # 200 seeds of etcd's Raft library against its spec, and bugs planted in the library.
   systems:

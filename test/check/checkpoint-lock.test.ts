@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { lockCheckpoint } from "../../src/check/checkpoint-lock.ts";
@@ -33,7 +34,8 @@ const ENDED = spawnSync(process.execPath, ["--version"]).pid;
 test("one at a time, which is named; then the directory is free, and removed if nothing is in it", () => {
   const release = lockCheckpoint(kept);
   expect(() => lockCheckpoint(kept)).toThrow(
-    `${kept} is in use by process ${process.pid}, which searches; wait until it ends`,
+    // Only Linux says when a process was started. Elsewhere another process may have got the number.
+    `${kept} is in use by process ${process.pid}${process.platform === "linux" ? ", which searches" : ` on ${hostname()}`}; wait until it ends`,
   );
   release();
   expect(existsSync(kept)).toBe(false);

@@ -68,7 +68,7 @@ export function usersEnvironment(): NodeJS.ProcessEnv {
 
 /** A directory of its own for a test's files; outside the repository. */
 export class Scratch {
-  readonly directory = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-test-")));
+  readonly directory = realpathSync.native(mkdtempSync(join(tmpdir(), "dscheck-test-")));
 
   /** Writes a file and returns its path. */
   write(name: string, text: string | Uint8Array): string {
@@ -79,7 +79,7 @@ export class Scratch {
   }
 
   remove(): void {
-    rmSync(this.directory, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 

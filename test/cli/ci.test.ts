@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readDiagram, sarifErrors } from "../report/readers.ts";
+import { NO_SHELL_SCRIPTS } from "../support/platform.ts";
 import { dscheck, Scratch } from "./binary.ts";
 import { BAD, GOOD, INVARIANT_LINE, Repository, type SarifText } from "./ci-repository.ts";
 import { type ActionRun, runAction } from "./github-runner.ts";
@@ -9,7 +10,7 @@ import { type ActionRun, runAction } from "./github-runner.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-describe("the action, on a pull request that breaks a spec", () => {
+describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a spec", () => {
   const repository = new Repository(scratch, "gate");
   const { directory } = repository;
   const artifact = join(directory, "dscheck-report");

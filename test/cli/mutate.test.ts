@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { MutationReport } from "../../src/cli/mutate/mutation-report.ts";
+import { NO_SIGNALS } from "../support/platform.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -205,7 +206,7 @@ export default defineSpec({
   expect(code).toBe(0);
 });
 
-test("Ctrl-C tells what is known so far", async () => {
+test.skipIf(NO_SIGNALS)("Ctrl-C tells what is known so far", async () => {
   // The second change leaves a loop without an end; it says so.
   const file = scratch.write(
     "endless.ts",

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { expectPortable } from "../../src/check/spark/portable-node.ts";
 import { sampleOf } from "../support/full.ts";
+import { NO_SPARK } from "../support/platform.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -12,7 +13,7 @@ afterAll(() => scratch.remove());
 const JUGS = "specs/classic/die-hard.ts";
 const CLUSTER = ["--master", "local-cluster[2,1,1024]", "--storage", "file:///levels"];
 
-test.each(
+test.skipIf(NO_SPARK).each(
   sampleOf(3, [
     [[JUGS, "--storage", "file:///levels"], 151, "dscheck spark needs --master, such as --master yarn"],
     [
@@ -52,21 +53,24 @@ test.each(
   expect(ran.code).toBe(code);
 });
 
-test("a Node.js that needs files beside it is refused before Spark starts, and one of a single file is not", () => {
-  const loader = "error while loading shared libraries: libnode.so.127";
-  const script = `#!/bin/sh\n[ -e "$(dirname "$0")/libnode.so" ] || { echo "${loader}" >&2; exit 127; }\n`;
-  const node = scratch.write("node/bin/node", script);
-  chmodSync(node, 0o755);
-  scratch.write("node/bin/libnode.so", "");
-  expect(() => expectPortable(node, scratch.directory)).toThrow(
-    `${node} cannot be sent to the cluster: alone it does not start (${loader}). Name the program node of a download`,
-  );
-  writeFileSync(node, "#!/bin/sh\n");
-  expect(() => expectPortable(node, scratch.directory)).not.toThrow();
-  expect(readdirSync(scratch.directory)).not.toContain("node-alone");
-});
+test.skipIf(NO_SPARK)(
+  "a Node.js that needs files beside it is refused before Spark starts, and one of a single file is not",
+  () => {
+    const loader = "error while loading shared libraries: libnode.so.127";
+    const script = `#!/bin/sh\n[ -e "$(dirname "$0")/libnode.so" ] || { echo "${loader}" >&2; exit 127; }\n`;
+    const node = scratch.write("node/bin/node", script);
+    chmodSync(node, 0o755);
+    scratch.write("node/bin/libnode.so", "");
+    expect(() => expectPortable(node, scratch.directory)).toThrow(
+      `${node} cannot be sent to the cluster: alone it does not start (${loader}). Name the program node of a download`,
+    );
+    writeFileSync(node, "#!/bin/sh\n");
+    expect(() => expectPortable(node, scratch.directory)).not.toThrow();
+    expect(readdirSync(scratch.directory)).not.toContain("node-alone");
+  },
+);
 
-test.each([
+test.skipIf(NO_SPARK).each([
   ["JAVA_HOME is not set", "Java is not found: Spark needs it; install Java 17, or set JAVA_HOME"],
   ["env: python3: not found", "Python 3 is not found: the driver needs it"],
   ["ModuleNotFoundError: No module named 'pyspark'", "Python does not find pyspark"],
@@ -80,4 +84,13 @@ test.each([
   expect(ran.stderr).toContain(message);
   expect(ran.stderr.trim().split("\n")).toHaveLength(1);
   expect(ran.code).toBe(153);
+});
+
+test.runIf(NO_SPARK)("on Windows it is refused", () => {
+  expect(dscheck(["spark", JUGS, ...CLUSTER])).toEqual({
+    code: 153,
+    stdout: "",
+    stderr:
+      "dscheck: dscheck spark does not run on Windows; start it in WSL or on a machine of the cluster\n",
+  });
 });

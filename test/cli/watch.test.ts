@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
+import { NO_SIGNALS } from "../support/platform.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "./binary.ts";
 
 const WAIT_MS = 20_000;
@@ -168,6 +169,7 @@ Verdict   HOLDS: every property holds in every reachable state; no bound cut
 States    5 generated, 5 distinct, depth 4
 `);
 
+  if (NO_SIGNALS) return;
   expect(await it.interrupt()).toBe(0);
   expect(it.temporaryFiles).toEqual([]);
 });
@@ -213,6 +215,7 @@ test("a save during a run ends that run and starts again", async () => {
   it.save("counter.ts", ENDLESS);
   await it.printed("changed");
   await new Promise((resolve) => setTimeout(resolve, 1000));
+  if (NO_SIGNALS) return;
   expect(await it.interrupt()).toBe(0);
   expect(it.temporaryFiles).toEqual([]);
 });

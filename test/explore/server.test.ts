@@ -13,6 +13,7 @@ import type {
 } from "../../src/explore/api.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { sampleOf } from "../support/full.ts";
+import { INTERRUPTED_OK } from "../support/platform.ts";
 import { explore, type Running } from "./running.ts";
 
 const DIE_HARD = join("specs", "classic", "die-hard.ts");
@@ -78,7 +79,7 @@ test("the sample in docs/EXPLORE.md is what happens: the page is at the address 
   const page = await (await fetch(shown.url)).text();
   expect(new URL(shown.url).hostname).toBe("127.0.0.1");
   expect(page).toContain("<title>raft");
-  expect([await shown.end(), shown.stderr()]).toEqual([0, ""]);
+  expect([await shown.end(), shown.stderr()]).toEqual([INTERRUPTED_OK, ""]);
   // Port and secret are others in every run.
   const address = /http:\S+/;
   const fresh = shown.stdout().replace(address, () => address.exec(printed)?.[0] ?? shown.url);
@@ -236,7 +237,7 @@ describe("a spec that changes", () => {
       told: "Add is no longer possible after step 2: the path ends there",
     });
     expect((await get<StateAnswer>("api/state?path=0.0.0", counter)).end).toBe("final");
-    expect(await counter.end()).toBe(0);
+    expect(await counter.end()).toBe(INTERRUPTED_OK);
   });
 });
 
@@ -247,7 +248,7 @@ describe("the command", () => {
       /^raft is at http:\/\/127\.0\.0\.1:\d+\/[0-9a-f]{32}\/\nCtrl-C ends it\.\n$/,
     );
     await post("api/search", "", raft);
-    expect(await raft.end()).toBe(0);
+    expect(await raft.end()).toBe(INTERRUPTED_OK);
     expect(raft.stderr()).toBe("");
   });
 
@@ -257,7 +258,7 @@ describe("the command", () => {
     expect(printed.spec).toBe("die-hard");
     expect(printed.url).toMatch(/#0\.1-[0-9a-f]{8}$/);
     const [, link] = printed.url.split("#");
-    expect(await at.end()).toBe(0);
+    expect(await at.end()).toBe(INTERRUPTED_OK);
     const again = await explore([DIE_HARD, "--at", `#${link}`]);
     expect(again.link.split("#")[1]).toBe(link);
     await again.end();

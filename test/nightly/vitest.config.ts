@@ -1,8 +1,9 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
 /** Comparisons that take an hour or more: `npm run test:nightly`. */
 export default defineConfig({
-  resolve: { alias: { dscheck: new URL("../../src/index.ts", import.meta.url).pathname } },
+  resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
   test: {
     include: ["test/nightly/**/*.test.ts"],
     testTimeout: 1_800_000,

@@ -1,0 +1,15 @@
+/** Reasons to skip a test on a system: `test.skipIf(NO_SIGNALS)(...)`. */
+
+export const IS_WINDOWS = process.platform === "win32";
+
+/** On Windows one process cannot interrupt another: `kill("SIGINT")` ends it at once. */
+export const NO_SIGNALS = IS_WINDOWS;
+
+/** Windows runs no file by its `#!` line, and `bash` may be missing there or lead to WSL. */
+export const NO_SHELL_SCRIPTS = IS_WINDOWS;
+
+/** `dscheck spark` refuses to start on Windows. */
+export const NO_SPARK = IS_WINDOWS;
+
+/** The exit code of a command that ends with 0 at Ctrl-C, after `kill("SIGINT")`. */
+export const INTERRUPTED_OK = NO_SIGNALS ? null : 0;
