@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { shellWord } from "../../src/check/shell.ts";
 import { dscheck, type Ran, Scratch } from "./binary.ts";
 import { COUNTER } from "./counter-text.ts";
 import { WRITTEN } from "./written-project.ts";
@@ -25,7 +26,7 @@ test("init writes a project into a new directory, and says what comes next", () 
   .gitignore                     what is installed, and reports
 
 Next
-  cd 'new project'
+  cd ${shellWord("new project")}
   npm install
   npx dscheck specs/lock-service.ts  a counterexample
   npx dscheck ci                     all checks of dscheck.config.ts

@@ -169,7 +169,7 @@ export interface BundledSpec {
 
 /** Bundles a fixture by its name, or another spec file by its path. */
 export async function bundled(file: string): Promise<BundledSpec> {
-  const path = file.includes("/") ? file : fileURLToPath(new URL(`../fixtures/${file}.ts`, import.meta.url));
+  const path = /[\\/]/.test(file) ? file : fileURLToPath(new URL(`../fixtures/${file}.ts`, import.meta.url));
   const { url, dispose } = await built.bundle(path);
   return {
     search: (options = {}, parameters = {}, hooks = {}) =>

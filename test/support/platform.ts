@@ -5,7 +5,7 @@ export const IS_WINDOWS = process.platform === "win32";
 /** On Windows one process cannot interrupt another: `kill("SIGINT")` ends it at once. */
 export const NO_SIGNALS = IS_WINDOWS;
 
-/** Windows runs no file by its `#!` line, and `bash` may be missing there or lead to WSL. */
+/** Windows runs no file by its `#!` line, and `sh` and `bash` may be missing there or lead to WSL. */
 export const NO_SHELL_SCRIPTS = IS_WINDOWS;
 
 /** `dscheck spark` refuses to start on Windows. */
