@@ -1,6 +1,7 @@
 /** Converts file URLs to paths, as `fileURLToPath` does. This layer imports nothing from Node.js. */
 
-const IS_WINDOWS = globalThis.process?.platform === "win32";
+// The types of the viewer, which also reach this file, have no `process`.
+const IS_WINDOWS = (globalThis as { process?: { platform: string } }).process?.platform === "win32";
 
 /** Stacks name modules by URL, and other files by path. Returns the path in the system's own form. */
 export function pathOf(place: string, isWindows = IS_WINDOWS): string {

@@ -113,7 +113,10 @@ export interface Opened {
 /** What the page of a report can do with other runs. What goes wrong is in the snapshot that follows; none throws. */
 export interface ReportCommands {
   /** Shows the JSON report in a file. */
-  readonly open: (file: { readonly name: string; readonly text: () => Promise<string> }) => Promise<void>;
+  readonly open: (file: {
+    readonly name: string;
+    readonly arrayBuffer: () => Promise<ArrayBuffer>;
+  }) => Promise<void>;
   /** Shows a trace that an address holds. */
   readonly openLink: (text: string) => Promise<void>;
   /** Shows the page's own run again. */
