@@ -33,6 +33,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/compat/modules.test.ts",
   "test/compat/packaged.test.ts",
   "test/compat/public-types.test.ts",
+  "test/compat/refusals.test.ts",
   "test/compat/stored/stored.test.ts",
   "test/engine/symmetry.test.ts",
   "test/guard/discarded-calls.test.ts",

@@ -5,7 +5,7 @@
  * gives a frozen object with the same fields and Immutable's value protocol, so that `is`, Set members and
  * Map keys compare fields. Literals are refused as parts of a state, except as messages given to `send`.
  */
-import { hash, is, type ValueObject } from "immutable";
+import { hash, is, isImmutable, type ValueObject } from "immutable";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { RuleError } from "./errors.ts";
 import { fieldNamesOf } from "./field-names.ts";
@@ -67,6 +67,8 @@ export function value<T extends object>(fields: T): Value<T> {
 
 /** A value object with some fields changed: `changed(entry, { term: 3 })`. */
 export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): Value<T> {
+  if (isImmutable(old))
+    throw new RuleError("gives changed() a record or collection; write old.merge({ ... })");
   return value({ ...old, ...fields });
 }
 

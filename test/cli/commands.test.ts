@@ -17,8 +17,8 @@ test("init writes a project into a new directory, and says what comes next", () 
   const { code, stdout, stderr } = run("init", "new project");
   expect([code, stderr]).toEqual([0, ""]);
   expect(stdout).toBe(`Wrote
-  package.json                   dscheck 0.2.0 and the script "check"
-  vendor/dscheck-0.2.0.tgz       dscheck itself, to be installed from here
+  package.json                   dscheck 0.3.0 and the script "check"
+  vendor/dscheck-0.3.0.tgz       dscheck itself, to be installed from here
   specs/lock-service.ts          a first spec: a lock that expires
   dscheck.config.ts              what dscheck ci checks
   .github/workflows/dscheck.yml  dscheck ci for every change, on GitHub

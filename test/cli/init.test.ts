@@ -31,7 +31,7 @@ const read = (...names: string[]): string => readFileSync(at(...names), "utf8");
 
 // Packing takes seconds. So it is done once, and the tests that install nothing have an npm that copies the result.
 const once = new Scratch();
-const TARBALL = join(once.directory, "dscheck-0.2.0.tgz");
+const TARBALL = join(once.directory, "dscheck-0.3.0.tgz");
 beforeAll(() => {
   const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", once.directory);
   expect(pack.code, pack.stderr).toBe(0);
@@ -106,23 +106,23 @@ test(
 test(
   "from an installed package it packs that, so that a project that has it from outside works elsewhere too",
   () => {
-    cpSync(TARBALL, at("dscheck-0.2.0.tgz"));
+    cpSync(TARBALL, at("dscheck-0.3.0.tgz"));
     const project = at("project");
     mkdirSync(project);
-    expect(ran(project, "npm", "install", ...QUIET, "../dscheck-0.2.0.tgz").code).toBe(0);
+    expect(ran(project, "npm", "install", ...QUIET, "../dscheck-0.3.0.tgz").code).toBe(0);
 
     const { code, stdout } = ran(project, "npx", "--no-install", "dscheck", "init");
     expect(code).toBe(0);
     expect(stdout).toContain(`Already there, and not changed
-  package.json  has dscheck from ../dscheck-0.2.0.tgz, outside of the project,
+  package.json  has dscheck from ../dscheck-0.3.0.tgz, outside of the project,
                 where no other machine finds it; the npm command below mends
                 that
 `);
-    expect(readFileSync(join(project, PACKED))).toEqual(readFileSync(at("dscheck-0.2.0.tgz")));
+    expect(readFileSync(join(project, PACKED))).toEqual(readFileSync(at("dscheck-0.3.0.tgz")));
     const command = `npm install --save-dev dscheck@file:${PACKED}`;
     expect(stdout).toContain(`\n  ${command}\n`);
 
-    rmSync(at("dscheck-0.2.0.tgz"));
+    rmSync(at("dscheck-0.3.0.tgz"));
     expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
     expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
     const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
@@ -153,8 +153,8 @@ test("what is there already is left as it is, and told what it lacks", () => {
   .gitignore         lacks dscheck-report/, so git offers that for a commit
 
 Next
-  npm install --save-dev dscheck@file:vendor/dscheck-0.2.0.tgz
-  git add --force vendor/dscheck-0.2.0.tgz  git ignores it, and CI needs it
+  npm install --save-dev dscheck@file:vendor/dscheck-0.3.0.tgz
+  git add --force vendor/dscheck-0.3.0.tgz  git ignores it, and CI needs it
   npx dscheck specs/lock-service.ts         a counterexample
 `);
   for (const [name, text] of Object.entries(present)) expect(read(name)).toBe(text);
@@ -162,8 +162,8 @@ Next
 });
 
 test("a project that has dscheck from a registry gets no copy", () => {
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.2.0" } }');
-  scratch.write("package-lock.json", '{ "packages": { "node_modules/dscheck": { "version": "0.2.0" } } }');
+  scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.3.0" } }');
+  scratch.write("package-lock.json", '{ "packages": { "node_modules/dscheck": { "version": "0.3.0" } } }');
   expect(init().stdout).toContain("package.json  needs nothing");
   expect(existsSync(at(PACKED))).toBe(false);
 });
@@ -210,7 +210,7 @@ test("a release is named by its version, and no copy is made", () => {
   symlinkSync(join(ROOT, "node_modules"), join(released, "node_modules"));
   const run = ran(scratch.directory, process.execPath, join(released, "bin/dscheck.js"), "init", "project");
   expect(run).toMatchObject({ code: 0, stderr: "" });
-  expect(JSON.parse(read("project/package.json"))).toMatchObject({ devDependencies: { dscheck: "0.2.0" } });
+  expect(JSON.parse(read("project/package.json"))).toMatchObject({ devDependencies: { dscheck: "0.3.0" } });
   expect(existsSync(at("project/vendor"))).toBe(false);
 });
 
@@ -246,7 +246,7 @@ test.each([
   ["yarn.lock", ["corepack enable", "yarn install --immutable", "yarn run dscheck ci --max-seconds 1500"]],
 ])("the workflow runs the checks with the package manager of the project (%s)", (lockFile, commands) => {
   if (lockFile !== null) scratch.write(lockFile, "");
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.2.0" } }');
+  scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.3.0" } }');
   init();
   const workflow = parse(read(".github/workflows/dscheck.yml")) as Workflow;
   expect(workflow.permissions).toEqual({ contents: "read" });

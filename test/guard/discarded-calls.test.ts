@@ -15,6 +15,7 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["const next = s.set(y, 1);", STATE],
   ["let next = s; next = next.set(y, 1);", STATE],
   ["nodes.map(() => s.set(y, 1));", STATE],
+  ["nodes.reduce((next) => next.set(y, 1), s);", STATE],
   ["[1].forEach(() => { return s.set(y, 1); });", STATE],
   ["const each = () => s.set(y, 1); [1].forEach(each);", STATE],
   ["const reset = mark(s); if (n === 100) return reset; if (n === 97) s.set(y, 1);", STATE],

@@ -30,11 +30,16 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["memoized(me.accepted) === 0 && memoized(you.accepted) === 0 && memoized(me) === 0", true],
   ["Array(12).fill(0).every(() => ((x) => x === NONE || x.ballot === 0)(value({ ballot: 0 })))", true],
   ["lazily(NONE) === 1", true],
+  [
+    "Array(12).fill(0).every(() => { const x = value({ ballot: 0 }); if (x === NONE) return true; return is(x, NONE); })",
+    true,
+  ],
   // Ambiguous.
   ["(answers.a ??= me.accepted === NONE)", AMBIGUOUS],
   ["me.accepted === NONE || me.term === 1", AMBIGUOUS],
   ["(assert.notStrictEqual(me.accepted, NONE), true)", AMBIGUOUS],
   ["me.accepted === NONE", AMBIGUOUS],
+  ["(() => { if (me.accepted === NONE) { return true; } return me.term === 1; })()", AMBIGUOUS],
   ["me.accepted != you.accepted", AMBIGUOUS],
   ["me.log.clear() === List()", AMBIGUOUS],
   ["me === you", AMBIGUOUS],
@@ -65,6 +70,8 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["(({ term, ...rest }) => Server(rest))(me).term === 0", "spreads a record"],
   ["Object.assign({}, me).term === 0", "spreads a record"],
   ["(({ term, ...rest }) => ({ rest }))({ ...me.toObject() }).rest.log.size === 2", true],
+  ["(() => { for (const _ in me.log) return true; })()", "uses for...in on a collection"],
+  ["changed(me, { term: 1 }).term === 1", "gives changed() a record"],
   ["Object.values(me.log).length === 2", "calls Object.values() on a collection"],
   ["Object.keys(me.toObject()).length === 4", true],
   ["isDeepStrictEqual(me.log, List([NONE]).push(NONE)) && !isDeepStrictEqual(me, you.set('term', 1))", true],
@@ -94,7 +101,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["new Date(0).getTime() === 0", true],
 ];
 
-const HEAD = `import { defineSpec, integer, flag, same, value } from "dscheck";
+const HEAD = `import { changed, defineSpec, integer, flag, same, value } from "dscheck";
 import assert from "node:assert";
 import { isDeepStrictEqual } from "node:util";
 import { is, List, Map as IMap, Record, Set as ISet, Stack } from "immutable";

@@ -57,6 +57,12 @@ export const identity: Rule = (module) => {
       const start = tokenAfter(module, node.left.end);
       edits.replace({ start, end: start + node.operator.length }, ",");
       const outer = module.parentOf(node)!;
+      const rest = node.operator === "===" ? returnedAfterFastPath(module, outer) : null;
+      if (rest !== null) {
+        edits.replace({ start: outer.start, end: node.start }, `return ${RUNTIME}.shortcut(`);
+        edits.replace({ start: node.end, end: rest.start }, ", () => (");
+        return edits.insertAfter({ start: outer.start, end: rest.end }, "), true)");
+      }
       if (outer.type !== "LogicalExpression" || !isShortcut(module, outer, node))
         return edits.wrap(node, call, ")");
       const next = tokenAfter(module, node.end);
@@ -107,6 +113,21 @@ function isShortcut(
     ["===||", "!==&&"].includes(test.operator + outer.operator) &&
     hasNoEffects(module, outer.right)
   );
+}
+
+/** Returns `rest` of `if (a === b) return true; return rest;` if it has no effects; null for other statements. */
+function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | null {
+  const block = module.parentOf(statement);
+  if (statement.type !== "IfStatement" || statement.alternate || block?.type !== "BlockStatement")
+    return null;
+  const { consequent } = statement;
+  const [exit, more] = consequent.type === "BlockStatement" ? consequent.body : [consequent];
+  const next = block.body[block.body.indexOf(statement) + 1];
+  if (more !== undefined || exit?.type !== "ReturnStatement" || next?.type !== "ReturnStatement") return null;
+  const isTrue = exit.argument?.type === "Literal" && exit.argument.value === true;
+  const rest = next.argument;
+  // Brackets around `rest` would be left open.
+  return isTrue && rest?.start === next.start + "return ".length && hasNoEffects(module, rest) ? rest : null;
 }
 
 const READING = [

@@ -1,4 +1,5 @@
-/** `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies to guard/runtime/literals.ts. */
+/** `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies, and the object of a for...in loop, to
+ * guard/runtime/literals.ts. */
 import { RUNTIME } from "./identity.ts";
 import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
@@ -16,6 +17,9 @@ export const spreads: Rule = (module) => {
       const { callee } = call;
       if (callee.type === "MemberExpression" && propertyName(callee) === "assign")
         if (module.globalNameOf(callee.object) === "Object") check(call);
+    },
+    ForInStatement({ right }) {
+      if (module.isOwn(right)) module.edits.wrap(right, `${RUNTIME}.listed((`, "))");
     },
     RestElement(rest) {
       if (module.parentOf(rest)!.type !== "ObjectPattern") return;

@@ -16,7 +16,7 @@ import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
 export { discarding, dropped, droppedChange, unread } from "./discarded.ts";
-export { copied, is } from "./literals.ts";
+export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();

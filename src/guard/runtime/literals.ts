@@ -70,11 +70,15 @@ export function is(a: unknown, b: unknown): boolean {
 /** Stands for `Object.keys`, `values` or `entries`. Packages that compare or copy deeply call these too. */
 export function listing(name: "keys" | "values" | "entries"): (object: object) => unknown[] {
   const list = Object[name] as (object: object) => unknown[];
-  return (object) => {
-    if (isImmutable(object) && currentAttempt() !== null)
-      throw new RuleError(
-        `calls Object.${name}() on a collection or record, which gives the internals of Immutable.js; call toObject() or toArray() first, or compare with same(a, b)`,
-      );
-    return list(object);
-  };
+  const use = `calls Object.${name}()`;
+  return (object) => list(listed(object, use));
+}
+
+/** Gets an object whose properties are about to be listed. */
+export function listed<T>(object: T, use = "uses for...in"): T {
+  if (isImmutable(object) && currentAttempt() !== null)
+    throw new RuleError(
+      `${use} on a collection or record, which gives the internals of Immutable.js; call toObject() or toArray() first, or compare with same(a, b)`,
+    );
+  return object;
 }

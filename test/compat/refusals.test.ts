@@ -1,0 +1,36 @@
+/** Forms that a release accepted and that are refused now, because they can give a wrong verdict. Each refusal names a remedy. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { type BundledSpec, bundledText } from "../support/engine.ts";
+
+const AMBIGUOUS = "compares two equal values by identity";
+
+/** The form in fixtures/refused.ts, the last release in which it holds, and a part of the refusal. */
+const REFUSED = [
+  ["update-default", "1ed564e", "use set(key, change(get(key, otherwise)))"],
+  ["identity", "dd74878", AMBIGUOUS],
+  ["empty-list", "dd74878", AMBIGUOUS],
+  ["many-comparisons", "dd74878", "compares too many equal values by identity"],
+  ["was-altered", "dd74878", "use same(before, after)"],
+  ["record-types", "dd74878", "give them a field that tells them apart"],
+  ["clock", "dd74878", "calls Date.now()"],
+  ["literal", "dd74878", "write the literal as value({ ... })"],
+  ["spread", "dd74878", "write me.merge({ ... })"],
+  ["keys", "dd74878", "call toObject() or toArray() first"],
+  ["discarded", "dd74878", "throws the result away"],
+] as const;
+
+let spec: BundledSpec;
+beforeAll(async () => {
+  spec = await bundledText(readFileSync(new URL("fixtures/refused.ts", import.meta.url), "utf8"));
+});
+afterAll(() => spec.dispose());
+
+test("the spec holds without these forms", async () => {
+  const { failure, violations } = await spec.search({}, { form: "none" });
+  expect([failure, violations]).toEqual([null, []]);
+});
+
+test.each(REFUSED)("%s, which holds in %s, is refused", async (form, _, refusal) => {
+  expect((await spec.search({}, { form })).failure?.message).toContain(refusal);
+});
