@@ -79,6 +79,7 @@ function missedFields(model: Model, valuesOf: (kind: PartKind) => readonly unkno
     const missed = recorder.missed.find(
       ({ location, field }) =>
         !isProbe(field) &&
+        !(field in Object.prototype) &&
         valuesOf(kindAt(location))?.every((value) => !isValueObject(value) || !(field in value)),
     );
     if (missed === undefined) return [];

@@ -19,7 +19,10 @@ import {
   isKeyed,
   isOrdered,
   isSeq,
+  List,
+  Record,
   Seq,
+  Stack,
 } from "immutable";
 
 let wasRead = false;
@@ -75,9 +78,20 @@ export function watchOrderReads(): void {
       if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
   // Every traversal ends in one of these two, also that of a Set.
   for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
+  // `toJS` makes arrays and objects of inner collections by a private method.
+  for (const { prototype } of [List, Stack, Record]) wrap(prototype, "toJS", notingTraversals);
   // These go through inner collections by a private method, and the result has their order.
   for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
     wrap(prototype, "flatten", notingInner);
+}
+
+function notingTraversals(original: Method): Method {
+  return function () {
+    const before = traversalCount;
+    const result = original.call(this);
+    wasRead ||= traversalCount !== before;
+    return result;
+  };
 }
 
 function counting(original: Method): Method {

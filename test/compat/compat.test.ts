@@ -18,16 +18,9 @@ test("programs of earlier releases compile with today's types", { timeout: COMPI
 });
 
 describe("programs of earlier releases have the outcome that these gave", () => {
-  const isCorrected = ({ program }: { program: string }) =>
-    CORRECTIONS.some((one) => one.program === program);
-  const rows = [
-    ...recorded.filter(isCorrected),
-    ...sampleOf(
-      3,
-      recorded.filter((one) => !isCorrected(one)),
-    ),
-  ];
-  test.concurrent.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
+  // The reports are a few lines on the modules, so modules.test.ts runs them.
+  const programs = recorded.filter(({ program }) => !program.includes("/reports/"));
+  test.concurrent.each(sampleOf(3, programs))("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS.find((one) => one.program === program)?.now };
     expect(await outcomeOf(join(HERE, program), set)).toEqual(expected);
   });

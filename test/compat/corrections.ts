@@ -12,12 +12,22 @@ export interface Correction {
   readonly reason: string;
 }
 
+const IGNORE_IS_OFF =
+  "Its lemmas read the mailboxes, so m.ignore is off; the release counts the same with unreduced=ignored.";
+
 export const CORRECTIONS: readonly Correction[] = [
+  { program: "r4/specs/raft.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
+  { program: "r4/specs/raft-modules.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
+  { program: "r4/specs/raft-leases.ts", now: { states: 10376, depth: 19 }, reason: IGNORE_IS_OFF },
+  {
+    program: "r4/specs/raft-clients.ts",
+    now: { states: 164, depth: 15 },
+    reason: "Its lemmas read the mailboxes, so m.ignore is off.",
+  },
   {
     program: "r2/specs/raft.ts",
     now: { states: 9740, depth: 19 },
-    reason:
-      "Its lemmas read the mailboxes, so m.ignore is off; the release counts the same with unreduced=ignored.",
+    reason: IGNORE_IS_OFF,
   },
 ];
 

@@ -81,6 +81,13 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["same(me.accepted, NONE) && same(me, you) && same(me.seen, ISet([NONE]))", true],
   ["same(Yes(), No()) || same(List([1]), Stack([1])) || same(IMap([[1, Yes()]]), IMap([[1, No()]]))", false],
   ["same(me.accepted, { ballot: 0 })", "gives same() an array, a plain object"],
+  ["same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n))", "an ordered and an unordered collection"],
+  ["same(ISet([1, 2]), ISet([2, 1]).sort())", "an ordered and an unordered collection"],
+  ["same(ISet([1, 2]), ISet([3, 1]).sort())", false],
+  [
+    "same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n).toMap()) && same(ISet([1, 2]), ISet([2, 1]).sort().toSet())",
+    true,
+  ],
   // Records that Immutable.js takes for equal.
   ["is(Yes(), No())", true],
   ["ISet([Yes()]).add(No()).size === 2", "(No and Yes)"],
@@ -188,6 +195,22 @@ test.each([
   ],
 ])("an ambiguous comparison is refused in %s", async (_, body) => {
   expect((await searched(body)).failure?.message).toContain(AMBIGUOUS);
+});
+
+test("comparing a value object in a property gives no warning about its fields", async () => {
+  const {  } = await searched(`
+    const x = m.cell("x", NONE);
+    m.action("A", (s) => s.set(x, value({ n: 1 })));
+    m.invariant("Same", (s) => same(s.get(x), NONE) || s.get(x) !== NONE || JSON.stringify(s.get(x)) === "");`);
+  expect().toEqual([]);
+});
+
+test("an id that is picked from the result of toJS() is found on a late path", async () => {
+  const { failure } = await searched(`
+    const three = m.scalarset("peer", 3), n = m.cell("n", 0), x = m.cell("x", null), all = List([three.toSet()]);
+    m.action("Up", (s) => s.get(n) < 900 && s.update(n, (k) => k + 1));
+    m.action("Pick", (s) => s.set(x, s.get(n) === 777 ? all.toJS()[0][1] : null));`);
+  expect(failure?.message).toContain("action Pick");
 });
 
 test("same() of an update reads only the field that it changes", async () => {

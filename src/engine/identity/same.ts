@@ -80,8 +80,16 @@ function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean 
 }
 
 function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equality): boolean {
-  if ([isKeyed, isIndexed, isOrdered, isStack].some((test) => test(a) !== test(b))) return false;
+  if ([isKeyed, isIndexed, isStack].some((test) => test(a) !== test(b))) return false;
   if (a.count() !== b.count()) return false;
+  if (isOrdered(a as unknown) !== isOrdered(b as unknown)) {
+    const unordered = (one: AnyCollection): AnyCollection => (isKeyed(one) ? ImmutableMap(one) : one.toSet());
+    if (areSame === same && compareCollections(unordered(a), unordered(b), same))
+      throw new RuleError(
+        "gives same() an ordered and an unordered collection with the same members; groupBy and sort return ordered ones, so call toMap() or toSet() on the result",
+      );
+    return false;
+  }
   if (isOrdered(b as unknown)) {
     const theirs = b.entries();
     return a.every((item, key) => {
