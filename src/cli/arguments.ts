@@ -91,6 +91,10 @@ const OPTIONS: Readonly<Record<string, Flag>> = {
     value: "N|NAME",
     help: "which violation of a JSON document (default: the first)",
   },
+  "steps-only": {
+    of: ["replay"],
+    help: "follow the steps of a recorded trace even if values differ",
+  },
   at: {
     of: ["explore", "repl"],
     value: "PATH",

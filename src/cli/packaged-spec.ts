@@ -2,7 +2,8 @@
  * Finds specs of this package by name, for projects that have only installed it: `dscheck raft`, `dscheck
  * specs/raft.ts`.
  */
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
+import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { displayPath } from "../check/load/bundle.ts";
 import { slashed } from "../check/paths.ts";
@@ -26,6 +27,12 @@ export function packagedSpec(word: string): string | null {
   if (name === undefined || existsSync(word)) return null;
   const found = [`${name}.ts`, `classic/${name}.ts`].map((file) => fileURLToPath(new URL(file, SPECS)));
   return found.find((path) => existsSync(path)) ?? null;
+}
+
+/** Whether a file is one of the specs of this installation. */
+export function isPackaged(file: string): boolean {
+  const specs = fileURLToPath(SPECS);
+  return existsSync(file) && existsSync(specs) && realpathSync(file).startsWith(realpathSync(specs) + sep);
 }
 
 /**

@@ -8,10 +8,11 @@ import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
 import { matches } from "./pattern.ts";
+import { Recording } from "./recording.ts";
 import { expectSameFindings, expectSameStep } from "./repeatable.ts";
 import { actionName, argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
-import type { Itf, ItfState, StepChoice, TraceStep } from "./trace.ts";
+import type { Itf, ItfState, StepChoice, StepDifference, TraceStep, ValueDifference } from "./trace.ts";
 import { traceStep, withRelevance } from "./trace-step.ts";
 
 export interface ScenarioStep {
@@ -23,8 +24,14 @@ export interface ScenarioStep {
   readonly arguments?: Readonly<Record<string, Itf>>;
   /** The place, from 1, among the different next states that are left. */
   readonly choice?: number;
-  /** Recorded traces know where the step leads. `networks`: the variables that are. */
-  readonly leadsTo?: (before: ItfState, after: ItfState, networks: readonly string[]) => boolean;
+  /** Of a recorded trace: how a step differs from the recorded one. `networks`: the variables that are networks. */
+  readonly differences?: (
+    before: ItfState,
+    after: ItfState,
+    networks: readonly string[],
+  ) => ValueDifference[];
+  /** With `stepsOnly` this stands for `arguments`: how a step's arguments differ from the recorded ones; null for another step. */
+  readonly argumentDifferences?: (given: Readonly<Record<string, Itf>>) => ValueDifference[] | null;
 }
 
 /** What a scenario claims of its end. */
@@ -46,10 +53,14 @@ export interface Claim {
  */
 export const CLAIMS = ["holds", "violated", "reached", "deadlock", "throws"] as const;
 
+type RecordedState = (state: ItfState, networks: readonly string[]) => ValueDifference[];
+
 export interface Scenario {
-  /** Which initial state: its place, from 1, a part of it, or what is true of it; null if there is but one. */
-  readonly initial: number | ItfState | ((state: ItfState) => boolean) | null;
+  /** Which initial state: its place, from 1, a part of it, or how a state differs from it; null if there is but one. */
+  readonly initial: number | ItfState | RecordedState | null;
   readonly steps: readonly ScenarioStep[];
+  /** Whether recorded values may differ. Of several states that a step can lead to, the nearest to the recorded one is taken. */
+  readonly stepsOnly?: boolean;
 }
 
 export interface ScenarioRun {
@@ -60,6 +71,8 @@ export interface ScenarioRun {
   readonly reached: readonly string[];
   /** Steps whose state a constraint of the spec excludes: a check does not go on from there. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
+  /** Empty without `stepsOnly`. */
+  readonly differences: readonly StepDifference[];
 }
 
 /** One of several that a step could be. */
@@ -71,8 +84,10 @@ export interface Alternative {
 export type Reason =
   /** Nothing with this text is possible; `thrown` if it is and throws. */
   | { readonly kind: "not-enabled"; readonly enabled: readonly string[]; readonly thrown: string | null }
-  /** It is possible, but not with these arguments, or not with this result; `offered`: what there is instead. */
-  | { readonly kind: "no-match"; readonly offered: readonly Itf[]; readonly of: "arguments" | "result" }
+  /** It is possible, but not with these arguments; `offered`: what there is instead. */
+  | { readonly kind: "no-match"; readonly offered: readonly Itf[] }
+  /** It is possible, but with other values than the recorded ones. The differences are those of the nearest state. */
+  | { readonly kind: "differs"; readonly differences: readonly ValueDifference[] }
   | { readonly kind: "no-choice"; readonly count: number }
   | {
       readonly kind: "ambiguous";
@@ -96,7 +111,8 @@ export class ScenarioError extends Error {
 
 /** Takes the steps. Throws a ScenarioError at the first that cannot be taken. */
 export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
-  let parts = initialState(stepper, scenario.initial);
+  const recording = new Recording(stepper, scenario.stepsOnly === true);
+  let parts = initialState(stepper, scenario.initial, recording);
   const states: Parts[] = [parts];
   const actions: string[] = [];
   const findings: Failure[] = [];
@@ -112,7 +128,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
   look();
   const trace: TraceStep[] = [traceStep(stepper, 0, null, parts)];
   for (const [at, wanted] of scenario.steps.entries()) {
-    const made = successorFor(stepper, parts, wanted, at + 1);
+    const made = successorFor(stepper, parts, wanted, at + 1, recording);
     expectSameStep(stepper, made);
     parts = made.parts;
     states.push(parts);
@@ -125,6 +141,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
     findings,
     reached: reachedAt(stepper, { states, actions }),
     outside,
+    differences: recording.differences,
   };
 }
 
@@ -159,21 +176,21 @@ function deadlock(step: number): Failure {
   return { step, kind: "deadlock", name: "deadlock", instance: "", message: "", reads: [], location: null };
 }
 
-function initialState(stepper: Stepper, wanted: Scenario["initial"]): Parts {
+function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: Recording): Parts {
   const all = evaluated("an initial state", () => differentInitialStates(stepper));
   if (typeof wanted === "number") {
     const chosen = all[wanted - 1];
     if (chosen === undefined) throw new ScenarioError(0, { kind: "no-choice", count: all.length });
     return chosen;
   }
-  const fits = (state: ItfState): boolean =>
-    wanted === null || (typeof wanted === "function" ? wanted(state) : matches(wanted, state));
-  const left = all.filter((parts) => fits(stepper.stateOf(parts)));
+  const left =
+    typeof wanted === "function"
+      ? asRecorded(recording, 0, all, (parts) => wanted(stepper.stateOf(parts), recording.networks))
+      : all.filter((parts) => wanted === null || matches(wanted, stepper.stateOf(parts)));
   if (left.length === 1) return left[0]!;
   if (left.length === 0)
     throw new ScenarioError(0, {
       kind: "no-match",
-      of: "arguments",
       offered: all.map((parts) => stepper.stateOf(parts)),
     });
   throw new ScenarioError(0, {
@@ -186,7 +203,13 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"]): Parts {
   });
 }
 
-function successorFor(stepper: Stepper, parts: Parts, wanted: ScenarioStep, step: number): Successor {
+function successorFor(
+  stepper: Stepper,
+  parts: Parts,
+  wanted: ScenarioStep,
+  step: number,
+  recording: Recording,
+): Successor {
   const { successors, errors } = evaluated("a history", () => stepper.expand(parts));
   const named = successors.filter(
     ({ text, instance, argument }) =>
@@ -198,21 +221,23 @@ function successorFor(stepper: Stepper, parts: Parts, wanted: ScenarioStep, step
       enabled: [...new Set(successors.map(({ text }) => text))],
       thrown: errors.find(({ text }) => text === wanted.action)?.message ?? null,
     });
-  const { arguments: pattern, leadsTo } = wanted;
+  const { arguments: pattern, argumentDifferences, differences } = wanted;
   const given = ({ instance, argument }: Successor): Record<string, Itf> => argumentsOf(instance, argument);
-  const fitting = pattern === undefined ? named : named.filter((one) => matches(pattern, given(one)));
+  const fitting =
+    recording.stepsOnly && argumentDifferences !== undefined
+      ? recording.nearest(step, named, (one) => argumentDifferences(given(one)))
+      : named.filter((one) => pattern === undefined || matches(pattern, given(one)));
   if (fitting.length === 0)
     throw new ScenarioError(step, {
       kind: "no-match",
-      of: "arguments",
       offered: different(named.map(given)),
     });
   let left = differentStates(stepper, fitting);
-  if (leadsTo !== undefined) {
+  if (differences !== undefined) {
     const before = stepper.stateOf(parts);
-    const networks = stepper.model.kinds.filter(({ network }) => network !== null).map(({ name }) => name);
-    left = left.filter((one) => leadsTo(before, stepper.stateOf(one.parts), networks));
-    if (left.length === 0) throw new ScenarioError(step, { kind: "no-match", of: "result", offered: [] });
+    left = asRecorded(recording, step, left, (one) =>
+      differences(before, stepper.stateOf(one.parts), recording.networks),
+    );
   }
   if (wanted.choice !== undefined) {
     const chosen = left[wanted.choice - 1];
@@ -228,6 +253,20 @@ function successorFor(stepper: Stepper, parts: Parts, wanted: ScenarioStep, step
       choice: stepChoice(stepper, one)!,
     })),
   });
+}
+
+/** Returns the candidates that are as recorded. If there is none, returns the nearest with `stepsOnly`, and else throws. */
+function asRecorded<T>(
+  recording: Recording,
+  step: number,
+  candidates: readonly T[],
+  compare: (one: T) => ValueDifference[],
+): T[] {
+  const nearest = recording.nearest(step, candidates, compare);
+  const differences = nearest.length === 0 ? [] : compare(nearest[0]!);
+  if (differences.length === 0) return nearest;
+  if (!recording.stepsOnly) throw new ScenarioError(step, { kind: "differs", differences });
+  return nearest.slice(0, 1);
 }
 
 function different(values: readonly Itf[]): Itf[] {

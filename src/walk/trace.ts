@@ -145,3 +145,16 @@ export interface Violation {
   /** Set where a limit or an interrupt ended the search for causes. */
   readonly isCutShort?: true;
 }
+
+/** A value that a recorded trace has otherwise than the spec gives it now. Both are texts, as traces print them. */
+export interface ValueDifference {
+  /** The variable, or the part of it: `server[n1].term`. */
+  readonly path: string;
+  readonly recorded: string;
+  readonly now: string;
+}
+
+export interface StepDifference extends ValueDifference {
+  /** 0 for the initial state. */
+  readonly step: number;
+}

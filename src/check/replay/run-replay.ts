@@ -38,7 +38,7 @@ import { placed } from "../placed.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { modelForScenario } from "./scenario-model.ts";
+import { fitsExactly, modelForScenario } from "./scenario-model.ts";
 
 /** A part of a scenario that an error may be about: a parameter, the initial state (0) or a step, the claim. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -51,6 +51,8 @@ export interface ReplayRequest {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
   readonly claim: Claim | null;
+  /** Whether only the steps of a recorded trace are followed if its values do not fit. */
+  readonly mayDiffer?: boolean;
   /** The file of the scenario as a user reads it; null if there is none. */
   readonly source: string | null;
   /** Returns the place of a part of the scenario for errors, as `file:12: `; may be empty. */
@@ -92,15 +94,18 @@ export async function runReplay(
         used: parameters[parameter]!,
       }));
     const instantiate = (): Model => loaded.instantiate(parameters);
-    const model = modelForScenario(instantiate(), instantiate, request);
-    useNotation(declaredBy(model).notation);
-    checkNames(spec, model, request);
-    const replayed = takeSteps(new Stepper(model), request);
+    const exact = modelForScenario(instantiate(), instantiate, request);
+    useNotation(declaredBy(exact).notation);
+    checkNames(spec, exact, request);
+    const stepsOnly = request.mayDiffer === true && !fitsExactly(exact, request.scenario);
+    const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
+    const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
+    const replayed = takeSteps(new Stepper(model), followed);
     const run = {
-      ...runInfo(loaded, model, parameters, commandFor(request, options)),
+      ...runInfo(loaded, model, parameters, commandFor(followed, options)),
       ...dialectInfo(loaded.file, model, parameters, { ...options, files }),
     };
-    return assembled(run, loaded, model, replayed, request, overridden);
+    return assembled(run, loaded, model, replayed, followed, overridden);
   } finally {
     loaded.dispose();
   }
@@ -300,6 +305,7 @@ function assembled(
       findings,
       reached: replayed.reached,
       outside: replayed.outside,
+      ...(request.scenario.stepsOnly === true && { differences: replayed.differences }),
       expected: expected === null ? null : { ...expected, why },
       error: null,
       exitCode,
@@ -367,6 +373,13 @@ function runInfo(
   };
 }
 
-function commandFor({ source }: ReplayRequest, { parameters, files }: CheckedOptions): string {
-  return shellCommand(["replay", source ?? "", ...parameterWords(parameters), ...optionWords(files)]);
+function commandFor({ source, scenario }: ReplayRequest, { parameters, files }: CheckedOptions): string {
+  const stepsOnly = scenario.stepsOnly === true ? ["--steps-only"] : [];
+  return shellCommand([
+    "replay",
+    source ?? "",
+    ...stepsOnly,
+    ...parameterWords(parameters),
+    ...optionWords(files),
+  ]);
 }

@@ -3,15 +3,19 @@
  * the possible steps apart.
  */
 import { changesOf } from "../../report/changes.ts";
+import { differenceText } from "../../report/formats/replay-json.ts";
 import { format } from "../../report/itf.ts";
 import { changeText } from "../../report/text/trace-text.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Alternative, Reason, Scenario, ScenarioError } from "../../walk/scenario.ts";
-import type { Itf, ItfState } from "../../walk/trace.ts";
+import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 
 /** Number of texts that are listed; further ones are only counted. */
 const LISTED_MAX = 12;
+const DIFFERENCES_MAX = 3;
+
+const STEPS_ONLY = "; replay with --steps-only to follow the steps although values differ";
 
 /**
  * The exit code is 1 if the spec does not do what the scenario says: then a claim about it is not met either. A step
@@ -36,10 +40,14 @@ function stepText(reason: Reason, what: string, after: string, wanted: Scenario[
       const near = hint.startsWith("; did") ? hint : "";
       return `${what}, is not enabled ${after}${near}${near === "" ? ";" : ""} enabled: ${listed(reason.enabled)}`;
     }
-    case "no-match":
-      return reason.of === "result"
-        ? `${what}, is enabled ${after}, but does not change what it changed when the trace was made`
-        : `${what}, is enabled ${after}, but not with ${argumentsText(wanted.arguments ?? {})}; there is ${listed(reason.offered.map(offeredText))}`;
+    case "no-match": {
+      const missing =
+        wanted.arguments === undefined ? "the recorded arguments" : argumentsText(wanted.arguments);
+      const mayFit = reason.offered.some((given) => wanted.argumentDifferences?.(given as ItfState) != null);
+      return `${what}, is enabled ${after}, but not with ${missing}; there is ${listed(reason.offered.map(offeredText))}${mayFit ? STEPS_ONLY : ""}`;
+    }
+    case "differs":
+      return `${what}, is enabled ${after}, but gives other values than it gave when the trace was made: ${differsText(reason.differences)}`;
     case "no-choice":
       return `${what}, choice: ${wanted.choice}: there ${reason.count === 1 ? "is 1 next state" : `are ${reason.count} next states`} ${after}`;
     case "ambiguous":
@@ -52,7 +60,9 @@ function initialText(reason: Reason, initial: Scenario["initial"]): string {
     case "no-choice":
       return `initial: ${Number(initial)}: the spec has ${reason.count} initial state${reason.count === 1 ? "" : "s"}`;
     case "no-match":
-      return `${typeof initial === "function" ? "the recorded initial state is none of the spec's" : `initial: no initial state has ${format(initial as Itf)}`}; there ${reason.offered.length === 1 ? `is ${format(reason.offered[0]!)}` : `are ${reason.offered.length}`}`;
+      return `initial: no initial state has ${format(initial as Itf)}; there ${reason.offered.length === 1 ? `is ${format(reason.offered[0]!)}` : `are ${reason.offered.length}`}`;
+    case "differs":
+      return `the recorded initial state is none of the spec's: ${differsText(reason.differences)}`;
     case "ambiguous": {
       const { alternatives } = reason;
       const [first, ...others] = alternatives as [Alternative, ...Alternative[]];
@@ -64,6 +74,13 @@ function initialText(reason: Reason, initial: Scenario["initial"]): string {
     default:
       return "the initial state is not possible";
   }
+}
+
+function differsText(differences: readonly ValueDifference[]): string {
+  const more = differences.length - DIFFERENCES_MAX;
+  const texts = differences.slice(0, DIFFERENCES_MAX).map(differenceText);
+  const rest = more > 0 ? `; and ${more} more` : "";
+  return `${texts.join("; ")}${rest}${STEPS_ONLY}`;
 }
 
 function alternativesText(alternatives: readonly Alternative[], before: ItfState | null): string {

@@ -55,6 +55,16 @@ export function modelForScenario(
   }
 }
 
+/** Whether a recorded trace can be replayed with all its values. It can also if the spec throws: the replay reports that. */
+export function fitsExactly(model: Model, scenario: Scenario): boolean {
+  mute(true);
+  try {
+    return attempt(model, scenario).failsAt > scenario.steps.length;
+  } finally {
+    mute(false);
+  }
+}
+
 function attempt(model: Model, scenario: Scenario): Attempt {
   const made = supposing((): Attempt | null => {
     try {

@@ -24,6 +24,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const { report, ending, input } = await thread.callOnce("replayFile", given.spec!, {
     violation: given.values.get("violation")?.[0] ?? null,
     fullStates,
+    stepsOnly: given.flags.has("steps-only"),
     overrides: Object.fromEntries(overrides),
   });
   const printed = await writeReports(targets, input);

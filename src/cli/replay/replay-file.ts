@@ -10,15 +10,24 @@ export interface FileOptions {
   /** The violation of a JSON document, by its number or its property. */
   readonly violation: string | null;
   readonly fullStates: boolean;
+  /** Whether the values of a recorded trace may differ. */
+  readonly stepsOnly: boolean;
   /** Parameters that the command line sets. */
   readonly overrides: RawOptions;
 }
 
 export async function replayFile(
   file: string,
-  { violation, fullStates, overrides }: FileOptions,
+  { violation, fullStates, stepsOnly, overrides }: FileOptions,
 ): Promise<ReplayRun> {
-  return runReplay({ ...(await requestIn(file, violation)), fullStates }, overrides, "command");
+  const request = await requestIn(file, violation);
+  // Only the request of a recorded trace has the field.
+  if (stepsOnly && request.mayDiffer === undefined)
+    throw new UserError(
+      EXIT.option,
+      `--steps-only has no effect on the scenario ${file}, which has only steps; remove it`,
+    );
+  return runReplay({ ...request, ...(stepsOnly && { mayDiffer: true }), fullStates }, overrides, "command");
 }
 
 /** Reads a file. A JSON document is a trace or a scenario; everything else is a scenario in YAML. */

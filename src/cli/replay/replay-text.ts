@@ -1,11 +1,13 @@
 /** A replay as text: what was replayed, the trace, why it fails at its end, and whether the claim is met. */
 
-import type { ReplayReport } from "../../report/formats/replay-json.ts";
+import { differenceText, type ReplayReport } from "../../report/formats/replay-json.ts";
 import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { Violation } from "../../walk/trace.ts";
+
+const DIFFERENCES_MAX = 5;
 
 /** `ending`: the trace, with the violation at its end. */
 export function replayText(
@@ -37,7 +39,19 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   const say = (label: string, text: string, colour: (text: string) => string = (line) => line): void => {
     lines.push(...hang(label.padEnd(10), text, width).map(colour));
   };
-  say("Replayed", `${plural(steps, "step")}${report.scenario === null ? "" : ` of ${report.scenario}`}`);
+  const { differences } = report;
+  const source = report.scenario === null ? "" : ` of ${report.scenario}`;
+  const how =
+    differences === undefined
+      ? ""
+      : ", by its steps only: the values above and the claim are those of the spec as it is now";
+  say("Replayed", `${plural(steps, "step")}${source}${how}`);
+  for (const difference of differences?.slice(0, DIFFERENCES_MAX) ?? []) {
+    const where = difference.step === 0 ? "initial state" : `step ${difference.step}`;
+    say("Differs", `${where}, ${differenceText(difference)}`, paint.unsure);
+  }
+  const more = (differences?.length ?? 0) - DIFFERENCES_MAX;
+  if (more > 0) say("Differs", `${plural(more, "more value")}; --format json has all`, paint.unsure);
   for (const text of otherFindings(report, ending, steps)) say("Also", text, paint.unsure);
   for (const { step, constraint } of report.outside)
     say(

@@ -1,19 +1,23 @@
 /**
  * Reads a recorded trace as a scenario: from the JSON document of a check or of a replay, or from an ITF trace of
- * `--report itf`. A recorded step must have its recorded arguments, and change exactly what it changed then.
+ * `--report itf`. A recorded step must have its recorded arguments, and change exactly what it changed then, unless
+ * the request says `mayDiffer`.
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { CLAIM_FORMS, parseClaim, type ReplayRequest } from "../../check/replay/run-replay.ts";
+import { packageVersion } from "../../check/version.ts";
 import { FORMATS } from "../../formats.ts";
 import { claimOf } from "../../report/claim.ts";
 import { toStandard } from "../../report/formats/itf-trace.ts";
-import { changedByPath } from "../../report/formats/json.ts";
-import { same } from "../../report/itf.ts";
+import { changedByPath, type ReportedChange } from "../../report/formats/json.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { matches } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
-import type { Itf, ItfState } from "../../walk/trace.ts";
+import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
+import { isPackaged } from "../packaged-spec.ts";
+import { argumentDifferences, changeDifferences, fromStandard, stateDifferences } from "./recorded-values.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -91,16 +95,25 @@ class Reader {
       if (isFields(state)) return state;
       throw this.wrong(`states[${at}] is not a state`);
     });
-    const isState =
-      (recorded: Fields | undefined) =>
-      (state: ItfState): boolean =>
-        recorded !== undefined &&
-        Object.entries(state).every(([name, value]) => same(toStandard(value), recorded[name] as Itf));
+    // Variables that the spec does not have are left out: the trace has two of its own.
+    const differencesFrom =
+      (recorded: Fields) =>
+      (state: ItfState, networks: readonly string[]): ValueDifference[] => {
+        const known = Object.entries(recorded).filter(([name]) => Object.hasOwn(state, name));
+        const now = Object.entries(state).map(([name, value]) => [name, toStandard(value)]);
+        const [was, is] = [known, now].map((all) => fromStandard(Object.fromEntries(all)) as ItfState);
+        return stateDifferences(was!, is!, networks);
+      };
     const steps = states.slice(1).map((state, at): ScenarioStep => {
       const action = state["mbt::actionTaken"];
       if (typeof action !== "string") throw this.wrong(`states[${at + 1}] has no mbt::actionTaken`);
-      const leads = isState(state);
-      return { action, nameOnly: true, leadsTo: (_, after) => leads(after) };
+      const differences = differencesFrom(state);
+      return {
+        action,
+        nameOnly: true,
+        argumentDifferences: (given) => argumentDifferences(pickedIn(state), given),
+        differences: (_, after, networks) => differences(after, networks),
+      };
     });
     const failed = typeof kind === "string" && typeof property === "string";
     // In files of earlier releases the name is only there together with the instance.
@@ -108,12 +121,13 @@ class Reader {
     const claim = failed ? claimOf(kind, name) : null;
     return {
       ...this.#common({
+        dscheck: meta.dscheck,
         file: source,
         config: meta.config,
         library: typeof meta.library === "string" ? meta.library.split("\n") : undefined,
         parameters: parametersOf(parameters),
       }),
-      scenario: { initial: isState(states[0]), steps },
+      scenario: { initial: differencesFrom(states[0] ?? {}), steps },
       claim: claim === null ? null : parseClaim(claim),
     };
   }
@@ -127,17 +141,24 @@ class Reader {
     const trace = this.#list(given, where);
     const [first] = trace;
     if (!isFields(first) || !isFields(first.state)) throw this.wrong(`${where}[0] has no state`);
+    const recorded = first.state as ItfState;
     return {
       ...this.#common(document),
       scenario: {
-        initial: first.state as ItfState,
+        // A variable that the spec has gained may have any value.
+        initial: (state, networks) => {
+          const known = Object.entries(state).filter(([name]) => Object.hasOwn(recorded, name));
+          return matches(recorded, state)
+            ? []
+            : stateDifferences(recorded, Object.fromEntries(known), networks);
+        },
         steps: trace.slice(1).map((step, at) => this.#step(step, `${where}[${at + 1}]`)),
       },
       claim: claim === null ? null : parseClaim(claim),
     };
   }
 
-  #common(document: Fields): Pick<ReplayRequest, "spec" | "files" | "parameters" | "source" | "placeOf"> {
+  #common(document: Fields): Omit<ReplayRequest, "fullStates" | "scenario" | "claim"> {
     const { file, parameters, config, library } = document;
     if (typeof file !== "string") throw this.wrong("file is missing, the path of the spec");
     if (!isFields(parameters)) throw this.wrong("parameters is missing");
@@ -152,7 +173,16 @@ class Reader {
       ...(config === undefined ? {} : { config }),
       ...(library === undefined ? {} : { library: this.#list(library, "library").map(String) }),
     };
-    return { spec: file, files, parameters: values, source: this.#file, placeOf: () => `${this.#file}: ` };
+    // An upgrade may change what a packaged spec stores, and the user cannot take that back.
+    const mayDiffer = document.dscheck !== packageVersion() && isPackaged(file);
+    return {
+      spec: file,
+      files,
+      parameters: values,
+      mayDiffer,
+      source: this.#file,
+      placeOf: () => `${this.#file}: `,
+    };
   }
 
   #step(step: unknown, where: string): ScenarioStep {
@@ -161,14 +191,15 @@ class Reader {
     if (typeof action !== "string") throw this.wrong(`${where}.action is not text`);
     if (!isFields(given)) throw this.wrong(`${where}.arguments is missing`);
     if (!isFields(changed)) throw this.wrong(`${where}.changed is missing`);
-    const recorded = new Set(Object.entries(changed).map(changeKey));
+    const recorded = changed as Record<string, ReportedChange>;
+    const wrong = Object.keys(recorded).find((path) => !isChange(recorded[path]));
+    if (wrong !== undefined) throw this.wrong(`${where}.changed: ${wrong} has no change`);
     return {
       action,
-      arguments: given as Readonly<Record<string, Itf>>,
-      leadsTo: (before, after, networks) => {
-        const now = Object.entries(changedByPath(before, after, networks));
-        return now.length === recorded.size && now.every((change) => recorded.has(changeKey(change)));
-      },
+      arguments: given as ItfState,
+      argumentDifferences: (now) => argumentDifferences(given as ItfState, now),
+      differences: (before, after, networks) =>
+        changeDifferences(recorded, changedByPath(before, after, networks)),
     };
   }
 
@@ -206,17 +237,19 @@ function parametersOf(text: string): Record<string, string> {
   );
 }
 
-function changeKey([path, change]: [string, unknown]): string {
-  return JSON.stringify([path, sorted(change)]);
+/** Returns the arguments of the step that led to a state of an ITF trace. */
+function pickedIn(state: Fields): Record<string, Itf> {
+  const picks = state["mbt::nondetPicks"];
+  return Object.fromEntries(
+    Object.entries(isFields(picks) ? picks : {}).flatMap(([name, pick]) =>
+      isFields(pick) && pick.tag === "Some" ? [[name, fromStandard(pick.value as Itf)]] : [],
+    ),
+  );
 }
 
-/** Sorts fields, as a program that passed the document on may have changed their order. */
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
-  if (!isFields(value)) return value;
-  return Object.entries(value)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, own]) => [name, sorted(own)]);
+function isChange(change: unknown): boolean {
+  if (!isFields(change)) return false;
+  return !("added" in change) || (Array.isArray(change.added) && Array.isArray(change.removed));
 }
 
 function isFields(value: unknown): value is Fields {

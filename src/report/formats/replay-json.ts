@@ -2,7 +2,14 @@
  * The JSON document of a replay, and what `replay()` resolves to. Fields are added, never changed, while
  * `schemaVersion` is 1.
  */
-import type { Place, ReadValue, TraceStep, ViolationKind } from "../../walk/trace.ts";
+import type {
+  Place,
+  ReadValue,
+  StepDifference,
+  TraceStep,
+  ValueDifference,
+  ViolationKind,
+} from "../../walk/trace.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { toldBy } from "../text/trace-text.ts";
 import { type ReportedError, type ReportedStep, reportedStep, type SCHEMA_VERSION } from "./json.ts";
@@ -65,9 +72,15 @@ export interface ReplayReport extends TlaFiles {
   readonly reached: readonly string[];
   /** Steps whose state a constraint of the spec excludes; a check does not go on from there. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
+  /** Present if only the steps of a recorded trace were followed: the values that differ, each at its first step. */
+  readonly differences?: readonly StepDifference[];
   readonly expected: ReplayExpected | null;
   readonly error: ReportedError | null;
   readonly exitCode: number;
+}
+
+export function differenceText({ path, recorded, now }: ValueDifference): string {
+  return `${path}: the trace has ${recorded}, the spec gives ${now}`;
 }
 
 export function replayedSteps(

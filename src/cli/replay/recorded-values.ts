@@ -1,0 +1,105 @@
+/** Compares the values in a recorded trace with those that the spec gives now. */
+import { changesByPosition, isSetChange } from "../../report/changes.ts";
+import type { ReportedChange } from "../../report/formats/json.ts";
+import { fieldText, format, recordFields, same } from "../../report/itf.ts";
+import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
+
+type Changes = Readonly<Record<string, ReportedChange>>;
+
+/** Returns the smallest parts in which two states differ. `networks`: the variables that are networks. */
+export function stateDifferences(
+  recorded: ItfState,
+  now: ItfState,
+  networks: readonly string[],
+): ValueDifference[] {
+  return changesByPosition(recorded, now, networks).flatMap((change) => {
+    const { path } = change;
+    if (isSetChange(change))
+      return { path, recorded: membersText(change.removed), now: membersText(change.added) };
+    const [was, is] = [fieldsOf(path, change.before), fieldsOf(path, change.after)];
+    // A record has gained or lost fields.
+    if (was !== null && is !== null) return stateDifferences(was, is, []);
+    return { path, recorded: valueText(change.before), now: valueText(change.after) };
+  });
+}
+
+/** Returns the fields of a record by their paths; null for any other value. */
+function fieldsOf(path: string, value: Itf | undefined): ItfState | null {
+  const fields = value === undefined ? null : recordFields(value);
+  return (
+    fields &&
+    Object.fromEntries(Object.entries(fields).map(([field, item]) => [`${path}.${fieldText(field)}`, item]))
+  );
+}
+
+/** Returns how two steps differ in what they change. Both are as `changed` of a JSON document. */
+export function changeDifferences(recorded: Changes, now: Changes): ValueDifference[] {
+  return Object.keys({ ...recorded, ...now }).flatMap((path) => {
+    const [old, present] = [recorded[path], now[path]];
+    if (old !== undefined && present !== undefined && same(old as Itf, present as Itf)) return [];
+    const [was, is] = [resultOf(old), resultOf(present)];
+    const inner =
+      was === undefined || is === undefined ? [] : stateDifferences({ [path]: was }, { [path]: is }, []);
+    return inner.length > 0 ? inner : { path, recorded: changeText(old), now: changeText(present) };
+  });
+}
+
+/**
+ * Returns how the arguments of two steps differ. Returns null if these are different steps: if an id or a number differs, or
+ * the sender or receiver of a message.
+ */
+export function argumentDifferences(recorded: ItfState, now: ItfState): ValueDifference[] | null {
+  const [was, is] = [byField(recorded), byField(now)];
+  const isOther = Object.entries(was).some(
+    ([path, value]) =>
+      Object.hasOwn(is, path) &&
+      (path === "message.from" ||
+        path === "message.to" ||
+        (!path.includes(".") && typeof value !== "object")) &&
+      !same(value, is[path]!),
+  );
+  return isOther ? null : stateDifferences(was, is, []);
+}
+
+/** Returns each field of an argument that is a record under its own path, because a message may have gained or lost some. */
+function byField(given: ItfState): ItfState {
+  return Object.assign(
+    {},
+    ...Object.entries(given).map(([name, value]) => fieldsOf(name, value) ?? { [name]: value }),
+  );
+}
+
+/** Returns a value of an ITF trace as dscheck's own documents have it, so that messages print it as usual. */
+export function fromStandard(value: Itf): Itf {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(fromStandard);
+  if (same(value, NONE)) return null;
+  const fields = Object.entries(value as ItfState);
+  const [name, text] = fields.length === 1 ? fields[0]! : [];
+  if (name === "#bigint" && Number.isSafeInteger(Number(text))) return Number(text);
+  if (name === "#unserializable" && Number.isFinite(Number(text))) return Number(text);
+  return Object.fromEntries(fields.map(([field, item]) => [field, fromStandard(item)]));
+}
+
+const NONE: Itf = { tag: "None", value: { "#tup": [] } };
+
+function resultOf(change: ReportedChange | undefined): Itf | undefined {
+  return change !== undefined && "after" in change ? change.after : undefined;
+}
+
+function changeText(change: ReportedChange | undefined): string {
+  if (change === undefined) return "no change";
+  if (!("added" in change)) return `${valueText(change.before)} -> ${valueText(change.after)}`;
+  const signed = (sign: string, members: readonly Itf[]): string[] =>
+    members.map((one) => sign + format(one));
+  return [...signed("+ ", change.added), ...signed("- ", change.removed)].join(" ");
+}
+
+function membersText(members: readonly Itf[]): string {
+  if (members.length === 0) return "no further member";
+  return `the member${members.length === 1 ? "" : "s"} ${members.map(format).join(", ")}`;
+}
+
+function valueText(value: Itf | undefined): string {
+  return value === undefined ? "no value" : format(value);
+}
