@@ -21,8 +21,9 @@ export const FORMATS = {
 
 /**
  * Counted up with every correction after which a search may store other states, count them otherwise, or decide otherwise
- * about one that is stored: a correction of the engine, of what a spec calls, or of Immutable.js. A search never goes on from
- * states of an engine with another number: it begins anew.
+ * about one that is stored: a correction of the engine, of what a spec calls, or of Immutable.js. A search continues from
+ * the states of an earlier engine only if src/check/upgrade/corrections.ts shows that no correction affects them. Each number
+ * needs an entry there.
  *
  * 1: the releases 8f02618, 990d50c and 1ed564e, which did not write it down.
  * 2: see "Corrected verdicts" of 0.2.0 in CHANGELOG.md.

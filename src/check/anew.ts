@@ -8,12 +8,14 @@ import type { SearchHooks, SearchOptions } from "../search/result.ts";
 export async function anew(
   options: SearchOptions,
   { onBegunAnew }: SearchHooks,
-  why = "has variables that must be split in another way",
+  why = "has Sets or Maps that must be stored in another way",
 ): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint === undefined) return options;
   if (checkpoint.resume) onBegunAnew?.(why);
-  const { lastStateFile } = await import("../search/checkpoint-file.ts");
+  const { lastStateFile, prepareDirectory } = await import("../search/checkpoint-file.ts");
+  // A search that wrote nothing has removed its directory.
+  prepareDirectory(checkpoint.directory);
   const filesBefore = lastStateFile(checkpoint.directory);
   return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
 }

@@ -1,12 +1,14 @@
 /**
- * Which search a checkpoint belongs to, and how it is resumed: from the stored states, unless a correction of dscheck
- * since then may change which states are stored. In that case the search begins anew, with the same spec and options.
+ * Which search a checkpoint belongs to, and what becomes of it. A directory is the one that the user named; upgrade/versions.ts
+ * says where in it each version has its files.
  */
+import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { ENGINE } from "../formats.ts";
 import { grouped } from "../report/layout.ts";
 import { CheckpointError, isResumable } from "../search/checkpoint.ts";
 import {
+  damageIn,
+  hasAllFiles,
   type Manifest,
   prepareDirectory,
   readManifest,
@@ -15,8 +17,9 @@ import {
 import type { SearchResult } from "../search/result.ts";
 import { EXIT, UserError } from "./errors.ts";
 import { displayPath } from "./load/bundle.ts";
-import { changedFile, differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
+import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
 import { shellCommand } from "./shell.ts";
+import { otherSearches, ownDirectory, resumedDirectory } from "./upgrade/versions.ts";
 
 /** The search that a checkpoint belongs to. */
 export interface CheckpointAbout extends SearchedSpec {
@@ -39,18 +42,23 @@ export function aboutIn(directory: string, { about, engine }: Manifest): Checkpo
   return { ...stored, settings, environment, readers, engine, path: resolve(directory, stored.path) };
 }
 
-/** Returns the checkpoint in a directory. Throws a UserError if there is none. */
-export function checkpointIn(directory: string): {
+export interface FoundCheckpoint {
+  /** Where its files are. */
+  readonly place: string;
   readonly manifest: Manifest;
   readonly about: CheckpointAbout;
-} {
-  const manifest = wrong(() => readManifest(directory));
+}
+
+/** Returns the checkpoint that `resume` reads. Throws a UserError if there is none. */
+export function checkpointIn(directory: string): FoundCheckpoint {
+  const place = resumedDirectory(directory);
+  const manifest = wrong(() => readManifest(place));
   if (manifest === null)
     throw new UserError(
       EXIT.option,
       `${directory}: there is no checkpoint; dscheck SPEC --checkpoint ${directory} writes one`,
     );
-  return { manifest, about: aboutIn(directory, manifest) };
+  return { place, manifest, about: aboutIn(place, manifest) };
 }
 
 /**
@@ -62,8 +70,10 @@ export function expectNoCheckpoint(directory: string, now: CheckpointAbout): voi
   const reader = now.isDisk ? null : readerOf(now);
   if (reader !== null)
     throw new UserError(EXIT.option, `--checkpoint cannot keep a search of a spec ${reader}; ${IMPORT_DATA}`);
-  if (wrong(() => readManifest(directory)) !== null) {
-    const { manifest, about } = checkpointIn(directory);
+  if (wrong(() => readManifest(resumedDirectory(directory))) !== null) {
+    const { place, manifest, about } = checkpointIn(directory);
+    const damage = damageIn(place, manifest);
+    if (damage !== null) throw new UserError(EXIT.option, damage.message);
     const command = shellCommand([displayPath(about.path), ...about.words]);
     throw new UserError(
       EXIT.option,
@@ -78,16 +88,10 @@ export function prepareCheckpoint(directory: string): void {
   wrong(() => prepareDirectory(directory));
 }
 
-/**
- * Decides how a search is resumed. Returns null if it goes on from the stored states; else why it begins anew, to
- * follow "the checkpoint". Throws a UserError that names the difference if the checkpoint is of another search.
- */
-export function whyAnew(directory: string, now: CheckpointAbout): string | null {
-  const { about } = checkpointIn(directory);
-  const old = outdated(directory, about);
-  // A search that begins anew uses nothing that is stored: the spec may have changed, but the options must be the same.
-  const difference = differenceFrom(old === null ? about : { ...now, words: about.words }, now);
-  if (difference === null) return old === null ? null : `${old}${changedToo(about, now)}`;
+/** Throws a UserError that names the difference if the checkpoint is of another search. */
+export function expectSameSearch(directory: string, about: SearchedSpec, now: SearchedSpec): void {
+  const difference = differenceFrom(about, now);
+  if (difference === null) return;
   const [what, remedy] = difference;
   throw new UserError(
     EXIT.option,
@@ -95,43 +99,33 @@ export function whyAnew(directory: string, now: CheckpointAbout): string | null 
   );
 }
 
-function changedToo(about: CheckpointAbout, now: CheckpointAbout): string {
-  const changed = changedFile(about, now);
-  return changed === null ? "" : `; ${changed} was changed as well`;
-}
-
 /**
- * Returns why the states of a checkpoint cannot be used, as "is of dscheck ..."; null if they can. Throws a UserError
- * if the checkpoint is of a build with corrections that this one lacks.
- */
-export function outdated(
-  directory: string,
-  { engine, version }: Pick<SearchedSpec, "engine" | "version">,
-): string | null {
-  if (engine > ENGINE)
-    throw new UserError(
-      EXIT.option,
-      `the checkpoint in ${directory} is of dscheck ${version}, which has corrections that this one lacks; go on with that version`,
-    );
-  return engine === ENGINE
-    ? null
-    : `is of dscheck ${version}, and corrections since then may change which states are stored`;
-}
-
-/**
- * Called after the result was reported. Removes the checkpoint if the search has come to its end, else returns how to
- * resume it. Returns null if there is nothing to resume.
+ * Called after the result was reported. Removes this version's checkpoint if the search has come to its end. Returns a line
+ * about what is left in the directory; null if there is nothing to say.
  */
 export function settleCheckpoint(directory: string, result: SearchResult, keepGoing: boolean): string | null {
+  const own = ownDirectory(directory);
   if (!isResumable(result, keepGoing)) {
-    // An old checkpoint stays if the search that was to replace it failed: it is all that there is.
-    if (result.failure === null || readManifest(directory)?.engine === ENGINE) removeCheckpoint(directory);
-    return null;
+    removeCheckpoint(own);
+    removeIfEmpty(directory);
+    const [other] = otherSearches(directory);
+    return other === undefined || result.failure !== null
+      ? null
+      : `${directory} still has the search of dscheck ${other.version}; remove the directory if you do not need that`;
   }
-  const manifest = readManifest(directory);
-  return manifest === null
+  if (result.failure?.isCheckpointUnusable === true) return null;
+  const manifest = readManifest(own);
+  return manifest === null || !hasAllFiles(own, manifest)
     ? null
     : `${grouped(manifest.states)} states are kept; go on with: ${shellCommand(["resume", directory])}`;
+}
+
+function removeIfEmpty(directory: string): void {
+  try {
+    rmdirSync(directory);
+  } catch {
+    // It holds other files, or is gone.
+  }
 }
 
 function wrong<Given>(read: () => Given): Given {

@@ -26,8 +26,10 @@ export async function splitSearch(
   const { checkpoint } = options;
   if (checkpoint?.resume === true) {
     const { readManifest } = await import("../search/checkpoint-file.ts");
-    const plans = readManifest(checkpoint.directory)?.search?.model.plans;
-    return plans === undefined ? search(spec, options, hooks) : searchBy(plans, spec, options, hooks);
+    const manifest = readManifest(checkpoint.directory);
+    const plans = manifest?.search?.model.plans;
+    if (plans !== undefined) return searchBy(plans, spec, options, hooks);
+    if (manifest?.staysWhole === true) return search(spec, stayingWhole(options), hooks);
   }
   if (options.split === false) return search(spec, options, hooks);
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
@@ -46,7 +48,16 @@ async function searchBy(
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
   // Any other failure may come of splitting: the model may be too large, or make steps that the spec does not have.
   if (found.failure === null || found.failure.kind === "system") return found;
-  return { ...(await search(spec, await anew(options, hooks), hooks)), whyWhole: found.failure };
+  return {
+    ...(await search(spec, stayingWhole(await anew(options, hooks)), hooks)),
+    whyWhole: found.failure,
+  };
+}
+
+/** Without this mark, each resumption would split, fail and begin anew, and a search in short runs might never end. */
+function stayingWhole(options: SearchOptions): SearchOptions {
+  const { checkpoint } = options;
+  return checkpoint === undefined ? options : { ...options, checkpoint: { ...checkpoint, staysWhole: true } };
 }
 
 function orPlans(searching: Promise<SearchResult>): Promise<SearchResult | SplitWanted> {

@@ -15,6 +15,7 @@ import {
   readSync,
   rmdirSync,
   rmSync,
+  statSync,
 } from "node:fs";
 import { endianness } from "node:os";
 import { join } from "node:path";
@@ -54,6 +55,8 @@ export interface Manifest {
   readonly seconds: number;
   /** See SearchHooks.aboutCheckpoint. */
   readonly about: unknown;
+  /** Set if the search has tried split variables, and must use whole values. */
+  readonly staysWhole?: true;
   /** Null in format 1: no search goes on from it. */
   readonly search: StoredSearch | null;
 }
@@ -159,22 +162,31 @@ export function lastStateFile(directory: string): number {
 export function openCheckpoint(directory: string): Kept {
   const manifest = readManifest(directory);
   if (manifest === null) throw new CheckpointError(`there is no checkpoint in ${directory}`);
-  const { search, words, stateFiles } = manifest;
+  const { search, words } = manifest;
   if (search === null)
     throw new CheckpointError(`the checkpoint in ${directory} has a format from which no search goes on`);
   if (manifest.endianness !== endianness())
     throw new CheckpointError(
       `the checkpoint in ${directory} was written by a machine with another byte order; go on there`,
     );
-  const changed = [words, ...stateFiles].find((file) => !isAsWritten(directory, file));
-  if (changed !== undefined) throw damaged(directory, changed.name);
+  const damage = damageIn(directory, manifest);
+  if (damage !== null) throw damage;
   const file = new WordFile(join(directory, words.name));
   return { search, fill: (into) => file.fill(into) };
 }
 
-/** Whether all files of a checkpoint are there as they were written. */
-export function isWhole(directory: string, { words, stateFiles }: Manifest): boolean {
-  return [words, ...stateFiles].every((file) => isAsWritten(directory, file));
+/** Reads all files of a checkpoint. Returns the error that names one which is not as it was written, or null. */
+export function damageIn(directory: string, { format, words, stateFiles }: Manifest): CheckpointError | null {
+  // Format 1 has no checksums of state files.
+  const changed = [words, ...(format === 1 ? [] : stateFiles)].find((file) => !isAsWritten(directory, file));
+  return changed === undefined ? null : damaged(directory, changed.name);
+}
+
+/** Whether all files of a checkpoint are there with their sizes. It reads none of them. */
+export function hasAllFiles(directory: string, { words, stateFiles }: Manifest): boolean {
+  return [words, ...stateFiles].every(
+    ({ name, bytes }) => statSync(join(directory, name), { throwIfNoEntry: false })?.size === bytes,
+  );
 }
 
 function isAsWritten(directory: string, { name, bytes, crc32: written }: StoredFile): boolean {

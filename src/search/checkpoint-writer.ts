@@ -62,6 +62,7 @@ export interface WriterHooks {
 export class CheckpointWriter {
   readonly #directory: string;
   readonly #everyMs: number;
+  readonly #staysWhole: boolean;
   readonly #hooks: WriterHooks;
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
@@ -83,8 +84,9 @@ export class CheckpointWriter {
   /** State files that are on disk, by name: nothing is added to them any more. */
   readonly #synced = new Map<string, StoredFile>();
 
-  constructor({ directory, everySeconds }: CheckpointOptions, hooks: WriterHooks) {
+  constructor({ directory, everySeconds, staysWhole }: CheckpointOptions, hooks: WriterHooks) {
     this.#directory = directory;
+    this.#staysWhole = staysWhole === true;
     // Whether this search goes on from it or begins anew, the checkpoint that is there stays until there is another.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));
@@ -201,6 +203,7 @@ export class CheckpointWriter {
       states: saved.stats[STATS.distinct]!,
       seconds,
       about: this.#hooks.about,
+      ...(this.#staysWhole && { staysWhole: true }),
       search: storedSearch(outline, saved),
     });
     const partial = `${MANIFEST}.${randomUUID()}`;

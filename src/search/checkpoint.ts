@@ -146,8 +146,13 @@ export interface Kept {
 export function isUnderstood({ search }: Kept, { model, tables }: Outline): boolean {
   return (
     JSON.stringify(search.model) === JSON.stringify(model) &&
-    tables.every(({ name, length }) => search.tables[name]?.length === length)
+    tables.every(({ name, length }) => search.tables[name]?.length === length || isAdded(search, name))
   );
+}
+
+/** Whether a table came after the engine of a checkpoint, and may begin empty. These are the flags of warnings about TLA+. */
+function isAdded({ tables }: StoredSearch, name: string): boolean {
+  return name === "slips" && tables[name] === undefined;
 }
 
 /** Serial, before the search: puts what another process had in its place, but for the states. */
@@ -156,7 +161,7 @@ export function takeUp({ memory, parts, checks }: Engine, { tables }: Outline, {
   for (const [name, at] of Object.entries(LASTING)) control[at] = search.control[name]!;
   for (const name of COUNTED) stats[STATS[name]] = search.counted[name]!;
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
-  for (const { name, at } of tables) memory.tables.set(search.tables[name]!, at);
+  for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);
   checks.takeUp();
   if (search.files !== null) new StateFiles(memory).takeUp(search.files);
   parts.takeUp(search.parts, wordsFrom(fill));
@@ -188,6 +193,13 @@ export function takeUpStates({ space, memory }: Engine, { search, fill }: Kept, 
 /** A checkpoint that is there but of no use; the message says why. */
 export class CheckpointError extends Error {
   override readonly name = "CheckpointError";
+  /** Whether another `resume` on this machine can succeed, with other limits. */
+  readonly hasRemedy: boolean;
+
+  constructor(message: string, { hasRemedy = false } = {}) {
+    super(message);
+    this.hasRemedy = hasRemedy;
+  }
 }
 
 const RESUMABLE: readonly string[] = ["states", "seconds", "memory", "interrupt", "capacity", "disk"];

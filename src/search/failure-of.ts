@@ -28,6 +28,8 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
   if (error instanceof RuleError) return { kind: "rule", message: error.message, ...culpritOf(error, model) };
   if (error instanceof SpecError)
     return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };
+  if (error instanceof CheckpointError && !error.hasRemedy)
+    return { kind: "system", message: error.message, ...nowhere, isCheckpointUnusable: true };
   if (error instanceof CheckpointError || error instanceof StorageError || error instanceof AddressSpaceError)
     return { kind: "system", message: error.message, ...nowhere };
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);

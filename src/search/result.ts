@@ -57,6 +57,8 @@ export interface CheckpointOptions {
    * unless given.
    */
   readonly filesBefore?: number;
+  /** Set if split variables have failed. The checkpoints record it, so that a resumed search does not try them again. */
+  readonly staysWhole?: true;
   /** Whether states go there for which memory has no room. */
   readonly isDisk: boolean;
   /** Then at most so many are in memory, if less than there is room for. */
@@ -105,6 +107,8 @@ export interface SearchFailure {
   readonly action: string | null;
   /** What it is about, where that is known. */
   readonly location: Place | null;
+  /** Set if the checkpoint is damaged or does not fit, so that it is useless to resume it again. */
+  readonly isCheckpointUnusable?: true;
   /** Set if nothing is wrong with the spec, and the search must begin anew with these added to its options. */
   readonly ignoreOff?: readonly IgnoreOff[];
 }

@@ -156,7 +156,7 @@ function unfit(directory: string, error: Error): Error {
   if (error instanceof CheckpointError) return error;
   const what = `the checkpoint in ${directory}`;
   return error instanceof CapacityError
-    ? new CheckpointError(`${what} needs more memory; raise --max-memory`)
+    ? new CheckpointError(`${what} needs more memory; raise --max-memory`, { hasRemedy: true })
     : new CheckpointError(
         `${what} does not fit this version of dscheck: ${error.message}; remove the directory and begin anew`,
       );
@@ -516,6 +516,7 @@ export class WorkerProgram {
     }
     this.#savepoint!.takeAtStart();
     if (this.#mustEndLevels()) this.#endLevels();
+    else this.#endIfSlow(this.#memory.control[CONTROL.depth]!);
   }
 
   /** Puts in its place what was kept, and makes anew what follows from it. */

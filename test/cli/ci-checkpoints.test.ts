@@ -154,10 +154,19 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: ENGINE - 1 }));
     expect(ci()).toMatchObject({
       stderr: expect.stringMatching(
-        /^dscheck: .*: begins anew, .* is of dscheck .*, and corrections since then may change which states are stored\n$/,
+        /^dscheck: .*: begins anew, .* is of dscheck .*, and later corrections may affect it: .*; it stays in .*\n$/,
       ),
       check: { statesBefore: 0 },
     });
+  });
+
+  test("continues the search of another version with the same engine, and leaves its files", () => {
+    const states = begin();
+    const manifest = join(kept()[0]!, "checkpoint.json");
+    const text = ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "0.0.1" } });
+    writeFileSync(manifest, text);
+    expect(ci()).toMatchObject({ stderr: "", check: { statesBefore: states } });
+    expect(readFileSync(manifest, "utf8")).toBe(text);
   });
 
   test("goes on when another build without corrections, and another esbuild, has begun it", () => {

@@ -56,6 +56,29 @@ test("a split search goes on from its checkpoint", () => {
   expect(report).not.toContain("anew");
 });
 
+test("a search that was stopped before its variables were split splits them when it is resumed", () => {
+  const file = specWith("");
+  const directory = join(dirname(file), "early");
+  expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("Split");
+  expect(run("resume", directory)).toMatch(/22,529 generated, 2,048 distinct.*Split sent:.*begins anew/);
+});
+
+test("a resumed search does not split again after that has failed, or with --no-split", () => {
+  const file = specWith(
+    `m.invariant("Same", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) === s.get(sent));`,
+  );
+  const directory = join(dirname(file), "whole");
+  for (const words of [
+    ["--max-states", "1200"],
+    ["--max-states", "10", "--no-split"],
+  ]) {
+    expect(run(file, "--checkpoint", directory, ...words)).toContain("STOPPED");
+    const report = run("resume", directory);
+    expect(report).toContain("22,529 generated, 2,048 distinct");
+    expect(report).not.toContain("anew");
+  }
+});
+
 test("a filter that counts its calls is given all members", () => {
   const report = run(
     specWith(`const out = m.cell("out", 0);

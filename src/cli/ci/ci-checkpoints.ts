@@ -4,21 +4,23 @@
  * Each search has a directory, which is named by the configuration, the check, and the code of its spec. So a change
  * and its base, which may share a cache, never resume each other's search unless it is the same. Searches that no run
  * would resume are removed, with a line that says why, because no user does it: searches of another code of the spec,
- * but for the one that the base has; those of a dscheck that was corrected since; those of checks that are gone; and
- * damaged ones.
+ * but for the one that the base has; those of checks that are gone; and damaged ones. The search of another version of
+ * dscheck is never changed or removed (check/upgrade/versions.ts).
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LOCK, lockCheckpoint } from "../../check/checkpoint-lock.ts";
-import { aboutIn, outdated } from "../../check/checkpoints.ts";
+import { aboutIn } from "../../check/checkpoints.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/same-spec.ts";
+import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
+import { otherSearches, ownDirectory } from "../../check/upgrade/versions.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint.ts";
-import { isWhole, type Manifest, readManifest, removeCheckpoint } from "../../search/checkpoint-file.ts";
+import { damageIn, type Manifest, readManifest, removeCheckpoint } from "../../search/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { git } from "../git.ts";
 import type { Resources } from "../raw-options.ts";
@@ -65,7 +67,7 @@ export class CiCheckpoints {
     const known = checks.map((check) => this.#startOf(check));
     for (const name of this.#names(this.#prefix)) {
       if (known.some((start) => name.startsWith(start))) continue;
-      const manifest = manifestIn(join(this.#directory, name));
+      const manifest = manifestIn(ownDirectory(join(this.#directory, name)));
       const { path, words } = (manifest?.about ?? { path: "a spec", words: [] }) as SearchedSpec;
       const what = [basename(path), ...words].join(" ");
       const config = displayPath(this.#config.file);
@@ -94,14 +96,17 @@ export class CiCheckpoints {
     if (about.readers.length > 0) return null;
     const name = this.#nameOf(check, about);
     await this.#settleOthers(check, about, name);
-    const directory = join(this.#directory, name);
-    const release = this.#lock(check, directory);
+    const named = join(this.#directory, name);
+    const release = this.#lock(check, named);
     if (release === null) return null;
-    const why = whyNot(directory, about);
+    const before = ownDirectory(named);
+    const why = whyNot(before, about);
     if (why !== null) {
-      this.#warn(anew(check, directory, why));
-      removeCheckpoint(directory);
+      this.#warn(anew(check, before, why));
+      removeCheckpoint(before);
     }
+    const directory = ownDirectory(named);
+    if (isEmpty(directory)) this.#upgrade(check, directory, { about, inputs: bundled.inputs });
     return {
       directory,
       statesBefore: manifestIn(directory)?.states ?? 0,
@@ -113,6 +118,18 @@ export class CiCheckpoints {
         return states;
       },
     };
+  }
+
+  /** Continues in `own` the search that another version has of a check, if one is the same and no correction affects it. */
+  #upgrade(check: CiCheck, own: string, now: PresentSpec): void {
+    let line: string | null = null;
+    for (const name of this.#names(this.#startOf(check)))
+      for (const { directory, version, states, isLater } of otherSearches(join(this.#directory, name))) {
+        const why = isLater ? `is of the later dscheck ${version}` : takenOver(directory, own, now);
+        if (why === null) return;
+        line ??= `${check.name}: begins anew, as its checkpoint with ${plural(states, "state")} ${why}; it stays in ${displayPath(directory)} for dscheck ${version}`;
+      }
+    if (line !== null) this.#warn(line);
   }
 
   #lock(check: CiCheck, directory: string): (() => void) | null {
@@ -140,7 +157,7 @@ export class CiCheckpoints {
   }
 
   /**
-   * Settles searches of the same check by another code. The same search may have another name from another build of
+   * Settles this version's searches of the same check by another code. The same search may have another name from another build of
    * dscheck: then it is taken over. Others are removed, but for that of the base.
    */
   async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
@@ -148,9 +165,9 @@ export class CiCheckpoints {
     if (others.length === 0) return;
     const ofBase = await this.#nameOfBase(check);
     for (const name of others.filter((name) => name !== ofBase)) {
-      const directory = join(this.#directory, name);
+      const directory = ownDirectory(join(this.#directory, name));
       const why = whyNot(directory, about);
-      if (why !== null || !this.#rename(name, own))
+      if (why !== null || isEmpty(directory) || !this.#rename(name, own))
         this.#remove(name, anew(check, directory, why ?? "is there twice"));
     }
   }
@@ -174,10 +191,10 @@ export class CiCheckpoints {
     }
   }
 
-  /** Returns false if the name is taken, or if another process has the search. */
+  /** Returns false if the name is taken, if another version needs the old one, or if another process has the search. */
   #rename(name: string, own: string): boolean {
     const [from, to] = [name, own].map((one) => join(this.#directory, one)) as [string, string];
-    if (existsSync(to)) return false;
+    if (existsSync(to) || otherSearches(from).length > 0) return false;
     try {
       lockCheckpoint(from)();
       renameSync(from, to);
@@ -191,10 +208,14 @@ export class CiCheckpoints {
     const directory = join(this.#directory, name);
     try {
       const release = lockCheckpoint(directory);
-      if (!isEmpty(directory)) this.#warn(why);
-      // Windows may keep a directory that has an open file. `release` closes the lock, and then removes both.
-      for (const file of readdirSync(directory))
-        if (file !== LOCK) rmSync(join(directory, file), { recursive: true, force: true });
+      const own = ownDirectory(directory);
+      if (!isEmpty(own)) this.#warn(why);
+      if (otherSearches(directory).length > 0) removeCheckpoint(own);
+      else {
+        // Windows may keep a directory that has an open file. `release` closes the lock, and then removes both.
+        for (const file of readdirSync(directory))
+          if (file !== LOCK) rmSync(join(directory, file), { recursive: true, force: true });
+      }
       release();
     } catch {
       // Another process has the search, or removes it.
@@ -245,11 +266,23 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
   try {
     const manifest = readManifest(directory);
     if (manifest === null) return null;
-    const then = aboutIn(directory, manifest);
-    const why = outdated(directory, then) ?? differenceFrom(then, about)?.[0];
-    return why ?? (isWhole(directory, manifest) ? null : "is damaged");
+    const why = differenceFrom(aboutIn(directory, manifest), about)?.[0];
+    return why ?? (damageIn(directory, manifest) === null ? null : "is damaged");
   } catch {
     return "cannot be read";
+  }
+}
+
+/** Continues the search of another version in `own`, and returns null; or returns why that is not possible. */
+function takenOver(directory: string, own: string, now: PresentSpec): string | null {
+  try {
+    const manifest = readManifest(directory)!;
+    const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
+    const why = whyOutdated(found, now) ?? whyNot(directory, now.about);
+    if (why === null) continueIn(own, found, now.about);
+    return why;
+  } catch {
+    return "cannot be read or copied";
   }
 }
 
@@ -259,5 +292,8 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
  */
 function isOver(result: SearchResult): boolean {
   // A violation decides a check of ci, whatever else the search might find.
-  return !isResumable(result, false) || result.failure?.kind === "internal";
+  const { failure } = result;
+  return (
+    !isResumable(result, false) || failure?.kind === "internal" || failure?.isCheckpointUnusable === true
+  );
 }

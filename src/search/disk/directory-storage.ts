@@ -1,5 +1,5 @@
 /** State files in a directory. Each worker has its own, and closes its files when it has read or written them. */
-import { closeSync, openSync, readSync, statfsSync, writeSync } from "node:fs";
+import { closeSync, openSync, readSync, rmSync, statfsSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { type Storage, StorageError } from "./storage.ts";
 
@@ -15,7 +15,10 @@ export class DirectoryStorage implements Storage {
 
   append(file: string, bytes: Uint8Array): void {
     this.#tried("write to", () => {
-      const handle = openSync(join(this.#directory, file), this.#begun.has(file) ? "a" : "w");
+      const path = join(this.#directory, file);
+      // A leftover may be a hard link to a file of another version, which truncation would destroy.
+      if (!this.#begun.has(file)) rmSync(path, { force: true });
+      const handle = openSync(path, "a");
       this.#begun.add(file);
       try {
         for (let at = 0; at < bytes.length; ) at += writeSync(handle, bytes, at);

@@ -1,0 +1,39 @@
+/** Continues the search of another version, from a checkpoint of this version that has the same content. */
+import { randomUUID } from "node:crypto";
+import { copyFileSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ENGINE } from "../../formats.ts";
+import { MANIFEST, type Manifest, manifestText, removeCheckpoint } from "../../search/checkpoint-file.ts";
+import { replaceFile } from "../../search/replace-file.ts";
+import { EXIT, UserError } from "../errors.ts";
+
+/**
+ * Writes into `to` the checkpoint that is in `from`, with another `about`. It changes nothing in `from`. The manifest comes last,
+ * so an attempt that is killed leaves no checkpoint. Throws a UserError if the files cannot be written.
+ */
+export function takeOver(from: string, to: string, manifest: Manifest, about: unknown): void {
+  try {
+    removeCheckpoint(to);
+    mkdirSync(to, { recursive: true });
+    for (const { name } of [manifest.words, ...manifest.stateFiles]) share(join(from, name), join(to, name));
+    const partial = join(to, `${MANIFEST}.${randomUUID()}`);
+    writeFileSync(partial, manifestText({ ...manifest, engine: ENGINE, about }), { flush: true });
+    replaceFile(partial, join(to, MANIFEST));
+  } catch (error) {
+    removeCheckpoint(to);
+    throw new UserError(
+      EXIT.system,
+      `cannot copy the checkpoint in ${from} to ${to}: ${(error as Error).message}; make room, or finish the search with the version that wrote it`,
+    );
+  }
+}
+
+/** No version writes to a file after a checkpoint has named it, so a hard link is as safe as a copy, and takes no room. */
+function share(from: string, to: string): void {
+  try {
+    linkSync(from, to);
+  } catch {
+    // Some file systems have no hard links.
+    copyFileSync(from, to);
+  }
+}

@@ -1,0 +1,85 @@
+/** Decides what this version does with the search of another one: continue it, or begin anew beside it. */
+import { ENGINE } from "../../formats.ts";
+import { damageIn } from "../../search/checkpoint-file.ts";
+import {
+  type CheckpointAbout,
+  expectSameSearch,
+  type FoundCheckpoint,
+  prepareCheckpoint,
+  writtenIn,
+} from "../checkpoints.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { changedFile, type SearchedSpec } from "../same-spec.ts";
+import { shellCommand } from "../shell.ts";
+import { correctionsSince, evidenceOf } from "./corrections.ts";
+import { takeOver } from "./take-over.ts";
+import { ownDirectory } from "./versions.ts";
+
+/** The spec as it is now. */
+export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
+  readonly about: About;
+  /** The paths of its files. */
+  readonly inputs: readonly string[];
+}
+
+/**
+ * Returns why the states of an earlier engine cannot be used, to follow "the checkpoint"; null if no correction affects them.
+ * The caller must still compare spec and options.
+ */
+export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSpec): string | null {
+  if (about.engine >= ENGINE) return null;
+  const changed = changedFile(about, now.about);
+  const subjects = correctionsSince(about.engine, evidenceOf(manifest, about, now.inputs));
+  const start = `is of dscheck ${about.version}`;
+  if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} was changed since`;
+  const corrections = `${start}, and later corrections may affect it: ${subjects.join("; ")}`;
+  return changed === null ? corrections : `${corrections} (${changed} was changed as well)`;
+}
+
+/** Gives this version a checkpoint in `own` with the states of another version. */
+export function continueIn(
+  own: string,
+  { place, manifest, about }: FoundCheckpoint,
+  now: SearchedSpec,
+): void {
+  const { isDisk, variablesRead = [] } = about;
+  takeOver(place, own, manifest, writtenIn(own, { ...now, isDisk, variablesRead }));
+}
+
+/**
+ * Prepares this version's place in a directory that only has the search of another one. Returns whether the search continues
+ * from its states, and the lines for the user. Throws a UserError if it may neither continue nor begin anew.
+ */
+export function upgrade(
+  directory: string,
+  found: FoundCheckpoint,
+  now: PresentSpec<CheckpointAbout>,
+): { readonly continues: boolean; readonly lines: readonly string[] } {
+  const { place, manifest, about } = found;
+  if (about.engine > ENGINE)
+    throw new UserError(
+      EXIT.option,
+      `the checkpoint in ${directory} is of dscheck ${about.version}, which has corrections that this one lacks; go on with that version`,
+    );
+  const own = ownDirectory(directory);
+  const why = whyOutdated(found, now);
+  // A search that begins anew uses nothing that is stored: the spec may have changed, but the options must be the same.
+  const before = why === null ? about : { ...now.about, words: about.words };
+  expectSameSearch(directory, before, now.about);
+  const damage = damageIn(place, manifest);
+  const needs = changedFile(about, now.about) === null ? "" : ", with the spec as it was,";
+  const old =
+    damage === null
+      ? `the old files stay; the build of dscheck ${about.version} that wrote them can${needs} finish its search with: ${shellCommand(["resume", directory])}`
+      : "the old files stay, but they are damaged";
+  if (why !== null) {
+    prepareCheckpoint(own);
+    const anew = `the search begins anew in ${own}, with the same options`;
+    return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, anew, old] };
+  }
+  if (damage !== null) throw new UserError(EXIT.system, damage.message);
+  continueIn(own, found, now.about);
+  const continued = `the checkpoint in ${directory} is of dscheck ${about.version}, and no later correction affects it; the search continues in ${own}`;
+  const warnings = "warnings that this version has added cover only the states that it expands";
+  return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
+}
