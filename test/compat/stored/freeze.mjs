@@ -4,12 +4,15 @@
  *   node test/compat/stored/freeze.mjs BUILD NAME
  *
  * BUILD is a clone in which that version was built, and NAME the directory that is made here. It is never changed later.
- * `kept` and `disk` are searches that ended at 1,000 states, in `disk` most of them in files.
+ * `kept` and `disk` are searches that ended at 1,000 states, in `disk` most of them in files. `tla-kept` and `tla-disk` are
+ * the same for a spec in TLA+, and `continued` is a search with --continue that was stopped after a violation. `packaged` has
+ * reports of the build's own specs.
  */
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -31,16 +34,27 @@ const root = resolve(build);
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-freeze-")));
 
 const STORED = ["scenario.yaml", "trace.itf.json", "violated.json", "holds.json", "cache", "kept", "disk"];
+STORED.push("continued", "tla-kept", "tla-disk", "tla-holds.json", "packaged");
 
-const DISK = `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(root, "dist/check/")).href)}));
+const PACKAGED = {
+  raft: "--set bug=commit-old-term --set requests=2 --property LeaderCommitsOwnTerm",
+  "raft-members": "--set pending=unlimited --property StateMachineSafety",
+  "raft-clients": "--set applies=for-clients",
+  "raft-pre-vote": "--set forgets=true",
+  zookeeper: "--set restart=0 --set version=claims-memory --property HistoryConsistency",
+};
+
+const onDisk = (spec, disk) => `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(root, "dist/check/")).href)}));
 const { checkOptions } = await at("options");
 const { checkHere } = await at("in-this-process").catch(() => at("check-here"));
-const options = checkOptions({ disk: "disk", maxStates: 1000, workers: 1 }, "program");
+const options = checkOptions({ disk: "${disk}", maxStates: 1000, workers: 1 }, "program");
 options.search.checkpoint.statesInMemory = 150;
-await checkHere(${JSON.stringify(join(scratch, "votes.ts"))}, options, {});`;
+await checkHere(${JSON.stringify(join(scratch, spec))}, options, {});`;
 
-function run(...words) {
-  const { status, stderr } = spawnSync(process.execPath, words, { cwd: scratch, encoding: "utf8" });
+const run = (...words) => runIn(scratch, ...words);
+
+function runIn(cwd, ...words) {
+  const { status, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
   console.log(status, words.slice(1).join(" ").slice(0, 100), stderr.trim());
 }
 
@@ -54,7 +68,18 @@ try {
   if (existsSync(join(root, "src/search/checkpoint.ts"))) {
     run(dscheck, "ci", "--cache", "cache", "--config", "unfinished.config.ts");
     run(dscheck, "votes.ts", "--set", "restarts=1", "--checkpoint", "kept", "--max-states", "1000");
-    run("--input-type=module", "--eval", DISK);
+    run("--input-type=module", "--eval", onDisk("votes.ts", "disk"));
+    run(dscheck, "votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000");
+  }
+  if (existsSync(join(root, "src/tla"))) {
+    run(dscheck, "Tokens.tla", "--report", "json=tla-holds.json");
+    run(dscheck, "Tokens.tla", "--checkpoint", "tla-kept", "--max-states", "1000");
+    run("--input-type=module", "--eval", onDisk("Tokens.tla", "tla-disk"));
+  }
+  mkdirSync(join(scratch, "packaged"));
+  for (const [spec, words] of Object.entries(PACKAGED)) {
+    const report = `json=${join(scratch, "packaged", `${spec}.json`)}`;
+    runIn(root, dscheck, `specs/${spec}.ts`, ...words.split(" "), "--workers", "1", "--report", report);
   }
   for (const stored of STORED)
     if (existsSync(join(scratch, stored)))

@@ -1,24 +1,29 @@
 /**
  * What releases have stored, and what this version does with it. Each directory beside this file was made by one version, with
- * freeze.mjs, and is never changed. All of them are of the spec in `spec`, which has 7,449 states, or 1,102 until it fails.
+ * freeze.mjs, and is never changed. They are of the specs in `spec`: votes.ts has 7,449 states, or 1,102 until it fails,
+ * and Tokens.tla has 10,000. The reports in `packaged` are of the specs of that version.
  */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { packageVersion } from "../../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../../src/formats.ts";
-import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
+import { IS_FULL } from "../../support/full.ts";
 import { ofOtherBuild } from "../../support/other-build.ts";
-import { DIFFERENCES } from "./differences.ts";
+import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["8f02618", "990d50c", "1ed564e"];
+const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "engine-4";
 const VERSIONS = [...RELEASES, "format-2", PRESENT];
-const KEPT = /^dscheck: [\d,]+ states? (is|are) kept; go on with: npx dscheck resume (kept|disk)\n$/;
-const ANEW =
-  /^dscheck: the checkpoint in (kept|disk) is of dscheck [\d.]+, and corrections since then may change which states are stored; the search begins anew with the same options\n/;
+const KEPT = /^dscheck: [\d,]+ states? (is|are) kept; go on with: npx dscheck resume [\w-]+\n$/;
+const OURS = { engine: ENGINE, about: { version: packageVersion() } };
+/** The subdirectory of this version. */
+const BESIDE = `dscheck-${packageVersion()}-engine-${ENGINE}`;
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -45,12 +50,19 @@ function open(version: string, stored: string, as = stored): void {
     const text = readFileSync(file, "utf8");
     // Format 1 has the absolute path of the spec.
     const here = text.replace('"/spec/', `"${directory}/`);
-    writeFileSync(file, RELEASES.includes(version) ? here : ofOtherBuild(text, version === PRESENT ? { engine: ENGINE } : {}));
+    writeFileSync(file, RELEASES.includes(version) ? here : ofOtherBuild(text, version === PRESENT ? OURS : {}));
   }
 }
 
-function recorded(version: string, report: "holds" | "violated"): Record<string, unknown> {
+function recorded(version: string, report: "holds" | "violated" | "tla-holds"): Record<string, unknown> {
   return JSON.parse(readFileSync(join(HERE, version, `${report}.json`), "utf8"));
+}
+
+/** Returns the files below a directory beside the spec, with their contents. */
+function filesIn(name: string): Record<string, string> {
+  const names = readdirSync(join(directory, name), { recursive: true, encoding: "utf8" });
+  const paths = names.map((one) => join(directory, name, one)).filter((path) => statSync(path).isFile());
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(path, "base64")]));
 }
 
 const differs = (version: string, stored: string): boolean =>
@@ -76,26 +88,119 @@ describe.each(VERSIONS)("%s", (version) => {
     );
   });
 
-  test.each(["kept", "disk"].filter((stored) => existsSync(join(HERE, version, stored))))(
-    "the search in %s comes to the end that it had there",
+  const all = ["kept", "disk", "tla-kept", "tla-disk"];
+  const searches = IS_FULL || version === PRESENT ? all : all.filter((stored) => stored.endsWith("disk"));
+  test.each(searches.filter((stored) => existsSync(join(HERE, version, stored))))(
+    "the search in %s comes to the end that it had there, and no file of another version changes",
     (stored) => {
       open(version, stored);
+      const before = version === PRESENT ? {} : filesIn(stored);
       const isAnew = differs(version, stored);
-      // A search that goes on has more states than that.
+      // A search that continues has more states than that.
       const first = run("resume", stored, "--max-states", "1", "--format", "json");
       expect(first.code).toBe(152);
-      expect(ANEW.test(first.stderr)).toBe(isAnew);
-      expect(first.stderr.replace(ANEW, "")).toMatch(KEPT);
+      const lines = first.stderr.split(/(?<=\n)/);
+      expect(lines.pop()).toMatch(KEPT);
       const { distinct } = JSON.parse(first.stdout).states;
       if (isAnew) expect(distinct).toBeLessThan(10);
       else expect(distinct).toBeGreaterThan(1000);
+      if (version === PRESENT) expect(lines).toEqual([]);
+      else {
+        expect(lines.join("")).toContain(`the search ${isAnew ? "begins anew" : "continues"} in ${join(stored, BESIDE)}`);
+        expect(lines.at(-1)).toMatch(/the build of dscheck 0\.[12]\.0 that wrote them can finish its search with: npx dscheck resume/);
+        expect(filesIn(stored)).toMatchObject(before);
+      }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
-      expect([code, stderr]).toEqual([0, ""]);
-      const { verdict, states, levels, coverage, properties } = recorded(version, "holds");
+      expect(code).toBe(0);
+      const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
-      expect(existsSync(join(directory, stored))).toBe(false);
+      if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has the search of dscheck 0\.[12]\.0; remove the directory if you do not need that\n$/);
+      expect(filesIn(stored)).toEqual(before);
     },
   );
+});
+
+describe("beside the search of a release", () => {
+  test("a search that begins anew names the corrections, and is found after the release has finished its own", () => {
+    open("dd74878", "kept");
+    expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
+      "dscheck: the checkpoint in kept is of dscheck 0.2.0, and later corrections may affect it: comparisons by identity and clocks; the audit",
+      `dscheck: the search begins anew in ${join("kept", BESIDE)}, with the same options`,
+      "dscheck: the old files stay; the build of dscheck 0.2.0 that wrote them can finish its search with: npx dscheck resume kept",
+    ]);
+    for (const name of readdirSync(join(HERE, "dd74878/kept"))) rmSync(join(directory, "kept", name));
+    expect(run("votes.ts", "--checkpoint", "kept").code).toBe(151);
+    expect(run("resume", "kept")).toMatchObject({ code: 0, stderr: "" });
+    expect(existsSync(join(directory, "kept"))).toBe(false);
+  });
+
+  test("a search in TLA+ begins anew if its module was changed", () => {
+    open("dd74878", "tla-kept");
+    writeFileSync(join(directory, "Tokens.tla"), "\n", { flag: "a" });
+    const { stdout, stderr } = run("resume", "tla-kept", "--max-states", "1", "--format", "json");
+    expect(stderr).toContain("is of dscheck 0.2.0, and Tokens.tla was changed since\n");
+    expect(stderr).toContain("can, with the spec as it was, finish its search");
+    expect(JSON.parse(stdout).states.distinct).toBe(1);
+  });
+
+  test("a damaged search is not continued, and gets no advice to resume", () => {
+    open("dd74878", "tla-disk");
+    writeFileSync(join(directory, "tla-disk/sorted-24-0.bin"), "");
+    expect(run("resume", "tla-disk")).toEqual({
+      code: 153,
+      stdout: "",
+      stderr: "dscheck: the checkpoint in tla-disk is damaged: sorted-24-0.bin; remove the directory and begin anew\n",
+    });
+  });
+
+  test("a search with the same engine continues, and leaves the files too", () => {
+    open(PRESENT, "disk");
+    const manifest = join(directory, "disk/checkpoint.json");
+    writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "9.9.9" } }));
+    const before = filesIn("disk");
+    const { stdout, stderr } = run("resume", "disk", "--format", "json");
+    expect(stderr).toContain("is of dscheck 9.9.9, and no later correction affects it; the search continues");
+    expect(JSON.parse(stdout).states).toEqual(recorded(PRESENT, "holds").states);
+    expect(filesIn("disk")).toEqual(before);
+  });
+});
+
+describe("what is left behind", () => {
+  test(`${LEFT_BEHIND.continued.before}; now ${LEFT_BEHIND.continued.now}`, () => {
+    const words = ["votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000"];
+    expect(run(...words)).toMatchObject({ code: 12, stderr: expect.stringMatching(KEPT) });
+    expect(run(...words).code).toBe(151);
+    const resumed = run("resume", "continued", "--format", "json");
+    open("dd74878", "continued");
+    const before = filesIn("continued");
+    const upgraded = run("resume", "continued", "--format", "json");
+    expect([resumed.code, upgraded.code]).toEqual([12, 12]);
+    expect(JSON.parse(upgraded.stdout).states).toEqual(JSON.parse(resumed.stdout).states);
+    expect(filesIn("continued")).toEqual(before);
+  });
+
+  test(`${LEFT_BEHIND.disk.before}; now ${LEFT_BEHIND.disk.now}`, () => {
+    const program = `import { check } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/index.js")).href)};
+      console.log((await check("votes.ts", { disk: "disk", set: { elections: 1 } })).verdict);`;
+    writeFileSync(join(directory, "program.mjs"), program);
+    const { stdout } = spawnSync(process.execPath, ["program.mjs"], { cwd: directory, encoding: "utf8" });
+    expect([stdout, existsSync(join(directory, "disk"))]).toEqual(["holds-within\n", false]);
+  });
+});
+
+describe.each(["1ed564e", "dd74878"])("a report of a packaged spec of %s", (release) => {
+  test.each(IS_FULL || release === "1ed564e" ? readdirSync(join(HERE, release, "packaged")) : ["raft.json"])("%s is replayed by its steps", (name) => {
+    const file = join(HERE, release, "packaged", name);
+    const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
+    expect([code, stderr]).toEqual([0, ""]);
+    const [{ property, trace }] = JSON.parse(readFileSync(file, "utf8")).violations;
+    const replayed = JSON.parse(stdout);
+    expect(replayed.expected).toMatchObject({ outcome: `violated:${property}`, met: true });
+    const actionsOf = (steps: { action: string }[]): string[] => steps.map(({ action }) => action);
+    expect(actionsOf(replayed.trace)).toEqual(actionsOf(trace));
+    if (release === "1ed564e") expect(replayed.differences.length).toBeGreaterThan(0);
+  });
 });
 
 test("the cache of dscheck ci answers with nothing that another build has found", () => {
@@ -111,14 +216,16 @@ test("the cache of dscheck ci answers with nothing that another build has found"
     ]);
 });
 
-test("an unfinished check of dscheck ci begins anew where dscheck was corrected since", () => {
-  open("1ed564e", "cache");
+test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
+  open(release, "cache");
+  const before = filesIn("cache/checkpoints");
   const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts");
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: begins anew, as its checkpoint with [\d,]+ states? is of dscheck 0\.1\.0, and corrections since then may change which states are stored\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: begins anew, as its checkpoint with [\d,]+ states? is of dscheck 0\.[12]\.0, and later corrections may affect it: .*; it stays in cache.* for dscheck 0\.[12]\.0\n$/,
   );
+  expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
 test("the present formats have files here", () => {
@@ -185,8 +292,11 @@ describe("a search does not go on", () => {
     const name = readdirSync(join(directory, "disk")).find((file) => file.startsWith(start))!;
     const file = join(directory, "disk", name);
     writeFileSync(file, damage(readFileSync(file)));
-    const { code, stdout } = run("resume", "disk", "--format", "json");
-    expect(code).toBe(153);
+    expect(run("votes.ts", "--disk", "disk").stderr).toBe(
+      `dscheck: the checkpoint in disk is damaged: ${name}; remove the directory and begin anew\n`,
+    );
+    const { code, stdout, stderr } = run("resume", "disk", "--format", "json");
+    expect([code, stderr]).toEqual([153, ""]);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: "failed",
       error: {
