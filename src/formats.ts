@@ -33,5 +33,6 @@ export const FORMATS = {
  *    variables in other buckets, and could add a key in `update()` where Immutable.js does not.
  * 6: engine 5 compared values by the identity of decoded objects, applied `m.ignore` where it could change a verdict, took
  *    filtered ranges by member, and evaluated some ENABLED formulas of instances wrongly.
+ * 7: engine 6 accepted specs that lose a change or spread a record, and did not sort the fields of a new value object.
  */
-export const ENGINE = 6;
+export const ENGINE = 7;

@@ -122,7 +122,7 @@ describe("a scenario is refused with its line", () => {
       151,
       "s.yaml:1: a scenario has spec and steps; write spec: FILE, and steps: with a list",
     ]);
-    expect(await outcome(`${HEAD.replace("1", "first")}steps: []`)).toEqual([
+    expect(await outcome(`${HEAD.replace("initial: 1", "initial: first")}steps: []`)).toEqual([
       151,
       's.yaml:2: initial: "first" is neither a place, from 1, nor a part of a state, such as { server: { n1: { role: leader } } }',
     ]);

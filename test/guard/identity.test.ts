@@ -198,11 +198,11 @@ test.each([
 });
 
 test("comparing a value object in a property gives no warning about its fields", async () => {
-  const {  } = await searched(`
+  const { specWarnings } = await searched(`
     const x = m.cell("x", NONE);
     m.action("A", (s) => s.set(x, value({ n: 1 })));
     m.invariant("Same", (s) => same(s.get(x), NONE) || s.get(x) !== NONE || JSON.stringify(s.get(x)) === "");`);
-  expect().toEqual([]);
+  expect(specWarnings).toEqual([]);
 });
 
 test("an id that is picked from the result of toJS() is found on a late path", async () => {

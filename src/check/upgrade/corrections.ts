@@ -59,6 +59,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ words, tla }) => tla !== null && hasOption(words, "--expect", "holds-without-warnings"),
     },
   ],
+  7: [{ subject: "lost changes, spread records and literals", affects: ({ tla }) => tla === null }],
 };
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {
