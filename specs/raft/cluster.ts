@@ -15,6 +15,7 @@ import {
   value,
 } from "dscheck";
 import { is, List, Map } from "immutable";
+import { declareTermsUntilReused, type NewEntry, requestsAsEntries, termsAsEntries } from "./entries.ts";
 import { type AnyFeature, combined } from "./feature.ts";
 import { type Commit, type CommittedEntry, entryOf, type Lemma } from "./properties.ts";
 import {
@@ -41,11 +42,13 @@ import {
   declareAssumed,
   declareGrounds,
   declareIgnored,
+  type Grounds,
   groundsOf,
   heartbeat,
   isWorthSending,
   nextMessage,
   REDUCTIONS,
+  type Reduction,
   type Unreduced,
   unsupportedIn,
 } from "./reductions.ts";
@@ -175,8 +178,9 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     broken: unlessParameter(given.broken) ?? [],
   };
   const features = unlessParameter(given.features) ?? [];
-  const has = (...faults: readonly string[]): boolean =>
-    hasFault(unlessParameter(given.faults) ?? {}, ...faults) || faults.some((name) => m.hasFault(name));
+  const faults = unlessParameter(given.faults);
+  const has = (...names: readonly string[]): boolean =>
+    hasFault(faults ?? {}, ...names) || names.some((name) => m.hasFault(name));
   const { unreduced = "nothing", ghosts = true, heartbeats = true, entriesMax = 1 } = options;
   // A server with an empty or corrupt disk is none that has restarted as the paper has it.
   const broken: (keyof Rules)[] = has("amnesia", "corruption") ? ["restarted"] : [];
@@ -187,11 +191,13 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   // A field of a feature may follow the commit index. If a restart keeps it, it matters that a server hears of a commit again.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
-  const grounds = groundsOf(options.rules, [...broken, ...options.broken, ...replaced], unreduced, [
-    ...undone,
-    ...unsupportedIn(m),
-    ...(features.length > 0 && restartsOddly ? ["heartbeats" as const] : []),
-  ]);
+  const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
+    groundsOf(options.rules, [...broken, ...options.broken, ...replaced], unreduced, [
+      ...undone,
+      ...unsupported,
+      ...(features.length > 0 && restartsOddly ? ["heartbeats" as const] : []),
+    ]);
+  const grounds = groundsWithout(unsupportedIn(m));
   const { reduces } = grounds;
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
@@ -215,11 +221,20 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const histories = ghosts ? declareHistories(m) : null;
   const isStepwise = !reduces("steps");
   const sendsAtOnce = reduces("sending");
-  const entryFor =
-    options.entryFor ??
-    (reduces("entries")
-      ? ({ currentTerm }: ServerRecord) => currentTerm
-      : ({ currentTerm: term }: ServerRecord, request: number) => value({ term, request }));
+  const newEntry = ((): NewEntry => {
+    const { entryFor } = options;
+    if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
+    if (reduces("entries") || options.clients === false) return termsAsEntries;
+    // A spec may compare entries with terms if it lacks only the properties, or if it uses neither `faults` nor features.
+    const mayReadTerms =
+      groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
+    if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
+    if (!grounds.isPapers("hasPrevious", "appended", "compared"))
+      m.assume(
+        "no entry is stored at the index of another entry of its term (unreduced=entries checks this)",
+      );
+    return declareTermsUntilReused(m);
+  })();
   const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
@@ -367,8 +382,9 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     m.action("ClientRequest", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       if (me.role !== "leader" || !rules.mayAppend(me)) return;
-      const next = withEntry(me, entryFor(me, requests.limit - s.left(requests) + 1));
-      const spent = s.spend(requests);
+      const [recorded, entry] = newEntry(s, me, requests.limit - s.left(requests) + 1);
+      const next = withEntry(me, entry);
+      const spent = recorded.spend(requests);
       return become(options.appended?.(spent, i, next) ?? spent, i, next);
     });
 

@@ -374,6 +374,7 @@ export class State implements StateView {
   #make(last: Made, fault: FaultKind | null): State {
     this.#use();
     const made = new State(this.#source, last, fault);
+    made.#isUsed = false;
     this.#source.calls?.set(last.operation, { made, stack: new Error() });
     return made;
   }
@@ -449,8 +450,7 @@ export class State implements StateView {
 
   /** Notes that the caller ignores this state. That is a mistake unless the state is read, changed or returned later. @internal */
   static noteDiscarded(state: State): void {
-    if (state.#last === null) return;
-    state.#isUsed = false;
+    if (state.#isUsed) return;
     state.#source.discarded = [...(state.#source.discarded ?? []), { made: state, stack: new Error() }];
   }
 

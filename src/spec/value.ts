@@ -59,6 +59,8 @@ export type Value<T extends object> = Readonly<T> & ValueObject;
 /** Makes a value object: `value({ term: 2, command })`. Equal fields make equal value objects. */
 export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
+  if (isImmutable(fields))
+    throw new RuleError("gives value() a record or collection, which is a value already; leave value() out");
   // A stored value has its fields in this order. A new one must not differ from it in JSON.stringify or Object.values.
   const made = unfinishedValue();
   for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;

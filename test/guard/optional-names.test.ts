@@ -19,6 +19,7 @@ test.each([
   ["// Is there a max?: not yet.", []],
   ["/* p.max ?? 0, { max = 1 } */", []],
   ['const help = "max?: p.max ?? 0";', []],
+  ["@sealed class A { #n = 1; half() { return this.#n! / 2; } } type B = { slow?: 1 };", ["slow"]],
   ["function f(max?: number) {}", []],
   ["const half = all.get(0)! / 2; type A = { slow?: 1 }; const third = n / 3;", ["slow"]],
   ["const isOdd = !/{max?: /.test(text); type A = { 'slow'?: 1; default?: 2 };", ["slow", "default"]],

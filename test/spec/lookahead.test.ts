@@ -45,6 +45,26 @@ test("a cluster needs no faults and no properties, and then has no reduction tha
   expect(explore(model, { deadlock: false }).violations).toEqual([]);
 });
 
+test("without the reduction entries, an entry is its term until a second one has its index and term", () => {
+  const violated = (rule: object) =>
+    explore(
+      modelOf((m) => {
+        const nodes = m.scalarset("node", 2);
+        const rules = { ...paperRules(nodes), ...rule };
+        const { server } = declareCluster(m, nodes, { maxElections: 2, requests: 2, rules, ghosts: false });
+        m.invariant("NoTerm2", { i: nodes }, (s, { i }) => !s.get(server, i).log.includes(2));
+        m.invariant("Terms", { i: nodes }, (s, { i }) =>
+          s.get(server, i).log.every((entry) => typeof entry === "number"),
+        );
+      }),
+      { deadlock: false, keepGoing: true, audit: false },
+    )
+      .violations.map(({ property }) => property)
+      .sort();
+  expect(violated({})).toEqual(["NoTerm2"]);
+  expect(violated({ isQuorum: () => true })).toEqual(["NoTerm2", "Terms"]);
+});
+
 test("a cluster sees a fault that only the command line names", () => {
   const spec = defineSpec({ name: "own", parameters: {}, model: (m) => ownRaft(m) });
   const actions = (given: Record<string, number>) => spec.instantiate(spec.resolve(given)).ignores.length;

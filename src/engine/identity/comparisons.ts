@@ -86,7 +86,10 @@ watchEqualDefaults(requireCopies);
 export function isValue(value: unknown): value is object {
   if (!isCompound(value)) return false;
   if (viewOf(value) !== undefined || !isImmutable(value)) return true;
-  return (value as { readonly __ownerID?: object }).__ownerID === undefined;
+  // A prototype has the marks of its instances.
+  return (
+    (value as { readonly __ownerID?: object }).__ownerID === undefined && !Object.hasOwn(value, "constructor")
+  );
 }
 
 /** Returns the answer to `a === b`. `isMoot`: whether the caller would continue alike after both answers. */

@@ -5,7 +5,7 @@
 import { lastOptionalLink, RUNTIME } from "./identity.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type FunctionNode, isFunction, type Node, type NodeOf } from "./syntax.ts";
+import { type FunctionNode, isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
 
 type Call = NodeOf<"CallExpression">;
 
@@ -20,39 +20,77 @@ const CHANGES: ReadonlySet<string | null> = new Set([
 
 const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStatement", "DoWhileStatement"];
 
-/** `dropped`: no code gets the result. `unread`: a variable gets it and is not read again, which matters only for a state. */
-type Fate = "used" | "dropped" | "unread";
+/**
+ * `dropped`: no code gets the result. `unread`: it is the value of a constant that is never read. `overwritten`: it is the last
+ * value of a variable, which is usual for a collection (`queue = queue.shift()`), and a mistake only for a state.
+ */
+type Fate = "used" | "dropped" | "unread" | "overwritten";
+
+/** Arguments that cannot be a state or a value of one, or that must stay where they are. */
+const NOT_BOXED = [
+  "Literal",
+  "TemplateLiteral",
+  "ObjectExpression",
+  "ArrayExpression",
+  "SpreadElement",
+  "ClassExpression",
+];
 
 export const discarded: Rule = (module) => {
   const { edits } = module;
   let hasBox = false;
+  /** Passes the result and a box with some operands. The box is read first, so one variable serves nested and recursive calls. */
+  const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
+    edits.wrap(whole, `${RUNTIME}.${check}(__box = [], `, ")");
+    for (const [at, operand] of operands.entries()) edits.wrap(operand, `(__box[${at}] = (`, "))");
+    if (!hasBox) edits.append("var __box;");
+    hasBox = true;
+  };
+  const noteKept = (returned: Node | null | undefined): void => {
+    if (returned && isKept(module, returned) && module.isOwn(returned))
+      edits.wrap(returned, `${RUNTIME}.kept((`, "))");
+  };
   return {
+    ReturnStatement: ({ argument }) => noteKept(argument),
+    ArrowFunctionExpression: ({ body }) => noteKept(body),
     CallExpression(call) {
       if (call.callee.type === "Super" || !module.isOwn(call)) return;
       const [given] = call.arguments;
-      if (propertyName(call.callee) === "forEach" && given?.type === "Identifier")
-        edits.wrap(given, `${RUNTIME}.discarding(`, ")");
+      const isLoop = propertyName(call.callee) === "forEach";
+      if (isLoop && given?.type === "Identifier") edits.wrap(given, `${RUNTIME}.discarding(`, ")");
       const parent = module.parentOf(call)!;
       const whole = parent.type === "ChainExpression" ? parent : call;
       const fate = fateOf(module, whole);
-      if (fate === "used") return;
-      const names = call.arguments.flatMap((one) => (one.type === "Identifier" ? [one.name] : [])).join(", ");
-      if (fate === "unread") return edits.wrap(whole, `${RUNTIME}.unread(`, `, [${names}])`);
-      if (!isChange(call)) return edits.wrap(whole, `${RUNTIME}.dropped(`, `, [${names}])`);
-      const { object } = call.callee as NodeOf<"MemberExpression">;
-      // Brackets around the object would end its optional chain. Of an array's methods, only these two return an item.
-      if (lastOptionalLink(object) !== null) {
-        const isUnknown = ["pop", "shift"].includes(propertyName(call.callee)!);
-        return edits.wrap(whole, `${RUNTIME}.droppedChange(${isUnknown ? "[]" : "null"}, `, ")");
+      if (fate === "used" || isLoop) return;
+      if (fate === "overwritten" || !isChange(call)) {
+        const operands = call.arguments.filter((one) => !NOT_BOXED.includes(one.type) && !isFunction(one));
+        return pass(fate === "dropped" ? "dropped" : "unread", whole, operands);
       }
-      // The box is read before the object is evaluated, so that one variable serves nested and recursive calls.
-      edits.wrap(whole, `${RUNTIME}.droppedChange(__box = [], `, ")");
-      edits.wrap(object, "(__box[0] = (", "))");
-      if (!hasBox) edits.append("var __box;");
-      hasBox = true;
+      const check = fate === "dropped" ? "droppedChange" : "unreadChange";
+      const { object } = call.callee as NodeOf<"MemberExpression">;
+      if (lastOptionalLink(object) === null) return pass(check, whole, [object]);
+      // Brackets around the object would end its optional chain. A path can be read twice.
+      edits.wrap(whole, `${RUNTIME}.${check}([${pathOf(object) ?? ""}], `, ")");
     },
   };
 };
+
+/** Returns `a?.b?.c` for `a?.b.c`; null for anything but names. */
+function pathOf(node: Node): string | null {
+  if (node.type === "Identifier") return node.name;
+  if (node.type === "ThisExpression") return "this";
+  if (node.type !== "MemberExpression" || node.computed) return null;
+  const object = pathOf(node.object);
+  return object === null ? null : `${object}?.${propertyName(node)}`;
+}
+
+/** Whether a function returns something that it also keeps, so that its caller may ignore it. */
+function isKept(module: ParsedModule, returned: Node): boolean {
+  if (returned.type === "AssignmentExpression") return true;
+  if (returned.type === "MemberExpression") return returned.object.type === "ThisExpression";
+  const isAssigned = module.variableOf(returned)?.references.some((one) => one.isWrite() && !one.init);
+  return isAssigned === true && module.isCaptured(returned);
+}
 
 const isChange = ({ callee }: Call): boolean =>
   callee.type === "MemberExpression" && callee.object.type !== "Super" && CHANGES.has(propertyName(callee));
@@ -106,7 +144,13 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
     return module.isCaptured(node) || (variable.references[at]!.isRead() && node.start >= assignment.end);
   });
   if (mayBeRead) return "used";
-  return variable.defs[0]?.type === "Parameter" ? "dropped" : "unread";
+  const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !returnsValue(around[depth]!);
+  return isOnlyEffect ? "dropped" : "overwritten";
+}
+
+function returnsValue(node: Node): boolean {
+  if (node.type === "ReturnStatement") return node.argument != null;
+  return partsOf(node).some((part) => !isFunction(part) && returnsValue(part));
 }
 
 /** From the parent of a node up to the program. */

@@ -64,7 +64,7 @@ export const identity: Rule = (module) => {
         return edits.insertAfter({ start: outer.start, end: rest.end }, "), true)");
       }
       if (outer.type !== "LogicalExpression" || !isShortcut(module, outer, node))
-        return edits.wrap(node, call, ")");
+        return edits.wrap(node, isGeneric(module, node) ? call.replace("strict", "generic") : call, ")");
       const next = tokenAfter(module, node.end);
       edits.wrap(outer, `${RUNTIME}.shortcut(`, `, ${outer.operator === "||"})`);
       edits.replace({ start: next, end: next + 2 }, ", () =>");
@@ -113,6 +113,14 @@ function isShortcut(
     ["===||", "!==&&"].includes(test.operator + outer.operator) &&
     hasNoEffects(module, outer.right)
   );
+}
+
+/** Whether a comparison is in a package, or is the `if (a === b)` with which a function compares two of its parameters. */
+function isGeneric(module: ParsedModule, node: NodeOf<"BinaryExpression">): boolean {
+  const isParameter = (one: Node): boolean =>
+    module.variableOf(one)?.defs[0]?.type === "Parameter" && !module.isCaptured(one);
+  const isTest = module.parentOf(node)!.type === "IfStatement";
+  return !module.isOwn(node) || (isTest && isParameter(node.left) && isParameter(node.right));
 }
 
 /** Returns `rest` of `if (a === b) return true; return rest;` if it has no effects; null for other statements. */

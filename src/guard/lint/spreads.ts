@@ -7,7 +7,7 @@ import type { Node } from "./syntax.ts";
 
 export const spreads: Rule = (module) => {
   const check = (node: Node, key = ""): void => {
-    if (module.isOwn(node)) module.edits.wrap(node, `${key}${RUNTIME}.copied(`, ")");
+    if (module.isOwn(node)) module.edits.wrap(node, `${key}(${RUNTIME}.copied(`, "))");
   };
   return {
     ObjectExpression(node) {

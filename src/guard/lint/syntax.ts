@@ -24,26 +24,26 @@ export interface Token {
   readonly value: unknown;
 }
 
-/** Returns the tokens of TypeScript, without comments. They end at a sign that JavaScript lacks, such as that of a decorator. */
+/** Returns the tokens of TypeScript, without comments, and without signs that JavaScript lacks, such as that of a decorator. */
 export function tokensOf(source: string): Token[] {
-  const scanner = Parser.tokenizer(source, { sourceType: "module", ecmaVersion: "latest" });
   const tokens: Token[] = [];
-  try {
-    for (const token of scanner) {
-      const value: unknown = Reflect.get(token, "value");
-      // After the `!` of `a! / 2` the scanner would expect a regular expression.
-      if (
-        value === "!" &&
-        ["name", ")", "]"].includes(tokens.at(-1)?.label ?? "") &&
-        source[token.start - 1] !== " "
-      )
-        Reflect.set(scanner, "exprAllowed", false);
-      tokens.push({ label: token.type.label, value });
+  for (let rest = source; ; ) {
+    const scanner = Parser.tokenizer(rest, { sourceType: "module", ecmaVersion: "latest" });
+    try {
+      for (const token of scanner) {
+        const value: unknown = Reflect.get(token, "value");
+        const followsOperand = ["name", "privateId", ")", "]"].includes(tokens.at(-1)?.label ?? "");
+        // After the `!` of `a! / 2` the scanner would expect a regular expression.
+        if (value === "!" && followsOperand && rest[token.start - 1] !== " ")
+          Reflect.set(scanner, "exprAllowed", false);
+        tokens.push({ label: token.type.label, value });
+      }
+      return tokens;
+    } catch (error) {
+      if (!(error instanceof SyntaxError && "pos" in error)) throw error;
+      rest = rest.slice(Number(error.pos) + 1);
     }
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
   }
-  return tokens;
 }
 
 /** Returns the parts of a node in the order of the text, without types. */

@@ -15,7 +15,7 @@ import { isLoading, watchClocks } from "./clocks.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
-export { discarding, dropped, droppedChange, unread } from "./discarded.ts";
+export { discarding, dropped, droppedChange, kept, unread, unreadChange } from "./discarded.ts";
 export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
@@ -24,12 +24,16 @@ uneditWith(unedited);
 refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
 watchLiterals();
 
-const objectsAreIdentical = (a: unknown, b: unknown, isMoot?: () => boolean): boolean =>
-  identical(a, b, isMoot) || refuseLookalikes(a, b);
+const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseLookalikes(a, b);
 
 /** `a === b` */
 export function strict(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? objectsAreIdentical(a, b) : a === b;
+}
+
+/** `a === b` where it may be the first step of a deeper comparison, which can take a literal. */
+export function generic(a: unknown, b: unknown): boolean {
+  return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
 }
 
 /**
@@ -37,9 +41,11 @@ export function strict(a: unknown, b: unknown): boolean {
  * that the comparison would stop with, the answer does not matter, and the evaluation needs no second attempt.
  */
 export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean): unknown {
-  return (isObject(a) && isObject(b) ? objectsAreIdentical(a, b, () => rest() === stops) : a === b)
-    ? stops
-    : rest();
+  if (!isObject(a) || !isObject(b)) return a === b ? stops : rest();
+  if (identical(a, b, () => rest() === stops)) return stops;
+  const answer = rest();
+  if (answer !== stops) refuseLookalikes(a, b);
+  return answer;
 }
 
 /** Makes the assertions of Node.js compare as `===` does in a spec, and its deep comparisons as `same` does. Called by bundles that import them. */

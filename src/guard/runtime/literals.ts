@@ -54,11 +54,10 @@ export function watchLiterals(): void {
 
 /** Gets the object that a spread, a rest pattern or `Object.assign` has made. */
 export function copied<T>(object: T): T {
-  if ((object as { readonly _values?: unknown } | undefined)?._values !== undefined && isPlainObject(object))
-    if (Object.hasOwn(object, "__ownerID"))
-      throw new RuleError(
-        "spreads a record, which copies the internals of Immutable.js and none of its fields; write me.merge({ ... }), or spread me.toObject()",
-      );
+  if (isPlainObject(object) && "__ownerID" in object)
+    throw new RuleError(
+      "spreads a record or collection, which copies the internals of Immutable.js and none of its fields; write me.merge({ ... }), or spread me.toObject()",
+    );
   return object;
 }
 

@@ -1,0 +1,27 @@
+/** Raft: the entry that a leader appends for a client request, with and without the reduction `entries` (reductions.ts). */
+import { type Model, type State, value } from "dscheck";
+import { Set } from "immutable";
+import type { Entry, ServerRecord } from "./server.ts";
+
+/** Returns the entry for the nth request at leader `me`, and the state that has recorded it. */
+export type NewEntry = (s: State, me: ServerRecord, request: number) => readonly [State, Entry];
+
+export const termsAsEntries: NewEntry = (s, { currentTerm }) => [s, currentTerm];
+
+export const requestsAsEntries: NewEntry = (s, { currentTerm: term }, request) => [
+  s,
+  value({ term, request }),
+];
+
+/**
+ * Entries that are terms as long as index and term identify them. A second entry with the same index and term names its request,
+ * so the two differ. This needs no property, and a spec can still compare the entries of a correct protocol with numbers.
+ */
+export function declareTermsUntilReused(m: Model): NewEntry {
+  const used = m.cell("usedPositions", Set<string>());
+  return (s, me, request) => {
+    const position = `index ${me.log.size + 1}, term ${me.currentTerm}`;
+    if (s.get(used).has(position)) return requestsAsEntries(s, me, request);
+    return [s.update(used, (all) => all.add(position)), me.currentTerm];
+  };
+}
