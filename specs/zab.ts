@@ -66,7 +66,7 @@ import { declareEnsemble } from "./zab/ensemble.ts";
 import { declareLiveness } from "./zab/liveness.ts";
 import { declareProperties } from "./zab/properties.ts";
 import { PAPER, type Rules } from "./zab/protocol.ts";
-import { REDUCTIONS } from "./zab/reductions.ts";
+import { REDUCTIONS, reductionsFor } from "./zab/reductions.ts";
 import { COUNTER_MAX, type Node } from "./zab/server.ts";
 
 const WRITES = {
@@ -157,16 +157,20 @@ export default defineSpec({
     const nodes: IdSet<Node> =
       p.election === "fast" ? m.orderedIds("node", p.nodes) : m.scalarset("node", p.nodes);
     const isQuorum = (count: number): boolean => count >= nodes.majority;
+    const paper: Rules = { ...PAPER, isQuorum, mayCommit: isQuorum };
     const version: Rules = {
-      ...PAPER,
-      isQuorum,
-      mayCommit: isQuorum,
+      ...paper,
       writes: WRITES[p.write],
       equalEpoch: p.equalEpoch,
     };
     const rules = withBug(version, p.bug);
     const calm = p.calm && !isElected(p.election) ? m.cell<Node | null>("calm", null) : null;
-    const variables = declareEnsemble(m, nodes, { ...p, calm, rules });
+    const variables = declareEnsemble(m, nodes, {
+      ...p,
+      calm,
+      rules,
+      reductions: reductionsFor(rules, paper, p),
+    });
     declareProperties(m, { ...p, atomicWrites: p.write === "one-step" }, variables, version);
     if (p.calm) declareLiveness(m, p, variables, version, calm);
   },

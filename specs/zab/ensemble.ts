@@ -40,6 +40,7 @@ import {
 import {
   declareGrounds,
   lookingAgain,
+  REDUCTIONS,
   type Reductions,
   reductionsFor,
   supportedIn,
@@ -115,8 +116,8 @@ export interface Variables {
   readonly histories: Histories | null;
   /** Leader i gives up. */
   readonly resign: (s: State, i: Node) => State;
-  /** The reductions that are on. */
-  readonly reductions?: Reductions;
+  /** Whether a server that looks for a leader again clears the fields of its last role. */
+  readonly forgets?: boolean;
 }
 
 function declareHistories(m: Model): Histories {
@@ -150,25 +151,35 @@ function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reduction
   );
 }
 
-function reductionsOf(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Reductions {
+/** The reductions that a spec asks for, and those of them that its rules and properties allow. */
+function reductionsOf(
+  m: Model,
+  nodes: IdSet<Node>,
+  options: EnsembleOptions,
+): Record<"asked" | "allowed", Reductions> {
   const { rules, ghosts, unreduced = "nothing", reductions } = options;
   // Specs pass all their parameters as options, so `reductions` may be a parameter.
-  if (typeof reductions === "object") return supportedIn(m, reductions);
+  if (typeof reductions === "object") return { asked: reductions, allowed: supportedIn(m, reductions) };
   const majority = (count: number): boolean => count >= nodes.majority;
   const counts = Array.from({ length: nodes.size + 1 }, (_, count) => count);
   const isQuorum = counts.every((count) => rules.isQuorum(count) === majority(count))
     ? rules.isQuorum
     : majority;
-  return supportedIn(
-    m,
-    reductionsFor(rules, { ...PAPER, isQuorum, mayCommit: isQuorum }, { unreduced, ghosts }),
-  );
+  const paper = { ...PAPER, isQuorum, mayCommit: isQuorum };
+  return {
+    asked: new globalThis.Set(REDUCTIONS.filter((name) => name !== unreduced)),
+    allowed: supportedIn(m, reductionsFor(rules, paper, { unreduced, ghosts })),
+  };
 }
 
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
   const { rules } = options;
-  const reductions = reductionsOf(m, nodes, options);
+  // A spec's properties read servers as it asked for them: without stale fields, and with zxids as transactions. Where such a
+  // reduction is not allowed, only what could hide a violation is undone: no restart is left out, and a zxid that is used again names its leader.
+  const { asked, allowed: reductions } = reductionsOf(m, nodes, options);
   declareGrounds(m, reductions);
+  const usedZxids =
+    asked.has("payload") && !reductions.has("payload") ? m.cell("usedZxids", Set<Zxid>()) : null;
   const server = m.perNode("server", nodes, Server());
   const net = m.network<Message>("network", nodes, { kind: "fifo" });
   const found = declareElection(m, options.election, nodes, server, rules.isQuorum, reductions);
@@ -186,7 +197,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     rules,
     lookAgain: (s: State, j: Node) =>
       election.begin(
-        s.update(server, j, (me) => lookingAgain(me, reductions)),
+        s.update(server, j, (me) => lookingAgain(me, asked)),
         j,
       ),
   };
@@ -349,8 +360,10 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     const me = s.get(server, i);
     if (me.role !== "leading" || me.phase !== "broadcast") return;
     const zxid: Zxid = nextZxid(me);
-    const txn = reductions.has("payload") ? zxid : value({ zxid, by: i });
-    const next = s.spend(requests).set(
+    const isZxidEnough = usedZxids === null ? reductions.has("payload") : !s.get(usedZxids).has(zxid);
+    const txn = isZxidEnough ? zxid : value({ zxid, by: i });
+    const noted = usedZxids === null ? s : s.update(usedZxids, (all) => all.add(zxid));
+    const next = noted.spend(requests).set(
       server,
       i,
       me.update("history", (history) => history.push(txn)),
@@ -396,5 +409,5 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     }),
   );
 
-  return { nodes, server, net, requests, surprises, histories, resign, reductions };
+  return { nodes, server, net, requests, surprises, histories, resign, forgets: asked.has("forgetting") };
 }

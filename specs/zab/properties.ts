@@ -35,7 +35,7 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
-  /** These two are read only if the variables do not say which reductions are on. */
+  /** These two are read only if the variables do not have `forgets`. */
   readonly reductions?: Reductions;
   readonly unreduced?: Unreduced;
 }
@@ -208,7 +208,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     { meaning: "a follower that has come to the epoch of its leader has nothing that the leader has not" },
   );
 
-  const forgets = isOn(variables.reductions ?? p.reductions ?? p.unreduced ?? "nothing", "forgetting");
+  const forgets = variables.forgets ?? isOn(p.reductions ?? p.unreduced ?? "nothing", "forgetting");
   m.invariant(
     "FieldsOfRole",
     one,

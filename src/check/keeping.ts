@@ -26,7 +26,7 @@ export async function keeping(
   const found = checkpoint.resume ? checkpointIn(directory) : null;
   let resume = found !== null;
   if (found === null) expectNoCheckpoint(directory, about);
-  else if (found.place === own) expectSameSearch(directory, found.about, about);
+  else if (found.place === own) expectSameSearch(own, found.about, about);
   else {
     const { continues, lines } = upgrade(directory, found, { about, inputs: bundled.inputs });
     for (const line of lines) say(line);

@@ -527,7 +527,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `const log = m.perNode<ModelValue, any>("log", nodes, List([List([1])]).toSet());
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(log, i).has([1])); // wrong`,
-      "I: gives has() an object or array that was written there",
+      "I: compares a value with an object or array literal of the same content",
     ],
     [
       "a change of a record that is thrown away",

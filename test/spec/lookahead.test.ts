@@ -5,6 +5,7 @@ import { paperRules } from "../../specs/raft/protocol.ts";
 import raft from "../../specs/raft.ts";
 import { declareEnsemble } from "../../specs/zab/ensemble.ts";
 import { PAPER } from "../../specs/zab/protocol.ts";
+import { firstZxid } from "../../specs/zab/server.ts";
 import zab from "../../specs/zab.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model.ts";
@@ -86,6 +87,26 @@ test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose pro
   expect(search({ equalEpoch: "strict" })).toBe(search({ followsEqualEpoch: false }));
   expect(search({ equalEpoch: "strict" })).not.toBe(search({}));
   expect(search({}, "joining")).toBeGreaterThan(search({}));
+});
+
+test("an ensemble without the packaged properties has zxids as transactions, and no stale fields", () => {
+  const model = modelOf((m) => {
+    const nodes = m.scalarset("node", 2);
+    const isQuorum = (count: number) => count >= 2;
+    const { server } = declareEnsemble(m, nodes, {
+      ...{ requests: 1, maxEpoch: 1, disconnect: 1, restart: 0, ghosts: false, election: "oracle" },
+      ...{ lateJoin: true, giveUp: true, lazy: false, split: false },
+      rules: { ...PAPER, isQuorum, mayCommit: isQuorum },
+    });
+    m.invariant("NoZxid", { i: nodes }, (s, { i }) => !s.get(server, i).history.includes(firstZxid(1)));
+    m.invariant(
+      "NotStale",
+      { i: nodes },
+      (s, { i }) => s.get(server, i).role !== "looking" || s.get(server, i).followers.isEmpty(),
+    );
+  });
+  const { violations } = explore(model, { deadlock: false, keepGoing: true, audit: false });
+  expect(violations.map(({ property }) => property)).toEqual(["NoZxid"]);
 });
 
 test("Zab has FieldsOfRole also where a seeded bug switches the reduction forgetting off", () => {
