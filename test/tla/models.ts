@@ -229,6 +229,15 @@ Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", 
     raw`Next == (x' = x + 1 /\ y' = y /\ \A S \in SUBSET (1..x) : 0 \notin S) \/ (x = 0 /\ x' = x /\ y' = 1) Inv == y = 0`,
     "INVARIANT Inv",
   ),
+  "TRUE replaces a constant, and FALSE an action": counters(
+    raw`CONSTANT Fast Reset == x' = 7 /\ y' = y Next == Reset \/ (Up /\ y' = IF Fast THEN x ELSE 0)`,
+    "CONSTANT Fast <- TRUE Reset <- FALSE",
+  ),
+  "FALSE replaces an operator, and BOOLEAN and STRING constants": counters(
+    raw`CONSTANT Flags, Words Jump(k) == x' = k /\ y' = y
+Next == "w" \in Words /\ (Jump(9) \/ \E f \in Flags : Up /\ y' = IF f THEN 1 ELSE 0)`,
+    "CONSTANT Jump <- FALSE Flags <- BOOLEAN Words <- STRING",
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -91,6 +91,8 @@ function definitionNamed(scope: Scope, { name, place }: Name): DefinitionMeaning
   throw misconfigured(place, `${name} is neither a constant nor a definition`);
 }
 
+const BUILT_IN_CONSTANTS = ["TRUE", "FALSE", "BOOLEAN", "STRING"];
+
 type BodyOf = (args: readonly Term[]) => Term;
 
 function replacing(
@@ -100,6 +102,11 @@ function replacing(
   all: readonly ConfigConstant[],
 ): BodyOf {
   const { name, place } = constant.replacement!;
+  // As in TLC, these also replace an operator, whose arguments are then ignored.
+  if (BUILT_IN_CONSTANTS.includes(name)) {
+    const term = modules.term({ kind: "name", parts: [{ name, place, args: [] }], place });
+    return () => term;
+  }
   const { definition } = definitionNamed(modules.root, { name, place });
   if (
     all.some(
