@@ -51,6 +51,13 @@ describe("an error names the innermost expression", () => {
   ])("%s", (text, error) => expect(errorOf(() => valueIn(program, text))).toBe(error));
 });
 
+test("a RECURSIVE operator passes on an operator that it makes of the one that it got", () => {
+  const program = programOf("---- MODULE M ---- EXTENDS Integers ====");
+  const turn = "Turn(F(_, _), k) == IF k = 0 THEN F(5, 1) ELSE Turn(LAMBDA p, q : F(q, p), k - 1)";
+  const text = `LET RECURSIVE Turn(_, _) ${turn} IN <<Turn(-, 0), Turn(-, 1), Turn(-, 2)>>`;
+  expect(textOf(valueIn(program, text))).toBe("<<4, -4, 4>>");
+});
+
 test("names and strings of a specification are never taken for JavaScript", () => {
   const program = programOf(
     "---- MODULE M ----\nconstructor(s, __proto__) == [toString |-> s, n |-> __proto__]\n====",

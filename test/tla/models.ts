@@ -238,6 +238,20 @@ Next == x' \in 1..At(<<"c", "b", "a">>) /\ y' \in 1..At(<<"ready", "val", "ok", 
 Next == "w" \in Words /\ (Jump(9) \/ \E f \in Flags : Up /\ y' = IF f THEN 1 ELSE 0)`,
     "CONSTANT Jump <- FALSE Flags <- BOOLEAN Words <- STRING",
   ),
+  "a RECURSIVE operator takes an operator": counters(
+    raw`RECURSIVE Over(_, _, _) Over(F(_, _), k, z) == IF k = 0 THEN z ELSE Over(F, k - 1, F(k, z))
+Next == Up /\ y' \in 0..Over(LAMBDA k, z : z + k * x, 2, Over(+, x', 0))`,
+  ),
+  "a RECURSIVE operator of a LET takes an operator": counters(
+    raw`Apply(G(_, _), v) == LET RECURSIVE Turn(_, _)
+                         Turn(F(_, _), k) == IF k = 0 THEN F(v, 1) ELSE F(k, Turn(F, k - 1)) % 4
+                     IN  Turn(G, v)
+Next == Up /\ y' \in 0..Apply(LAMBDA p, q : 3 * p + q + x', x + 1)`,
+  ),
+  "a RECURSIVE action takes an operator that reads both states": counters(
+    raw`RECURSIVE Pick(_, _) Pick(F(_), k) == k >= 0 /\ (y' = F(k) \/ Pick(F, k - 1))
+Next == Up /\ Pick(LAMBDA k : k * x + x', 2)`,
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -146,7 +146,8 @@ export class ActionWriter {
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
         const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;
         const mayAssign =
-          isRecursive(term.definition) && term.args.some((arg) => factsOf(arg).level > LEVEL.constant);
+          isRecursive(term.definition) &&
+          term.args.some((arg) => arg.kind === "lambda" || factsOf(arg).level > LEVEL.constant);
         return `if(${mayAssign ? this.#of.traced(term, `assigning(${this.#unit.refer(BY_ARGUMENT)},()=>${run})`) : run})return true;`;
       }
       case "local": {

@@ -13,6 +13,7 @@ import {
   functionsGivenBy,
   isFunctionTerm,
   meant,
+  operatorNamedBy,
   removalIn,
 } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
@@ -202,7 +203,12 @@ export class ExpressionWriter {
   }
 
   #argument(term: Term): string {
-    if (term.kind === "lambda") return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+    if (term.kind === "lambda") {
+      // Otherwise a recursion would wrap an operator that it passes on once more at each level.
+      const passed = operatorNamedBy(term);
+      if (passed !== null) return this.#unit.name(passed);
+      return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+    }
     if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
     return meant(term).kind === "value" ? this.result(term) : thunk(term, this.#given(term));
   }

@@ -3,7 +3,7 @@ import { compare } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
 import { factsOf } from "./level.ts";
 import { unfold } from "./substitute.ts";
-import { isOperation, type Term, type TermOf } from "./term.ts";
+import { isOperation, type Local, type Term, type TermOf } from "./term.ts";
 
 export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonly binder: "function" } {
   return term.kind === "binder" && term.binder === "function";
@@ -25,6 +25,12 @@ export function meant(term: Term): Term {
   const isName = (term.kind === "call" || term.kind === "local") && term.args.length === 0;
   const next = isName ? unfold(term) : null;
   return next === null ? term : meant(next);
+}
+
+/** Returns `F` of `LAMBDA a, b : F(a, b)` if it is a parameter; else null. */
+export function operatorNamedBy({ parameters, body }: TermOf<"lambda">): Local | null {
+  if (body.kind !== "local" || body.args.length !== parameters.length) return null;
+  return body.args.every((arg, at) => nameIn(arg) === parameters[at]) ? body.local : null;
 }
 
 export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; other: Term | null } {

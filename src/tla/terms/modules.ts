@@ -112,8 +112,9 @@ function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void 
   if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
 }
 
-function undefinedYet({ name, place, arity }: Declared): Definition {
-  const parameters = Array.from({ length: arity }, () => newLocal("_", "parameter"));
+/** `defined`: the parameters of the later definition, which say whether an argument is an operator. */
+function undefinedYet({ name, place, arity }: Declared, defined: readonly Declared[] = []): Definition {
+  const parameters = Array.from({ length: arity }, (_, at) => newLocal("_", "parameter", defined[at]?.arity));
   return { name, place, parameters, body: { kind: "unsupported", construct: name, remedy: "", place } };
 }
 
@@ -200,7 +201,10 @@ class Instance implements Surroundings {
           break;
         case "recursive":
           for (const one of unit.names) {
-            announced.set(one.name, undefinedYet(one));
+            const later = units
+              .filter((other) => other.kind === "definition")
+              .find(({ name }) => name === one.name);
+            announced.set(one.name, undefinedYet(one, later?.parameters));
             scope.add(one, this.#all.meaningOf(announced.get(one.name)!, one, "defined"));
           }
           break;
@@ -287,8 +291,6 @@ class Instance implements Surroundings {
     if (recursive !== undefined) {
       if (recursive.parameters.length !== parameters.length)
         throw wrong(place, `${name} is declared RECURSIVE with ${counted(recursive.parameters.length)}`);
-      if (parameters.some(({ arity }) => arity > 0))
-        throw wrong(place, `${name} is RECURSIVE, so it cannot take an operator`);
       Object.assign(recursive, { parameters, body, place });
       announced.delete(name);
       if (unit.isLocal) scope.exported.delete(name);
