@@ -4,6 +4,7 @@ import { type Place, TlaError } from "./errors.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
+import { KEYWORDS } from "./syntax/symbols.ts";
 import { variablesOf } from "./temporal/closed.ts";
 import { termsIn } from "./terms/term.ts";
 
@@ -45,6 +46,7 @@ export function unusedIn(program: Program, config: SourceText): Remark[] {
 }
 
 export function isDeclared(program: Program, name: string): boolean {
+  if (KEYWORDS.has(name)) return false;
   try {
     program.expression({ file: name, text: name });
     return true;

@@ -252,6 +252,10 @@ Next == Up /\ y' \in 0..Apply(LAMBDA p, q : 3 * p + q + x', x + 1)`,
     raw`RECURSIVE Pick(_, _) Pick(F(_), k) == k >= 0 /\ (y' = F(k) \/ Pick(F, k - 1))
 Next == Up /\ Pick(LAMBDA k : k * x + x', 2)`,
   ),
+  "the configuration assigns to words that TLA+ reserves": counters(
+    raw`Next == Up /\ y' = x`,
+    "CONSTANTS INSTANCE = INSTANCE STATE = STATE ACTION = 3 UNION = UNION",
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

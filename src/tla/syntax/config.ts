@@ -6,6 +6,7 @@ import { quoted } from "../values/text.ts";
 import { Cursor } from "./cursor.ts";
 import { isOperator } from "./expressions.ts";
 import { type SourceText, tokensOf } from "./lexer.ts";
+import { KEYWORDS as RESERVED } from "./symbols.ts";
 import type { Name } from "./tree.ts";
 
 /** A list is a set. */
@@ -83,9 +84,11 @@ export function parseConfigValue(source: SourceText): ConfigValue {
   return read;
 }
 
-/** Reads `Name` or `M!Name`. */
+/** Reads `Name` or `M!Name`. A word that TLA+ reserves is a name here. */
 function path(cursor: Cursor): Name {
-  let { name, place } = isOperator(cursor.symbol()) ? cursor.nextAsName() : cursor.name();
+  const symbol = cursor.symbol();
+  const isName = isOperator(symbol) || (RESERVED.has(symbol) && !KEYWORDS.includes(symbol));
+  let { name, place } = isName ? cursor.nextAsName() : cursor.name();
   while (cursor.take("!")) name += `!${cursor.name().name}`;
   return { name, place };
 }
