@@ -256,6 +256,17 @@ Next == Up /\ Pick(LAMBDA k : k * x + x', 2)`,
     raw`Next == Up /\ y' = x`,
     "CONSTANTS INSTANCE = INSTANCE STATE = STATE ACTION = 3 UNION = UNION",
   ),
+  "a union asks its written-out operand first": counters(
+    raw`Next == Up /\ y' = x - 1
+Inv == /\ y \in [id : 0..1] \cup (-1..1)
+       /\ <<y>> \in Seq((SUBSET Nat) \cup {-1, 0, 1})
+       /\ {"none"} \subseteq Nat \cup {"none"} \cup Seq(Nat)`,
+    "INVARIANT Inv",
+  ),
+  "a value of another kind that is in neither operand": counters(
+    raw`Next == Up /\ y' = x Inv == y \in [id : 0..1] \cup {0}`,
+    "INVARIANT Inv",
+  ),
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -1,6 +1,6 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
 import { noteOrderRead } from "../../spec/order-reads.ts";
-import { BeyondLimits } from "../errors.ts";
+import { BeyondLimits, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
@@ -149,7 +149,19 @@ export function isSubset(some: Result, all: Result): boolean {
 
 export function union(a: Result, b: Result): Result {
   if (isSmall(a) && isSmall(b)) return merged(members(a), members(b));
-  return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b]);
+  return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b], (member) => isInEither(member, a, b));
+}
+
+/** TLC asks a written-out operand first, so `-1 \in [id : S] \cup {-1}` is true, although -1 is no record. */
+function isInEither(member: Result, a: Result, b: Result): boolean {
+  try {
+    if (isIn(member, a)) return true;
+  } catch (error) {
+    const isWrittenOut = b instanceof LazySet ? b instanceof Interval || b.isView : true;
+    if (error instanceof NoValue && isWrittenOut && isIn(member, b)) return true;
+    throw error;
+  }
+  return isIn(member, b);
 }
 
 function changed(set: Result, some: Result, areAdded: boolean): Result | null {
@@ -184,7 +196,10 @@ export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): 
   return set;
 }
 
-export function unionOf(sets: readonly Result[]): Result {
+export function unionOf(
+  sets: readonly Result[],
+  has = (member: Result) => sets.some((set) => isIn(member, set)),
+): Result {
   const list = (): FiniteSet => {
     const all: Value[] = [];
     for (const set of sets) for (const member of members(set)) all.push(member);
@@ -192,10 +207,7 @@ export function unionOf(sets: readonly Result[]): Result {
   };
   const whole = sets.every(isSmall)
     ? list()
-    : new DescribedSet(
-        (member) => sets.some((set) => isIn(member, set)),
-        sets.map(asSet).every(isListable) ? list : "a union with an infinite set",
-      );
+    : new DescribedSet(has, sets.map(asSet).every(isListable) ? list : "a union with an infinite set");
   const isLazy = sets.some((set) => (set instanceof LazySet ? !set.isView : UNSORTED.has(asSet(set))));
   return isLazy ? unsorted(whole, "union") : whole;
 }
