@@ -26,6 +26,19 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
     text: "Inverse(<<5, 6>>, 1..2, {6})[6]",
     refused: ["Inverse with a replacement for Range", "2"],
   },
+  "a large bag is filtered by a fold": {
+    text: "FoldBag(LAMBDA acc, m : IF m % 2 = 0 THEN BagAdd(acc, m) ELSE acc, EmptyBag, SetToBag(1..14))",
+  },
+  "large folds that add bags, remove from them, or subtract": {
+    above: "Big == SetToBag(1..14)",
+    text: raw`<<FoldBag(LAMBDA acc, m : CASE m < 3 -> SetToBag({0}) (+) acc [] OTHER -> BagAdd(acc, m % 2), EmptyBag, Big),
+      FoldBag(LAMBDA acc, m : BagRemove(acc, m + 1), Big, Big), FoldBag(LAMBDA acc, m : acc \ {m}, 0..15, Big),
+      FoldBag(LAMBDA acc, m : acc - m + 1, 200, Big)>>`,
+  },
+  "a large fold that subtracts the result so far": {
+    text: raw`FoldBag(LAMBDA acc, m : m - acc, 0, BagAdd(SetToBag(2..14), 1) (+) SetToBag({0}))`,
+    refused: ["a FoldBag over more than 12", "FoldSet(LAMBDA m, acc : m - acc, 0, 0..14)"],
+  },
   "a replacement that it uses through another": {
     above: "Same(s) == s",
     config: "CONSTANT Reverse <- Same",

@@ -1,5 +1,6 @@
 /** Decides whether a fold has the same result in every order, for the cases in which TLC's order is not known. */
 import { NoValue } from "../errors.ts";
+import { armsOf } from "../terms/forms.ts";
 import { factsOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
@@ -34,20 +35,41 @@ export function agreesInAnyOrder(
   }
 }
 
-const COMMUTING: readonly string[] = ["+", "*", "\\cup", "\\cap", "and", "or"];
+/**
+ * Each row lists operators whose applications to one total can be exchanged. The total may be any operand of the first kind, and only
+ * the left operand of the second.
+ */
+const COMMUTING: readonly (readonly [any: string, left: string])[] = [
+  ["+", "-"],
+  ["*", ""],
+  ["\\cup", ""],
+  ["\\cap", "\\"],
+  ["and", ""],
+  ["or", ""],
+  ["(+)", "BagAdd"],
+  ["", "BagRemove"],
+  ["", "BagRemoveAll"],
+];
 
-/** Whether an operator only joins terms to the result so far, its parameter `at`, by one commutative and associative operator. */
+/** Whether an operator changes the result so far, its parameter `at`, only by the operators of one such row. */
 export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
-  return COMMUTING.some((operator) => joins(body, parameters[at]!, operator));
+  return COMMUTING.some((operators) => joins(body, parameters[at]!, operators));
 }
 
-function joins(written: Term, total: Local, operator: string): boolean {
+function joins(written: Term, total: Local, operators: (typeof COMMUTING)[number]): boolean {
   const term = unfolded(written);
   if (term.kind === "local") return term.local === total;
   if (term.kind !== "native" && term.kind !== "operator") return false;
-  const using = term.args.filter((arg) => factsOf(arg).free.has(total));
-  if (isOperation(term, "if"))
-    return !using.includes(term.args[0]!) && term.args.slice(1).every((arm) => joins(arm, total, operator));
+  const usesTotal = (arg: Term): boolean => factsOf(arg).free.has(total);
+  if (isOperation(term, "if") || isOperation(term, "case")) {
+    const { arms, other } = armsOf(term);
+    return (
+      arms.every(([condition, arm]) => !usesTotal(condition) && joins(arm, total, operators)) &&
+      (other === null || joins(other, total, operators))
+    );
+  }
   const name = term.kind === "native" ? term.native.name : term.operator;
-  return name === operator && using.length === 1 && joins(using[0]!, total, operator);
+  const using = term.args.filter(usesTotal);
+  const fits = name === operators[0] || (name === operators[1] && using[0] === term.args[0]);
+  return fits && using.length === 1 && joins(using[0]!, total, operators);
 }
