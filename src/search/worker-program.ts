@@ -370,7 +370,7 @@ export class WorkerProgram {
 
   /** It needs all states of a level in memory. */
   get #hasSecondOpinion(): boolean {
-    if (this.#viewFilter !== null) return false;
+    if (this.#viewFilter !== null || this.#model.dialect?.hasBehaviour === false) return false;
     return this.#options.secondOpinion !== false && !this.#isOnDisk && !this.#resultData.isSampled;
   }
 
@@ -463,8 +463,9 @@ export class WorkerProgram {
       throw new SpecError(
         "the spec has no initial state; what m.initial() is given must return at least one",
       );
+    const hasBehaviour = this.#model.dialect?.hasBehaviour ?? true;
     let insideCount = 0;
-    for (const ids of states) {
+    for (const ids of hasBehaviour ? states : []) {
       stats[STATS.generated]!++;
       if (this.#ignoredAudit !== null)
         for (const [location, part] of ids.entries())
@@ -476,7 +477,7 @@ export class WorkerProgram {
       this.#insert(this.#space.canonicalizer.representative(ids, this.#memory.arena));
       if (this.#table.roots.inserted) stats[STATS.distinct]!++;
     }
-    refuseAllOutside(this.#engine, insideCount);
+    if (hasBehaviour) refuseAllOutside(this.#engine, insideCount);
     this.#space.release();
     this.#applyView(0);
     control[CONTROL.depth] = 0;

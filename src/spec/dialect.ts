@@ -29,6 +29,8 @@ export interface Dialect {
   /** Compiles an expression that a user asks about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
+  /** False if the spec has assumptions alone. Its one state is for evaluating expressions, and a search does not begin there. */
+  readonly hasBehaviour: boolean;
   /** The place of a SYMMETRY that cannot be applied, so that a check needs `--no-symmetry`. */
   readonly partialSymmetry: SourceLocation | null;
   /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */

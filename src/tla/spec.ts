@@ -94,6 +94,7 @@ function declare(
   model.dialect = {
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
+    hasBehaviour: program.next !== null,
     partialSymmetry: program.partialSymmetry,
     modeAskedAt: program.modeAskedAt,
     view: viewOf(tla),

@@ -167,7 +167,8 @@ function lastLines(
   say("States", [
     `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${grouped(states.queued)} ${result.sampled === undefined ? "queued" : "not gone on from"}; stored exactly, not as hashes`,
   ]);
-  say("Depth", [`${plural(states.depth, "step")} (TLC counts states: ${grouped(states.depth + 1)})`]);
+  const levels = states.generated === 0 ? 0 : states.depth + 1;
+  say("Depth", [`${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`]);
   // For a small model the tables are larger than what is in them.
   const perState =
     states.distinct < 10_000 || result.memory.bytesPerState === 0
@@ -415,6 +416,7 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
 }
 
 function secondOpinion({ secondOpinion: opinion, states }: SearchResult): string | null {
+  if (states.generated === 0) return null;
   if (opinion === null) return "no second opinion, as not all states were in memory";
   if (opinion === undefined || opinion.states === 0) return null;
   if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
