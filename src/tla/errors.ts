@@ -32,6 +32,13 @@ export class NoValue extends Error {
 
 export class FalseAssertion extends NoValue {}
 
+/** The stack is full, so it is not known whether the expression has a value. */
+export class TooDeep extends NoValue {}
+
+export function isStackOverflow(thrown: unknown): boolean {
+  return thrown instanceof RangeError && thrown.message.includes("call stack");
+}
+
 /** The expression has a value, which dscheck cannot compute. That is a refusal, and no error of the specification. */
 export class BeyondLimits extends NoValue {}
 

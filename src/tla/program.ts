@@ -3,8 +3,9 @@
 import { noteOrderRead } from "../spec/order-reads.ts";
 import { Compiler, NO_STATE } from "./compile/compiler.ts";
 import { Frame } from "./compile/frame.ts";
-import { type Place, TlaError, unsupported } from "./errors.ts";
+import { BeyondLimits, NoValue, type Place, TlaError, TooDeep, unsupported } from "./errors.ts";
 import type { Host } from "./library/native.ts";
+import { fileName } from "./parameters.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
 import {
@@ -154,7 +155,7 @@ export class Program {
     return this.#modules.answers.modeAskedAt;
   }
 
-  /** Throws a TlaError for the first ASSUME that is false. */
+  /** Throws a TlaError for the first ASSUME that is false or has no value. */
   checkAssumptions(): void {
     if (this.#isAssumed) return;
     this.#isAssuming = true;
@@ -162,12 +163,28 @@ export class Program {
       for (const { name, place, term } of this.#modules.assumptions) {
         if (levelOf(term) > LEVEL.constant)
           throw new TlaError("meaning", place, "an ASSUME can speak of constants only");
-        if (!this.compiler.lastingMisses.watch(() => this.compiler.predicate(term)(NO_STATE, [])))
+        if (!this.#holds({ name, place, term }))
           throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
       }
       this.#isAssumed = true;
     } finally {
       this.#isAssuming = false;
+    }
+  }
+
+  /** As in TLC, an assumption that has no value fails like a false one. */
+  #holds({ name, place, term }: Named): boolean {
+    try {
+      return this.compiler.lastingMisses.watch(() => this.compiler.predicate(term)(NO_STATE, []));
+    } catch (error) {
+      if (!(error instanceof NoValue) || error instanceof BeyondLimits || error instanceof TooDeep)
+        throw error;
+      const which = name || `at ${fileName(place.file)}:${place.line}`;
+      throw new TlaError(
+        "assumption",
+        error.at ?? place,
+        `the assumption ${which} cannot be evaluated: ${error.message}`,
+      );
     }
   }
 

@@ -3,7 +3,7 @@
  * has no value, the formula is run again as code that does, which gives the error its place.
  */
 import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
-import { fail, NoValue } from "../errors.ts";
+import { fail, isStackOverflow, NoValue, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
 import { capturedBy, factsOf, isRecursive } from "../terms/level.ts";
@@ -121,8 +121,8 @@ export class Compiler implements Linker {
         fast ??= compile(this);
         return fast(...args);
       } catch (thrown) {
-        const isTooDeep = thrown instanceof RangeError && thrown.message.includes("call stack");
-        const error = isTooDeep ? new NoValue("the recursion is too deep, or has no end") : thrown;
+        const isTooDeep = isStackOverflow(thrown);
+        const error = isTooDeep ? new TooDeep("the recursion is too deep, or has no end") : thrown;
         if (!(error instanceof NoValue)) throw error;
         try {
           this.#tracing ??= new Compiler({ ...this.host, print() {} }, this.variables, this.#symmetry, true);

@@ -31,7 +31,9 @@ test("a search without end names the variable that grows, and the view that woul
 
 test.each([
   ["1 = 2", 10],
-  ["Head(<<>>) = 1", 75],
+  ["Head(<<>>) = 1", 10],
+  ['Assert(FALSE, "too few")', 10],
+  ["LET RECURSIVE On(_) On(n) == On(n) + 1 IN On(0) = 0", 75],
   ["\\A S \\in SUBSET (1..40) : S # {0}", 150],
 ])("ASSUME %s ends with %i and its line", async (assumed, code) => {
   const loading = async () => modelOf({ text: `ASSUME ${assumed}`, config: "" });
