@@ -1,8 +1,9 @@
 /** The forms in which a configuration can be given, and what is said about wrong ones. */
 import { expect, test } from "vitest";
 import { specOfTla } from "../../src/tla/spec.ts";
+import { parseConfig } from "../../src/tla/syntax/config.ts";
 import { counters } from "./models.ts";
-import { modelOf, resultOf } from "./support.ts";
+import { errorOf, modelOf, resultOf } from "./support.ts";
 
 const { raw } = String;
 
@@ -24,4 +25,28 @@ test("a module with assumptions alone has no states", () => {
 test("an initial predicate that nothing satisfies is refused", () => {
   const model = modelOf({ text: raw`VARIABLE x Init == x \in {} Next == x' = x` });
   expect(() => resultOf(model)).toThrow("the spec has no initial state; check the initial predicate");
+});
+
+test.each([
+  ["CONSTANT Q = 1..3", "1:15 expected a name or a keyword, found ..", "Q <- Name"],
+  ["CONSTANT Q = {1..3}", "1:16 expected } for the { at 1:14, found ..", "Q <- Name"],
+  ["CONSTANT Q = N + 1", "1:16 expected a name or a keyword, found +", "Q <- Name"],
+  [
+    "CONSTANT Q = <<1>>",
+    "1:14 expected a number, a string, a model value or a set of these, found <<",
+    "Q <- Name",
+  ],
+  ["CONSTANT Q = [a |-> 1]", "1:17 expected ], found |->", "Q <- Name"],
+  ["CONSTANT Q <- {1}", "1:15 expected a name, found {", "Q <- Name"],
+  ["CONSTANT Q <- Upto(3)", "1:19 expected a name or a keyword, found (", "Q <- Name"],
+  ["CONSTRAINT x < 3", "1:14 expected a name or a keyword, found <", "CONSTRAINT Name"],
+])("an expression is refused with a remedy: %s", (text, error, remedy) => {
+  expect(errorOf(() => parseConfig({ file: "M.cfg", text }))).toBe(
+    `${error}; a configuration takes no expressions: define one in the module, and write ${remedy}`,
+  );
+});
+
+test("an operator symbol may be replaced after another constant", () => {
+  const { constants } = parseConfig({ file: "M.cfg", text: raw`CONSTANT N = 1 + <- Plus \o <- Join` });
+  expect(constants.map(({ name }) => name)).toEqual(["N", "+", raw`\o`]);
 });

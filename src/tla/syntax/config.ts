@@ -54,6 +54,7 @@ export function parseConfig(source: SourceText): Config {
   for (const section of SECTIONS.values()) names[section] = [];
   let checksDeadlock: boolean | null = null;
   const isInSection = (): boolean => cursor.peek().kind !== "end" && !KEYWORDS.includes(cursor.peek().text);
+  const listed = (keyword: string): Name => withoutExpression(cursor, `${keyword} Name`, () => path(cursor));
   while (cursor.peek().kind !== "end") {
     const { text, place } = cursor.peek();
     if (isInSection()) {
@@ -68,9 +69,9 @@ export function parseConfig(source: SourceText): Config {
       if (checksDeadlock !== null) throw new TlaError("config", place, `${text} is given twice; keep one`);
       checksDeadlock = cursor.next().text === "TRUE";
     } else if (section === undefined) while (isInSection()) constants.push(constant(cursor));
-    else if (SEVERAL.some((one) => one === section)) while (isInSection()) names[section].push(path(cursor));
+    else if (SEVERAL.some((one) => one === section)) while (isInSection()) names[section].push(listed(text));
     else if (!isInSection()) throw cursor.unexpected(`a name after ${text}`);
-    else if (names[section].push(path(cursor)) > 1)
+    else if (names[section].push(listed(text)) > 1)
       throw new TlaError("config", place, `${text} is given twice; keep one`);
   }
   return { constants, names, checksDeadlock: checksDeadlock ?? true };
@@ -99,14 +100,38 @@ function constant(cursor: Cursor): ConfigConstant {
   if (args.length > 0) cursor.expect(")");
   const isReplaced = args.length === 0 && cursor.take("<-");
   if (!isReplaced && !cursor.take("=")) throw cursor.unexpected(`= or <- after ${name.name}`);
+  const right = withoutExpression(cursor, `${name.name} <- Name`, () => rightSide(cursor, isReplaced));
+  return { ...name, args, ...right };
+}
+
+function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, keyof Name | "args"> {
   const module = cursor.take("[") ? cursor.name("the name of a module") : null;
   if (module !== null) cursor.expect("]");
   if (isReplaced) {
     const replacement = path(cursor);
-    return { ...name, module, args, text: replacement.name, value: null, replacement };
+    return { module, text: replacement.name, value: null, replacement };
   }
   const given = value(cursor);
-  return { ...name, module, args, text: written(given), value: given, replacement: null };
+  return { module, text: written(given), value: given, replacement: null };
+}
+
+/** Reads an item. Where it is wrong, or something that begins no item follows it, the user has likely written an expression. */
+function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T {
+  try {
+    const read = item();
+    const { kind, text } = cursor.peek();
+    const isWord = kind === "name" || RESERVED.has(text);
+    const isAssigned = isOperator(cursor.symbol()) && ["=", "<-", "("].includes(cursor.symbol(1));
+    if (kind === "end" || isWord || isAssigned) return read;
+    throw cursor.unexpected("a name or a keyword");
+  } catch (error) {
+    const { kind, text } = cursor.peek();
+    const hasOtherCause =
+      kind === "end" || text === "," || KEYWORDS.includes(text) || Number(text) > INTEGER_MAX;
+    if (!(error instanceof TlaError) || hasOtherCause) throw error;
+    const advice = `a configuration takes no expressions: define one in the module, and write ${remedy}`;
+    throw new TlaError("syntax", error.at, `${error.message}; ${advice}`);
+  }
 }
 
 function value(cursor: Cursor): ConfigValue {
