@@ -43,6 +43,14 @@ describe("an error names the innermost expression", () => {
     ["2 ^ 31", "1:1 2147483648 does not fit an integer of 32 bits"],
     ["CASE FALSE -> 1", "1:1 no condition of the CASE is true"],
     ["On(1)", "1:1 the recursion is too deep, or has no end"],
+    ...[
+      ["9007199254740993", "9007199254740993"],
+      [raw`\hFFFFFFFF`, raw`\hFFFFFFFF`],
+      ["12".repeat(200), `${"12".repeat(15)}...`],
+    ].map(([text, shown]) => [
+      text!,
+      `1:1 the number ${shown} is not supported; as in TLC, integers have 32 bits: the largest is 2147483647`,
+    ]),
     ["1 + 0.5", "1:5 the real number 0.5 is not supported"],
     [
       "IF TRUE THEN 1 ELSE RandomElement({1})",

@@ -149,7 +149,7 @@ export class Expressions {
     this.#in.next();
     if (read !== null) return read.call(this, token);
     if (kind === "string") return { kind, text, place };
-    if (kind === "number") return { kind, value: Number(text), place };
+    if (kind === "number") return { kind, value: Number(text), written: token.written, place };
     return { kind: "unsupported", construct: `the real number ${text}`, place };
   }
 

@@ -100,7 +100,7 @@ class Lexer {
     const step = this.#take(/<(\d+|[+*])>(?!>)\w*\.*/y);
     if (step !== null) return ["step", step];
     const digits = this.#take(/\\(b[01]+|o[0-7]+|h[\da-f]+)/iy);
-    if (digits !== null) return ["number", String(Number(`0${digits.slice(1).replace(/^h/i, "x")}`))];
+    if (digits !== null) return ["number", String(BigInt(`0${digits.slice(1).replace(/^h/i, "x")}`))];
     for (let length = this.#text[this.#at] === "\\" ? SYMBOL_LENGTH_MAX : 4; length > 0; length--) {
       const written = this.#text.slice(this.#at, this.#at + length);
       const symbol = SPELLINGS.get(written);

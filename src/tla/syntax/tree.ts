@@ -26,7 +26,7 @@ export interface BoundSyntax {
 }
 
 export type Expression = { readonly place: Place } & (
-  | { readonly kind: "number"; readonly value: number }
+  | { readonly kind: "number"; readonly value: number; readonly written: string }
   | { readonly kind: "string"; readonly text: string }
   /** A name or an operator symbol with its arguments. */
   | { readonly kind: "name"; readonly parts: readonly Applied[] }

@@ -79,8 +79,8 @@ export class Resolver {
         if (expression.value < 2 ** 31) return literal(expression.value, place);
         return {
           kind: "unsupported",
-          construct: `the number ${expression.value}`,
-          remedy: "as in TLC, integers have 32 bits",
+          construct: `the number ${expression.written.replace(/(?<=^.{30}).+/, "...")}`,
+          remedy: "as in TLC, integers have 32 bits: the largest is 2147483647",
           place,
         };
       case "string":
