@@ -4,7 +4,7 @@ import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { BeyondLimits, TlaError } from "./errors.ts";
+import { BeyondLimits, isStackOverflow, TlaError } from "./errors.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
@@ -12,6 +12,7 @@ import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
 import { loadProgram, type Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
+import { tooDeep } from "./syntax/depth.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
@@ -42,6 +43,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     try {
       declare(declared, programOf(sources, constants), sources, options);
     } catch (error) {
+      if (isStackOverflow(error)) throw tooDeep(sources.modules);
       if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
       if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
       throw Object.assign(new AssumptionError(error.message), { at: error.at });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Model } from "../../src/spec/model.ts";
 import { counters, MODELS, type TlaCase } from "./models.ts";
-import { modelOf, recorded, resultOf } from "./support.ts";
+import { errorOf, modelOf, recorded, resultOf } from "./support.ts";
 
 const { raw } = String;
 const RECORDED = recorded("models");
@@ -78,4 +78,14 @@ Take(n) == taken' = taken \cup {n} Next == ${next}`,
     expect(resultOf(withAlike(""))).toBe("25 generated, 8 distinct");
     expect(resultOf(withAlike(", a :> b @@ b :> a"))).toBe("13 generated, 4 distinct");
   });
+});
+
+test("a sum that is too long for the stack is refused with its place, and holds in groups", () => {
+  const sumOf = (term: string, count: number): string => Array<string>(count).fill(term).join(" + ");
+  const model = (sum: string) =>
+    modelOf(counters(`Next == Up /\\ y' = y\nInv == ${sum} >= 0`, "INVARIANT Inv"));
+  expect(errorOf(() => model(sumOf("x", 5000)))).toBe(
+    "7:8 a chain of so many operators is not supported; group its operands with parentheses, a hundred at a time",
+  );
+  expect(resultOf(model(sumOf(`(${sumOf("x", 100)})`, 50)))).toBe("4 generated, 3 distinct");
 });

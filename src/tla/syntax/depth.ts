@@ -1,0 +1,32 @@
+/** Finds the cause of a full stack: the parser reads a chain such as `a + b + c` in a loop, but later stages recurse into it. */
+import { type Place, type TlaError, unsupported } from "../errors.ts";
+import type { SourceText } from "./lexer.ts";
+import { parseModule } from "./parser.ts";
+
+/** A syntax tree of fewer nested objects cannot fill the stack alone. */
+const HARMLESS_MAX = 500;
+
+/** Returns the refusal of a specification whose loading has filled the stack. */
+export function tooDeep(modules: readonly SourceText[]): TlaError {
+  const parsed = modules.map((source) => parseModule(source).module);
+  let place = parsed[0]!.place;
+  let deepest = HARMLESS_MAX;
+  const left = parsed.map((module): [node: object, depth: number, place: Place] => [module, 0, module.place]);
+  for (const [node, depth, around] of left) {
+    const at = "place" in node ? (node.place as Place) : around;
+    if (depth > deepest) [deepest, place] = [depth, at];
+    for (const child of Object.values(node))
+      if (typeof child === "object" && child !== null) left.push([child, depth + 1, at]);
+  }
+  return deepest > HARMLESS_MAX
+    ? unsupported(
+        place,
+        "a chain of so many operators",
+        "group its operands with parentheses, a hundred at a time",
+      )
+    : unsupported(
+        place,
+        "so deep a nesting of definitions",
+        "shorten the longest chain of definitions that use each other",
+      );
+}
