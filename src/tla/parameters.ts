@@ -2,8 +2,8 @@
 import { ParameterError } from "../spec/errors.ts";
 import { type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
 import { TlaError } from "./errors.ts";
-import type { SourceText } from "./sources.ts";
 import { parseConfig, parseConfigValue } from "./syntax/config.ts";
+import type { SourceText } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 

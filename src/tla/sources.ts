@@ -1,6 +1,7 @@
 /** The texts of a specification: which modules it needs. */
 
 import { TlaError } from "./errors.ts";
+import { fileName } from "./parameters.ts";
 import { type SourceText, tokensOfModule } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 
@@ -47,8 +48,26 @@ export function environmentNames(modules: readonly SourceText[]): string[] {
   return [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
 }
 
+/**
+ * Returns the configuration between `---- CONFIG name ----` and `====` in the file of a module, or null. The lines above it are
+ * emptied, so that places are those of the file.
+ */
+export function configWithin({ file, text }: SourceText): SourceText | null {
+  const name = fileName(file).replace(/\.tla$/i, "");
+  const header = [...text.matchAll(/^-{4,}[ \t]*CONFIG[ \t]+(\S+?)[ \t]*-{4,}/gm)].find(
+    (one) => one[1] === name,
+  );
+  if (header === undefined) return null;
+  const start = header.index + header[0].length;
+  return { file, text: emptied(text.slice(0, start)) + text.slice(start).split(/^====/m)[0] };
+}
+
+function emptied(lines: string): string {
+  return lines.replace(/[^\r\n]+/g, "");
+}
+
 /** As in TLC, a module may stand in the root's file, below the root. The lines above it are emptied. */
 function appended({ file, text }: SourceText, name: string): SourceText | null {
   const at = text.search(new RegExp(`^-{4,}[ \\t]*MODULE[ \\t]+${name}\\b`, "m"));
-  return at < 0 ? null : { file, text: text.slice(0, at).replace(/[^\r\n]+/g, "") + text.slice(at) };
+  return at < 0 ? null : { file, text: emptied(text.slice(0, at)) + text.slice(at) };
 }

@@ -3,15 +3,15 @@
  * configuration, so that its hash is theirs. The paths depend on the machine, and stand in a second module.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, parse } from "node:path";
 import { decoded } from "../../report/decoded.ts";
-import { collectModules, environmentNames, type SourceText } from "../../tla/sources.ts";
+import { collectModules, configWithin, environmentNames, type SourceText } from "../../tla/sources.ts";
 import { placedError } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
 import { type Bundle, type BundledFiles, displayPath, openBundle } from "./bundle.ts";
 import { statOf } from "./stat.ts";
-import { foundFiles, type TlaFiles } from "./tla-files.ts";
+import { foundFiles, isTla, type TlaFiles } from "./tla-files.ts";
 
 const SPEC_URL = new URL("../../../dist/tla/spec.js", import.meta.url).href;
 
@@ -69,8 +69,10 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
       );
     }
   };
-  const [root, configuration] = [read(path), read(config)];
+  const [root, given] = [read(path), read(config)];
   if (root === null) throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);
+  const configuration =
+    given === null ? (files.config === undefined ? configWithin(root) : null) : configIn(given);
   if (configuration === null)
     throw files.config === undefined
       ? new UserError(
@@ -88,6 +90,16 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
   } catch (error) {
     throw placedError(error) ?? error;
   }
+}
+
+function configIn(given: SourceText): SourceText {
+  const found = isTla(given.file) ? configWithin(given) : given;
+  if (found !== null) return found;
+  const header = `---- CONFIG ${parse(given.file).name} ----`;
+  throw new UserError(
+    EXIT.spec,
+    `${displayPath(given.file)}: has no configuration; write one below the module, between the lines ${header} and ====`,
+  );
 }
 
 /** Models are often in a module of their own, such as MCRaft.tla for Raft.tla. */

@@ -1,0 +1,50 @@
+/** Configurations that are not in a `.cfg` file. Counts are those of TLC. */
+import { afterAll, describe, expect, test } from "vitest";
+import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+
+const { raw } = String;
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const run = (words: string): Ran => dscheck([...words.split(" "), "--workers", "1"], scratch.directory);
+const statesOf = (words: string): unknown => JSON.parse(run(`${words} --format json`).stdout).states;
+
+describe("a configuration in the file of the module", () => {
+  const write = (name: string, below: string): void =>
+    void scratch.write(
+      `${name}.tla`,
+      raw`---- MODULE ${name} ----
+EXTENDS Naturals
+CONSTANT N
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % N
+====
+${below}`.replaceAll("\n", "\r\n"),
+    );
+  const section = (name: string, text: string): string => `---- CONFIG ${name} ----\n${text}\n====\n`;
+
+  test("is used unless there is a .cfg, or if --config names the file", () => {
+    write("One", `${section("Other", "N")}${section("One", "CONSTANT N = 4 INIT Init NEXT Next")}Notes?`);
+    expect(statesOf("One.tla")).toMatchObject({ generated: 5, distinct: 4 });
+    scratch.write("One.cfg", "CONSTANT N = 2 INIT Init NEXT Next");
+    expect(statesOf("One.tla")).toMatchObject({ distinct: 2 });
+    expect(statesOf("One.tla --config One.tla")).toMatchObject({ distinct: 4 });
+  });
+
+  test("has errors with the lines of the file", () => {
+    write("Wrong", section("Wrong", "CONSTANT N = 4\nINIT Start NEXT Next"));
+    expect(run("Wrong.tla")).toMatchObject({
+      code: 150,
+      stderr: expect.stringContaining("Wrong.tla:10:6: Start is"),
+    });
+  });
+
+  test("is refused if it has another name", () => {
+    write("Named", section("Other", "CONSTANT N = 4 INIT Init NEXT Next"));
+    expect(run("Named.tla --config Named.tla")).toMatchObject({
+      code: 150,
+      stderr: expect.stringContaining("between the lines ---- CONFIG Named ---- and ===="),
+    });
+  });
+});
