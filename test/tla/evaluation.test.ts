@@ -66,6 +66,14 @@ test("a RECURSIVE operator passes on an operator that it makes of the one that i
   expect(textOf(valueIn(program, text))).toBe("<<4, -4, 4>>");
 });
 
+test("of overlapping occurrences, ReplaceAllSubSeqs replaces those that leave the fewest pieces", () => {
+  const program = programOf("---- MODULE M ---- EXTENDS SequencesExt ====");
+  const replaced = (within: string) =>
+    textOf(valueIn(program, `ReplaceAllSubSeqs(<<0>>, <<1, 1>>, ${within})`));
+  expect(replaced("<<2, 1, 1, 1>>")).toBe("<<2, 1, 0>>");
+  expect(replaced("<<2, 1, 1, 1, 2>>")).toBe("<<2, 0, 1, 2>>");
+});
+
 test("names and strings of a specification are never taken for JavaScript", () => {
   const program = programOf(
     "---- MODULE M ----\nconstructor(s, __proto__) == [toString |-> s, n |-> __proto__]\n====",

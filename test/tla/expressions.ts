@@ -78,6 +78,10 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<IsPrefix(<<1>>, <<1, 2>>), IsPrefix("ab", "ac"), IsStrictPrefix(<<1>>, <<1>>), IsSuffix(<<2>>, <<1, 2>>), IsStrictSuffix(<<1>>, <<1, 2>>)>>
     <<Prefixes(<<1, 2>>), Suffixes(<<1, 2>>), CommonPrefixes({<<1, 2>>, <<1, 3>>}), LongestCommonPrefix({<<1, 2>>, <<1, 3>>})>>
     <<SubSeqs(<<1, 2, 3>>), AllSubSeqs(<<1, 2, 3>>), FlattenSeq(<<<<1>>, <<2>>>>), IndexFirstSubSeq(<<2>>, <<1, 2>>), ReplaceFirstSubSeq(<<0>>, <<2>>, <<1, 2, 2>>)>>
+    <<Interleave(<<1, 2>>, <<3, 4>>), Interleave(<<>>, <<>>), ReplaceAllSubSeqs("$&", "b", "abcb"), ReplaceAllSubSeqs("x", "", "ab"), ReplaceAllSubSeqs("x", "", "")>>
+    <<ReplaceAllSubSeqs("x", "aa", "baaa"), ReplaceAllSubSeqs(<<0>>, <<>>, <<1, 2>>), ReplaceAllSubSeqs(<<0, 0>>, <<1>>, <<1, 2, 1>>), ReplaceAllSubSeqs(<<0>>, <<3>>, <<1>>)>>
+    <<ReplaceAllSubSeqs(<<0>>, <<1, 1>>, <<1, 1, 1>>), ReplaceAllSubSeqs(<<0>>, <<>>, <<>>)>>
+    MapThenFoldBag(LAMBDA l, r : <<l, r>>, <<>>, LAMBDA m : -m, LAMBDA S : Max(S), <<2, 1>>)
     <<choose(5, 2), choose(0, 1)>>
     <<12 & 10, 12 | 10, 12 ^^ 10, Not(10), Not(0), shiftR(12, 2)>>
     <<IsDirectedGraph(Chain), IsUndirectedGraph(Chain), Transpose(Chain), HasCycle(Ring), IsDag(Chain), GraphUnion(Chain, Ring), EmptyGraph>>

@@ -2,6 +2,7 @@
 import { BeyondLimits } from "../errors.ts";
 import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
 import { expected, force, integer, LazyFunction, type Result } from "../values/lazy.ts";
+import { expectOrder } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import { Interval, members } from "../values/sets.ts";
 import { Product } from "../values/spaces.ts";
@@ -71,19 +72,25 @@ export const Bags: LibraryModule = {
   },
 };
 
+function countIn(bag: Result, member: Value): number {
+  const count = copiesIn(member, bag);
+  return count > 0 ? count : expected("a bag", bag);
+}
+
+function withCopies(op: Callback, base: Result, item: Result, count: number): Result {
+  let total = base;
+  for (let n = 0; n < count; n++) total = op(total, item);
+  return total;
+}
+
 /**
  * TLC gives the operator the result so far first. It takes the members in the order in which the bag was put together, or sorted
  * if something has sorted that object before, so only a result that is the same in every order is known.
  */
 function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes: boolean): Result {
   const bag = asMapping(given);
-  const step = (before: Result, member: Value): Result => {
-    const count = copiesIn(member, bag);
-    if (count <= 0) expected("a bag", bag);
-    let total = before;
-    for (let n = 0; n < count; n++) total = op(total, member);
-    return total;
-  };
+  const step = (before: Result, member: Value): Result =>
+    withCopies(op, before, member, countIn(bag, member));
   const all = keysOf(bag);
   this.readsOrder(all);
   const result = all.reduce(step, base);
@@ -99,13 +106,22 @@ function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes
 
 export const BagsExt: LibraryModule = {
   overridden: "FoldBag",
-  refused: { "put BagsExt.tla beside the specification": "MapThenFoldBag/20110" },
   operators: {
     BagAdd: (bag, member) => bagOf([[force(member), 1]], bag),
     BagRemoveAll: (bag, member) => put(bag, force(member), undefined),
     SumBag: (bag) => sum(listed(bag)),
     ProductBag: (bag) => product(listed(bag)),
     FoldBag: { arities: [2, 0, 0], totalAt: 0, run: foldBag },
+    // The module's text ignores `choose`, and begins with `base` again for each member.
+    MapThenFoldBag: taking([2, 0, 1, 1, 0], function (op, base, f, _choose, given) {
+      const bag = asMapping(given);
+      const step = (total: Result, member: Value): Result =>
+        op(withCopies(op, base, f(member), countIn(bag, member)), total);
+      const all = keysOf(bag);
+      this.readsOrder(all);
+      expectOrder("a MapThenFoldBag", this.names, domain(bag), () => agreesInAnyOrder(all, base, step));
+      return all.reduceRight(step, base);
+    }),
     BagRemove(bag, member) {
       const count = lookUp(bag, force(member));
       return count === undefined

@@ -11,6 +11,7 @@ import { EMPTY_TUPLE, FiniteSet, isString, tupleOf, type Value } from "../values
 import { bagOf } from "./bags.ts";
 import { foldFunction, rangeOf } from "./folds.ts";
 import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+import { replaceAll } from "./replace-all.ts";
 
 function lengthOf(s: Result): number {
   if (isString(s)) return s.text.length;
@@ -122,10 +123,9 @@ function fromRight(op: Callback, base: Result, items: readonly Value[]): Result 
 }
 
 export const SequencesExt: LibraryModule = {
-  hastened: "SetToSeqs FoldLeft FoldRight LongestCommonPrefix AllSubSeqs",
+  hastened: "SetToSeqs FoldLeft FoldRight LongestCommonPrefix AllSubSeqs ReplaceAllSubSeqs",
   extended: ["Sequences", "FiniteSetsExt", "Bags"],
   overridden: "SetToSeq FoldSeq SelectInSubSeq SelectLastInSubSeq",
-  refused: { "put SequencesExt.tla beside the specification": "ReplaceAllSubSeqs/000 Interleave/00" },
   operators: {
     ToSet: rangeOf,
     ToBag: (s) => bagOf(asMapping(s).values.map((item) => [item, 1])),
@@ -169,6 +169,12 @@ export const SequencesExt: LibraryModule = {
           .slice(0, lengthOf(t))
           .map((item, at) => tupleOf([item, itemsOf(t)[at]!])),
       ),
+    Interleave(s, t) {
+      if (lengthOf(s) !== lengthOf(t)) fail("Interleave needs two sequences of the same length");
+      if (lengthOf(s) === 0) return tupleOf([EMPTY_TUPLE, EMPTY_TUPLE]);
+      return tupleOf(itemsOf(s).flatMap((item, at) => [tupleOf([item]), tupleOf([itemsOf(t)[at]!])]));
+    },
+    ReplaceAllSubSeqs: replaceAll,
     FoldSeq: foldFunction,
     FoldLeft: taking([2, 0, 0], (op, base, s) => fromLeft(op, base, itemsOf(s))),
     FoldRight: taking([2, 0, 0], (op, s, base) => fromRight(op, base, itemsOf(s))),

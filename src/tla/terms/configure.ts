@@ -75,7 +75,7 @@ function refuseUsers(modules: Modules, replaced: string): void {
   for (const [operator, module] of modules.builtIn) {
     if (!dependsOn(operator.name, replaced)) continue;
     const construct = `the built-in ${operator.name} with a replacement for ${replaced}, which it uses,`;
-    const remedy = `replace ${operator.name} too${LIBRARY.get(module)!.isStandard ? "" : `, or put ${module}.tla beside the specification`}`;
+    const remedy = `replace ${operator.name} too${LIBRARY.get(module)!.isStandard || modules.files.has(module) ? "" : `, or put ${module}.tla beside the specification`}`;
     for (const one of withAliases(modules, operator))
       if (one.body.kind === "native") one.body = { kind: "unsupported", construct, remedy, place: one.place };
   }

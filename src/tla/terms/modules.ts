@@ -300,6 +300,9 @@ class Instance implements Surroundings {
       return [local];
     } else {
       const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
+      // Where TLC evaluates the text instead, a replacement would change the result.
+      if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)
+        this.#all.builtIn.set(meaning.definition, module.name);
       scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);
     }
     return [];

@@ -1,0 +1,64 @@
+/** ReplaceAllSubSeqs of SequencesExt. TLC computes it in Java for strings, and by a CHOOSE in the module's text for sequences. */
+import { fail } from "../errors.ts";
+import { itemsOf } from "../values/functions.ts";
+import { equals, type Result } from "../values/lazy.ts";
+import { expectListable } from "../values/sets.ts";
+import { isString, tupleOf, type Value } from "../values/value.ts";
+import type { Host } from "./native.ts";
+
+export function replaceAll(this: Host, by: Result, old: Result, within: Result): Result {
+  if (isString(by) && isString(old) && isString(within)) {
+    const joined = within.text.split(old.text).join(by.text);
+    return this.names.string(old.text === "" ? by.text + joined : joined);
+  }
+  if (equals(old, within)) return by;
+  if (equals(by, old)) return within;
+  const [added, sought, all] = [itemsOf(by), itemsOf(old), itemsOf(within)];
+  if (sought.length === 0) return tupleOf(all.flatMap((item) => [...added, item]));
+  const starts = [...all.keys()].filter(
+    (at) => at + sought.length <= all.length && sought.every((item, n) => equals(item, all[at + n]!)),
+  );
+  return tupleOf(
+    chosenAmong(starts, sought.length, all.length).reduceRight<readonly Value[]>(
+      (items, at) => items.toSpliced(at, sought.length, ...added),
+      all,
+    ),
+  );
+}
+
+/**
+ * Returns the occurrences that are replaced. The text cuts the sequence into pieces, as many of them occurrences as possible, each with
+ * as few pieces before it as possible. CHOOSE then takes the cut with the fewest pieces, and of those the leftmost.
+ */
+function chosenAmong(starts: readonly number[], length: number, total: number): readonly number[] {
+  const cuts = longestSelections(starts, length).map((chosen) => {
+    let gaps = 0;
+    // The end of the sequence counts as one more occurrence here.
+    const gapsBefore = [...chosen, total].map((at, n) =>
+      at > (n === 0 ? 0 : chosen[n - 1]! + length) ? ++gaps : gaps,
+    );
+    return { chosen, gapsBefore, gaps };
+  });
+  const fewest = cuts[0]!.chosen.map((_, n) =>
+    cuts.reduce((least, cut) => Math.min(least, cut.gapsBefore[n]!), total),
+  );
+  const fitting = cuts.filter(({ gapsBefore }) => fewest.every((count, n) => gapsBefore[n] === count));
+  return (
+    fitting.sort((a, b) => a.gaps - b.gaps)[0]?.chosen ??
+    fail("ReplaceAllSubSeqs finds no first way to replace overlapping occurrences")
+  );
+}
+
+/** Returns the longest lists of occurrences that do not overlap, the leftmost first. */
+function longestSelections(starts: readonly number[], length: number): number[][] {
+  /** By the position in `starts`: the longest lists of that occurrence and later ones. */
+  const from: number[][][] = [...starts.map(() => []), [[]]];
+  for (let n = starts.length - 1; n >= 0; n--) {
+    const next = starts.findIndex((at) => at >= starts[n]! + length);
+    const [after, without] = [from.at(next)!, from[n + 1]!];
+    expectListable((after.length + without.length) * starts.length);
+    const taken = after.map((rest) => [starts[n]!, ...rest]);
+    from[n] = taken[0]!.length > without[0]!.length ? taken : [...taken, ...without];
+  }
+  return from[0]!;
+}
