@@ -89,6 +89,14 @@ export const EXPRESSIONS: Readonly<Record<string, readonly string[]>> = {
     <<SimplePath(Chain), AreConnectedIn(1, 3, Chain), AreConnectedIn(3, 1, Chain), IsStronglyConnected(Ring), IsTreeWithRoot(Chain, 3)>>
     <<ConnectionsIn(Chain), Graphs({1}), Cardinality(DirectedSubgraph(Ring)), IsBipartiteWithPartitions(Chain, {1, 3}, {2, 4}), <<1, 2>> \in Path(Ring)>>
     <<IsStrictlyTotallyOrdered(Less, 1..3), IsPartiallyOrderedUnder(<, 1..2), IsAsymmetric(Less, 1..3), IsConnected(Less, 1..3), TransitiveClosure(Less, 1..3)>>`,
+  "Integers, Apalache, Variants": lines`
+    <<1 := 1, Gen(3), Guess({3, 2}), Guess(Procs), Skolem(\E n \in 1..2 : n > 1), Expand(SUBSET {1}), ConstCardinality(1 > 2)>>
+    <<SetAsFun({<<1, 5>>, <<2, 7>>, <<1, 4>>}), SetAsFun({}), MkSeq(3, Odd), MkSeq(0, Odd), FunAsSeq([n \in 0..5 |-> -n], 2, 4), FunAsSeq(<<>>, 0, 0)>>
+    <<ApaFoldSet(++, 9, {3, 1, 2}), ApaFoldSet(++, 9, {}), ApaFoldSet(+, 0, UNION {1..2, 2..3}), ApaFoldSeqLeft(++, 9, <<3, 1>>), Repeat(++, 3, 9), Repeat(++, -1, 9)>>
+    <<UNIT, Variant("Ack", 1), VariantTag(Variant("Ack", UNIT)), VariantGetUnsafe("Ack", Variant("Ack", 1))>>
+    <<VariantGetOrElse("Ack", Variant("Ack", 1), 1 \div 0), VariantGetOrElse("Ack", Variant("Nak", "no"), 2)>>
+    VariantFilter("Ack", {Variant("Ack", FALSE), Variant("Nak", "no"), Variant("Ack", TRUE)})
+    <<Guess({"zebra", "UNIT", "t", "Gen"}), Guess({"zebra", "U_OF_UNIT"})>>`,
   "Integers, UndirectedGraphs, DyadicRationals": lines`
     LET G == [node |-> 1..3, edge |-> {{1, 2}}] IN <<ConnectedComponents(G), IsStronglyConnected(G), SimplePath(G), IsLoopFreeUndirectedGraph(G)>>
     <<UndirectedGraphs({1}), UndirectedSubgraph([node |-> 1..2, edge |-> {{1, 2}}])>>

@@ -267,6 +267,20 @@ Inv == /\ y \in [id : 0..1] \cup (-1..1)
     raw`Next == Up /\ y' = x Inv == y \in [id : 0..1] \cup {0}`,
     "INVARIANT Inv",
   ),
+  "Apalache's assignments and hints are actions": {
+    text: raw`, Apalache VARIABLES x, y
+Init == x := 0 /\ y := 0
+Set(v, e) == v' := e
+Next == \/ Skolem(\E k \in Expand(1..2) : x' := (x + k) % 3) /\ Set(y, ApaFoldSet(+, 0, 0..x))
+        \/ ConstCardinality(x = 1 \/ y = 0) /\ x' := 0 /\ y' := 0`,
+  },
+  "a set of variants with contents of different kinds": {
+    text: raw`, Variants VARIABLES sent, n
+Init == sent = {} /\ n = 0
+Next == \/ n < 2 /\ n' = n + 1 /\ sent' = sent \cup {Variant("Ask", [id |-> n])}
+        \/ \E m \in VariantFilter("Ask", sent) : sent' = sent \cup {Variant("Ack", m.id)} /\ n' = n
+        \/ \E m \in sent : VariantTag(m) = "Ack" /\ sent' = sent \ {m} /\ n' = VariantGetOrElse("Ack", m, 0)`,
+  },
   "a variable is left without a value": counters("Next == Up"),
   "a number is compared with a string": counters(raw`Next == x # "a" /\ Up /\ y' = y`),
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),

@@ -2,7 +2,7 @@
 /**
  * Writes src/tla/library/module-facts.ts from the texts of the built-in modules. Of each module the first file that is found counts.
  *
- *   npm run build && node test/tla/module-facts.js TLC/tla2sany/StandardModules CommunityModules/modules tlapm/library && npm run format
+ *   npm run build && node test/tla/module-facts.js TLC/tla2sany/StandardModules CommunityModules/modules tlapm/library apalache/src/tla && npm run format
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

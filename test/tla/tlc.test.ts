@@ -1,6 +1,7 @@
 /**
  * Where TLA2TOOLS is the path of TLC's jar, the recorded results are compared with TLC's again; `-u` records them anew. The
- * expressions need the community modules too: COMMUNITY_MODULES is their class path. ONLY_NEW=1 skips recorded models and corners.
+ * expressions need the community modules too: COMMUNITY_MODULES is their class path, with Apalache's `src/tla`.
+ * ONLY_NEW=1 skips recorded models and corners.
  */
 
 import { spawnSync } from "node:child_process";

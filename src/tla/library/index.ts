@@ -3,21 +3,23 @@
 import type { Place } from "../errors.ts";
 import type { ModuleSyntax } from "../syntax/tree.ts";
 import { type Definition, type Local, newLocal, type Term, use } from "../terms/term.ts";
+import { Apalache, Variants } from "./apalache.ts";
 import { Bags, BagsExt } from "./bags.ts";
 import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
+import type { Form, ModuleWithForms } from "./form.ts";
 import { Graphs, Relation, UndirectedGraphs } from "./graphs.ts";
-import type { LibraryModule, Native } from "./native.ts";
+import type { Native } from "./native.ts";
 import { atoi, Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
 import { EXTERNAL, RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
 
 const OUTPUT = "dscheck writes traces itself: remove it from the formulas that are checked";
 
-export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
-  Object.entries<LibraryModule>({
+export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
+  Object.entries<ModuleWithForms>({
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
-    ...{ Relation, Graphs, UndirectedGraphs },
+    ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants },
     Randomization: {
       overridden: "*",
       refused: { [RANDOM]: "RandomSubset/00 RandomSetOfSubsets/000 TestRandomSetOfSubsets/000" },
@@ -73,14 +75,17 @@ export const LIBRARY: ReadonlyMap<string, LibraryModule> = new Map(
 
 type Refused = Omit<Native, "run"> & { readonly remedy: string };
 
-function operatorsOf(module: string): (Native | Refused)[] {
-  const { operators = {}, refused = {} } = LIBRARY.get(module) ?? {};
+type Operator = Native | Refused | (Form & { readonly name: string });
+
+function operatorsOf(module: string): Operator[] {
+  const { operators = {}, forms = {}, refused = {} } = LIBRARY.get(module) ?? {};
   return [
     ...Object.entries(operators).map(([name, entry]) =>
       typeof entry === "function"
         ? { name, arities: Array<number>(entry.length).fill(0), run: entry }
         : { name, ...entry },
     ),
+    ...Object.entries(forms).map(([name, form]) => ({ name, ...form })),
     ...Object.entries(refused).flatMap(([remedy, list]) =>
       [...list.matchAll(/(\S+)\/(\d*)/g)].map(([, name, arities]) => ({
         name: name!,
@@ -91,10 +96,13 @@ function operatorsOf(module: string): (Native | Refused)[] {
   ];
 }
 
-function bodyOf(operator: Native | Refused, parameters: readonly Local[], place: Place): Term {
+function bodyOf(operator: Operator, parameters: readonly Local[], place: Place): Term {
   if ("remedy" in operator)
     return { kind: "unsupported", construct: operator.name, remedy: operator.remedy, place };
-  return { kind: "native", native: operator, args: parameters.map((one) => use(one, place)), place };
+  const args = parameters.map((one) => use(one, place));
+  return "termOf" in operator
+    ? operator.termOf(args, place)
+    : { kind: "native", native: operator, args, place };
 }
 
 /** Returns new definitions of the operators of a module. */
@@ -130,6 +138,7 @@ export function overrideOf(
 }
 
 export function moduleThatDefines(name: string): string | null {
-  for (const [module, { operators = {} }] of LIBRARY) if (Object.hasOwn(operators, name)) return module;
+  for (const [module, { operators, forms }] of LIBRARY)
+    if (Object.hasOwn({ ...operators, ...forms }, name)) return module;
   return null;
 }

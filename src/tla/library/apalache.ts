@@ -1,0 +1,101 @@
+/** The modules Apalache and Variants, with the meaning that their texts have in TLC: the hints for Apalache change nothing. */
+import { fail } from "../errors.ts";
+import { operation } from "../terms/term.ts";
+import { apply, asMapping, domain, fromEntries, itemsOf, lookUp, tabulate } from "../values/functions.ts";
+import { expected, force, integer, type Result } from "../values/lazy.ts";
+import { expectFirst, expectOrder, mayBeOpen } from "../values/open-order.ts";
+import { same, setOf } from "../values/order.ts";
+import { Interval, members } from "../values/sets.ts";
+import { EMPTY_SET, mappingOf, type Value } from "../values/value.ts";
+import { agreesInAnyOrder } from "./any-order.ts";
+import type { Form, ModuleWithForms } from "./form.ts";
+import { type Callback, type Host, taking } from "./native.ts";
+
+/** Returns `CHOOSE x \in set : TRUE`. */
+function firstOf(host: Host, operator: string, set: Result): Value {
+  const all = members(set);
+  const first = all[0] ?? fail(`${operator} is given an empty set or function`);
+  host.readsOrder(all);
+  if (mayBeOpen(host.names, set)) expectFirst(`a ${operator}`, set, 0, () => true);
+  return first;
+}
+
+function foldSet(this: Host, op: Callback, base: Result, set: Result, commutes: boolean): Result {
+  const all = members(set);
+  const step = (total: Result, member: Value): Result => op(total, member);
+  this.readsOrder(all);
+  const result = all.reduce(step, base);
+  if (!commutes) expectOrder("an ApaFoldSet", this.names, set, () => agreesInAnyOrder(all, base, step));
+  return result;
+}
+
+function setAsFunction(this: Host, set: Result): Result {
+  const groups: [key: Value, values: Value[]][] = [];
+  // Pairs are sorted by their first items.
+  for (const pair of members(set)) {
+    const [key, value] = (itemsOf(pair).length === 2 ? itemsOf(pair) : expected("a pair", pair)) as [
+      Value,
+      Value,
+    ];
+    const last = groups.at(-1);
+    if (last !== undefined && same(last[0], key)) last[1].push(value);
+    else groups.push([key, [value]]);
+  }
+  return fromEntries(groups.map(([key, values]) => [key, firstOf(this, "SetAsFun", setOf(values))]));
+}
+
+const HINT: Form = { arities: [0], termOf: ([hinted]) => hinted! };
+
+export const Apalache: ModuleWithForms = {
+  forms: {
+    ":=": { arities: [0, 0], termOf: (args, place) => operation("=", args, place) },
+    Skolem: HINT,
+    Expand: HINT,
+    ConstCardinality: HINT,
+  },
+  operators: {
+    Gen: (_size) => EMPTY_SET,
+    SetAsFun: setAsFunction,
+    MkSeq: taking([0, 1], (length, f) => tabulate(new Interval(1, integer(length)), (at) => f(at))),
+    FunAsSeq: (f, length, capacity) =>
+      integer(length) > Math.max(0, integer(capacity))
+        ? fail(`FunAsSeq is given the length ${length}, which is above the capacity ${capacity}`)
+        : tabulate(new Interval(1, integer(length)), (at) => apply(f, at)),
+    ApaFoldSet: { arities: [2, 0, 0], totalAt: 0, run: foldSet },
+    ApaFoldSeqLeft: taking([2, 0, 0], (op, base, s) =>
+      itemsOf(s).reduce<Result>((total, item) => op(total, item), base),
+    ),
+    Repeat: taking([2, 0, 0], (op, count, base) =>
+      members(new Interval(1, integer(count))).reduce<Result>((total, n) => op(total, n), base),
+    ),
+    Guess(set) {
+      return firstOf(this, "Guess", set);
+    },
+  },
+};
+
+/** A variant is a function of one key, its tag. */
+export const Variants: ModuleWithForms = {
+  forms: {
+    // The default is evaluated only if it is needed.
+    VariantGetOrElse: {
+      arities: [0, 0, 0],
+      termOf([tag, variant, otherwise], place) {
+        const isTagged = operation("\\in", [tag!, operation("DOMAIN", [variant!], place)], place);
+        return operation("if", [isTagged, operation("apply", [variant!, tag!], place), otherwise!], place);
+      },
+    },
+  },
+  operators: {
+    Variant: (tag, value) => mappingOf([force(tag)], [force(value)]),
+    VariantGetUnsafe: (tag, variant) => apply(variant, force(tag)),
+    VariantFilter: (tag, set) =>
+      setOf(members(set).flatMap((one) => (lookUp(asMapping(one), force(tag)) as Value | undefined) ?? [])),
+    UNIT() {
+      return this.names.string("U_OF_UNIT");
+    },
+    VariantTag(variant) {
+      return firstOf(this, "VariantTag", domain(variant));
+    },
+  },
+};

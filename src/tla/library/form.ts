@@ -1,0 +1,13 @@
+/** Operators of built-in modules that stand for a term, so that an argument may be an action, or stay unevaluated. */
+import type { Place } from "../errors.ts";
+import type { Term } from "../terms/term.ts";
+import type { LibraryModule } from "./native.ts";
+
+export interface Form {
+  readonly arities: readonly number[];
+  readonly termOf: (args: readonly Term[], place: Place) => Term;
+}
+
+export interface ModuleWithForms extends LibraryModule {
+  readonly forms?: Readonly<Record<string, Form>>;
+}
