@@ -88,7 +88,7 @@ function nameFrom(directory: string, file: string): string {
   return inPackage < 0 ? name : name.slice(inPackage);
 }
 
-const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg"];
+const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg", ".launch"];
 
 /** Git may change how lines end. In code and JSON that means nothing; other files are data. */
 function contentOf(file: string): string | Uint8Array {

@@ -50,7 +50,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     }
   };
   return new Spec(
-    { name: fileName(file).replace(/\.tla$/i, ""), parameters, model },
+    { name: fileName(file).replace(/\.(tla|launch)$/i, ""), parameters, model },
     { file, line: 1, column: 1 },
   );
 }

@@ -98,7 +98,7 @@ export function specPath(spec: string | URL): string {
   if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
   if (stat.isDirectory())
     throw new UserError(EXIT.spec, `${shown}: is a directory; name the spec file in it`);
-  if (extname(path) === ".cfg")
+  if ([".cfg", ".launch"].includes(extname(path)))
     throw new UserError(
       EXIT.spec,
       `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`,

@@ -3,9 +3,10 @@
  * configuration, so that its hash is theirs. The paths depend on the machine, and stand in a second module.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, parse } from "node:path";
+import { basename, dirname, extname, join, parse } from "node:path";
 import { decoded } from "../../report/decoded.ts";
 import { collectModules, configWithin, environmentNames, type SourceText } from "../../tla/sources.ts";
+import { modelOfLaunch } from "../../tla/toolbox/launch.ts";
 import { placedError } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
@@ -22,14 +23,14 @@ export function bundleTla(path: string, files: TlaFiles): Bundle {
   const file = join(directory, "spec.mjs");
   writeFileSync(
     join(directory, "places.mjs"),
-    `export { specOfTla } from ${JSON.stringify(SPEC_URL)};\nexport const files = ${JSON.stringify(paths)};\n`,
+    `export { specOfTla } from ${JSON.stringify(SPEC_URL)};\nexport const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};\n`,
   );
   // In Base64, since the words of a bundle are taken for the names of environment variables that it may read.
   const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));
   const lines = [
     'import { files, specOfTla } from "./places.mjs";',
     `const texts = ${JSON.stringify(texts)};`,
-    'const [config, ...modules] = texts.map((text, at) => ({ file: files[at], text: Buffer.from(text, "base64").toString() }));',
+    'const [config, ...modules] = texts.map((text, at) => ({ ...files[at], text: Buffer.from(text, "base64").toString() }));',
     `const environment = new Map(${JSON.stringify(environmentNames(sources.slice(1)))}.map((name) => [name, process.env[name]]));`,
     "export default specOfTla({ modules, config, environment });",
   ];
@@ -86,7 +87,9 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
       null,
     );
   try {
-    return [configuration, ...collectModules(root, moduleNamed)];
+    if (extname(config) !== ".launch") return [configuration, ...collectModules(root, moduleNamed)];
+    const model = modelOfLaunch(configuration, parse(path).name);
+    return [model.config, ...collectModules(model.module, moduleNamed)];
   } catch (error) {
     throw placedError(error) ?? error;
   }

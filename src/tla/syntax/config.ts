@@ -26,6 +26,9 @@ export interface ConfigConstant extends Name {
   readonly replacement: Name | null;
 }
 
+/** In place of a module in `[module]`: the one in which the definition was written, as the Toolbox overrides it. */
+export const DEFINING_MODULE = "_";
+
 const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS"] as const;
 const SEVERAL = ["INVARIANT", "PROPERTY", "CONSTRAINT", "ACTION_CONSTRAINT", "POSTCONDITION"] as const;
 const UNSUPPORTED = ["_PERIODIC", "_RL_REWARD", "_POSSIBLE"];
@@ -105,7 +108,9 @@ function constant(cursor: Cursor): ConfigConstant {
 }
 
 function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, keyof Name | "args"> {
-  const module = cursor.take("[") ? cursor.name("the name of a module") : null;
+  const moduleName = (): Name =>
+    cursor.symbol() === DEFINING_MODULE ? cursor.nextAsName() : cursor.name("the name of a module");
+  const module = cursor.take("[") ? moduleName() : null;
   if (module !== null) cursor.expect("]");
   if (isReplaced) {
     const replacement = path(cursor);

@@ -5,6 +5,8 @@ import { KEYWORDS, SPELLINGS } from "./symbols.ts";
 export interface SourceText {
   readonly file: string;
   readonly text: string;
+  /** Of a text that is generated from the file: for each of its lines, the line of the file. */
+  readonly lines?: readonly number[] | undefined;
 }
 
 export interface Token {
@@ -53,12 +55,14 @@ export function tokensOf(source: SourceText): Token[] {
 class Lexer {
   readonly #file: string;
   readonly #text: string;
+  readonly #lines: SourceText["lines"];
   #at = 0;
   #line = 1;
   #column = 1;
   #indent = 0;
 
-  constructor({ file, text }: SourceText) {
+  constructor({ file, text, lines }: SourceText) {
+    this.#lines = lines;
     this.#file = file;
     this.#text = text.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
   }
@@ -167,6 +171,6 @@ class Lexer {
   }
 
   #place(): Place {
-    return { file: this.#file, line: this.#line, column: this.#column };
+    return { file: this.#file, line: this.#lines?.[this.#line - 1] ?? this.#line, column: this.#column };
   }
 }

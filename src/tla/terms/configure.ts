@@ -3,7 +3,7 @@
 import { type Place, TlaError } from "../errors.ts";
 import { LIBRARY } from "../library/index.ts";
 import { dependsOn } from "../library/uses.ts";
-import type { ConfigConstant, ConfigValue } from "../syntax/config.ts";
+import { type ConfigConstant, type ConfigValue, DEFINING_MODULE } from "../syntax/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import { LEVEL, levelOf } from "./level.ts";
@@ -21,11 +21,12 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
   // As in TLC, a replacement wins over a value for the same name.
   for (const constant of constants.toSorted((a, b) => Number(a.value === null) - Number(b.value === null))) {
     const { name, place, module, value } = constant;
-    const scope = module === null ? modules.root : modules.scopes.get(module.name);
+    const isAtSource = module?.name === DEFINING_MODULE;
+    const scope = module === null || isAtSource ? modules.root : modules.scopes.get(module.name);
     if (scope === undefined)
       throw misconfigured(module!.place, `the specification has no module ${module!.name}`);
     // TLC takes a value for a name that does not exist, and published models have such lines.
-    if (value !== null && scope.find(name.split("!")[0]!) === undefined) continue;
+    if (value !== null && !isAtSource && scope.find(name.split("!")[0]!) === undefined) continue;
     const { definition, origin } = definitionNamed(scope, constant);
     const arity = definition.parameters.length;
     const bodyOf =
@@ -33,11 +34,13 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
         ? replacing(modules, constant, definition, constants)
         : assigning(modules.names, constant, arity, constants);
     const copies = modules.copies.get(origin)!;
-    const replaced = name.includes("!")
-      ? withAliases(modules, definition).slice(1)
-      : module === null
-        ? copies
-        : copies.flatMap((one) => withAliases(modules, one));
+    const replaced = isAtSource
+      ? replacedAtSource(modules, definition, name.includes("!"))
+      : name.includes("!")
+        ? withAliases(modules, definition).slice(1)
+        : module === null
+          ? copies
+          : copies.flatMap((one) => withAliases(modules, one));
     for (const one of replaced) {
       one.body = bodyOf(
         one.parameters.slice(one.parameters.length - arity).map((local) => use(local, place)),
@@ -61,6 +64,14 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
 
 function withAliases(modules: Modules, one: Definition): Definition[] {
   return [one, ...(modules.aliases.get(one) ?? []).flatMap((alias) => withAliases(modules, alias))];
+}
+
+/** A definition that an INSTANCE provides is replaced in its own module, and any other as by `name <- replacement`. */
+function replacedAtSource(modules: Modules, definition: Definition, isOfInstance: boolean): Definition[] {
+  const [original] = [...modules.aliases].find(([, aliases]) => aliases.includes(definition)) ?? [];
+  if (original !== undefined) return replacedAtSource(modules, original, true);
+  const copies = [...modules.copies.values()].find((all) => all.includes(definition))!;
+  return isOfInstance ? copies.flatMap((one) => withAliases(modules, one)) : copies;
 }
 
 /** Whether a definition is built in, or stands in a file that takes the place of a built-in module. */

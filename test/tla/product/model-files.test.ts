@@ -1,6 +1,7 @@
 /** Configurations that are not in a `.cfg` file. Counts are those of TLC. */
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { LAUNCHED, launchOf } from "../launches.ts";
 
 const { raw } = String;
 const scratch = new Scratch();
@@ -47,4 +48,19 @@ ${below}`.replaceAll("\n", "\r\n"),
       stderr: expect.stringContaining("between the lines ---- CONFIG Named ---- and ===="),
     });
   });
+});
+
+test("a model of the Toolbox is checked and replayed, and places are those of its file", () => {
+  const launch = "Tickets.toolbox/Tickets___Small.launch";
+  for (const [name, text] of Object.entries(LAUNCHED)) scratch.write(name, text);
+  scratch.write(launch, launchOf({ modelCorrectnessInvariants: ["1next < 2"] }));
+  expect(run(`Tickets.tla --config ${launch} --report json=r.json`)).toMatchObject({
+    code: 12,
+    stdout: expect.stringMatching(/model_invariant_1 is violated after 2 steps\s+\(\S+Small.launch:15\)/),
+  });
+  expect(dscheck(["replay", "r.json"], scratch.directory)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining("model_invariant_1"),
+  });
+  expect(run(launch).stderr).toContain(`write dscheck MODULE.tla --config ${launch}`);
 });

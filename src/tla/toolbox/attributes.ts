@@ -1,0 +1,45 @@
+/** Reads the XML of a Toolbox `.launch` file. Whatever it does not understand is refused, since it might be a property to check. */
+import { type Place, TlaError } from "../errors.ts";
+import type { SourceText } from "../syntax/lexer.ts";
+
+export interface Entry {
+  readonly text: string;
+  readonly place: Place;
+}
+
+const ENTITIES: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
+const MODEL_TYPE = "org.lamport.tla.toolbox.tool.tlc.modelCheck";
+
+/** Returns the values by their keys. An attribute that is no list has one. */
+export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
+  const attributes = new Map<string, Entry[]>();
+  const piece = /\s+|<\?.*?\?>|<!--.*?-->|<(\/?\w+)((?:\s+\w+="[^"]*")*)\s*\/?>/sy;
+  let list: Entry[] = [];
+  for (let line = 1; ; ) {
+    const place = { file, line, column: 1 };
+    const [whole, tag, inner = ""] = piece.exec(text) ?? [];
+    const fields = new Map(
+      [...inner.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name!, decoded(value!)]),
+    );
+    if (whole === undefined || (tag === "launchConfiguration" && fields.get("type") !== MODEL_TYPE))
+      throw new TlaError(
+        "syntax",
+        place,
+        "expected a model as the TLA+ Toolbox writes it; save it there again, or use a .cfg",
+      );
+    if (tag === "/launchConfiguration") return attributes;
+    line += whole.split("\n").length - 1;
+    if (tag?.endsWith("Attribute")) list = [];
+    if (tag?.endsWith("Attribute") && fields.has("key")) attributes.set(fields.get("key")!, list);
+    if (fields.has("value")) list.push({ text: fields.get("value")!, place });
+  }
+}
+
+function decoded(value: string): string {
+  return value
+    .replace(/\r\n|[\r\n\t]/g, " ")
+    .replace(/&(?:#(\d{1,6})|#x([\da-fA-F]{1,5})|(lt|gt|amp|quot|apos));/g, (_, decimal, hex, name) =>
+      name ? ENTITIES[name]! : String.fromCodePoint(Number(decimal ?? `0x${hex}`)),
+    )
+    .replace(/\r\n?/g, "\n");
+}

@@ -1,0 +1,169 @@
+/**
+ * Makes a module and a configuration of a Toolbox `.launch` file. They have their parts in the order in which the Toolbox writes
+ * MC.tla and MC.cfg, because that decides TLC's order of strings and model values. The settings of the run are not read.
+ */
+import { TlaError } from "../errors.ts";
+import { DEFINING_MODULE } from "../syntax/config.ts";
+import type { SourceText } from "../syntax/lexer.ts";
+import { attributesOf, type Entry } from "./attributes.ts";
+
+/** A constant or a definition with its value, which the file has as `name;parameters;value;is a model value;is symmetric`. */
+interface Assignment extends Entry {
+  readonly name: string;
+  readonly parameters: string;
+  readonly isModelValue: boolean;
+  readonly isSymmetric: boolean;
+}
+
+/** By `modelBehaviorSpecType`: the sections, each with the key of its formula. */
+const BEHAVIOURS = new Map(
+  Object.entries<Readonly<Record<string, string>>>({
+    0: {},
+    1: { SPECIFICATION: "modelBehaviorSpec" },
+    2: { INIT: "modelBehaviorInit", NEXT: "modelBehaviorNext" },
+  }),
+);
+
+/** The first key is misspelled in the Toolbox. */
+const SETTINGS = {
+  CONSTRAINT: "modelParameterContraint",
+  ACTION_CONSTRAINT: "modelParameterActionConstraint",
+  VIEW: "view",
+  POSTCONDITION: "postCondition",
+  ALIAS: "alias",
+};
+const CHECKED = { INVARIANT: "modelCorrectnessInvariants", PROPERTY: "modelCorrectnessProperties" };
+
+/** `root`: the name of the module that is checked. */
+export function modelOfLaunch(launch: SourceText, root: string): { module: SourceText; config: SourceText } {
+  const attributes = attributesOf(launch);
+  const all = (key: string): Entry[] => attributes.get(key)?.filter(({ text }) => text.trim() !== "") ?? [];
+  const start: Entry = { text: root, place: { file: launch.file, line: 1, column: 1 } };
+  const [named = start] = all("specName");
+  if (named.text !== root)
+    throw new TlaError(
+      "config",
+      named.place,
+      `this is a model of ${named.text}, not of ${root}; check ${named.text}.tla`,
+    );
+  const [type = { ...start, text: "2" }] = all("modelBehaviorSpecType");
+  const behaviour = BEHAVIOURS.get(type.text);
+  if (behaviour === undefined)
+    throw new TlaError(
+      "config",
+      type.place,
+      `expected 0, 1 or 2 as the kind of behaviour, found ${type.text}`,
+    );
+
+  const model = new ModelWriter();
+  model.module(named, `---- MODULE ${root}_Model ---- EXTENDS ${root}, TLC`);
+  const constants = all("modelParameterConstants").map(assignmentOf);
+  model.modelValues(
+    all("modelParameterModelValues"),
+    constants.filter(({ isModelValue }) => isModelValue),
+  );
+  for (const one of all("modelParameterNewDefinitions")) model.module(one, one.text);
+  for (const one of constants.filter(({ isModelValue }) => !isModelValue)) model.constant(one);
+  for (const one of all("modelParameterDefinitions")) model.override(assignmentOf(one));
+  const hasBehaviour = type.text !== "0";
+  for (const [section, key] of Object.entries(hasBehaviour ? SETTINGS : {}))
+    for (const one of all(key)) model.config(one, `${section} ${model.define(section, one)}`);
+  for (const one of all("modelExpressionEval"))
+    model.module(one, `ASSUME PrintT(${model.define("expression", one)})`);
+  for (const [section, key] of Object.entries(behaviour))
+    for (const one of all(key)) model.formula(section, one);
+  // A formula has 0 before it if its box is not checked, and else 1.
+  for (const [section, key] of Object.entries(hasBehaviour ? CHECKED : {}))
+    for (const one of all(key).filter(({ text }) => !text.startsWith("0")))
+      model.formula(section, { ...one, text: one.text.replace(/^1/, "") });
+  for (const one of all("modelCorrectnessCheckDeadlock"))
+    model.config(one, `CHECK_DEADLOCK ${one.text.toUpperCase()}`);
+  model.module(named, "====");
+  return model.sources(launch.file);
+}
+
+function assignmentOf({ text, place }: Entry): Assignment {
+  const fields = /^([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?$/s.exec(text);
+  const [, name = "", parameters = "", value = "", isModelValue, isSymmetric] = fields ?? [];
+  if (value.trim() === "")
+    throw new TlaError("config", place, `${text.split(";")[0]} has no value; give it one in the Toolbox`);
+  return {
+    ...{ name, text: value, place },
+    parameters: parameters && `(${parameters.replaceAll(":", ", ")})`,
+    isModelValue: isModelValue === "1",
+    isSymmetric: isSymmetric === "1",
+  };
+}
+
+/** Collects the two texts. Each part has the place of the entry that it comes from. */
+class ModelWriter {
+  readonly #module: Entry[] = [];
+  readonly #config: Entry[] = [];
+  readonly #counts = new Map<string, number>();
+
+  module({ place }: Entry, text: string): void {
+    this.#module.push({ text, place });
+  }
+
+  config({ place }: Entry, text: string): void {
+    this.#config.push({ text, place });
+  }
+
+  /** Returns the name of a new definition. Its body begins a line, so that bullets stay aligned. */
+  define(kind: string, body: Entry, parameters = ""): string {
+    const count = (this.#counts.get(kind) ?? 0) + 1;
+    this.#counts.set(kind, count);
+    const name = `model_${kind.toLowerCase()}_${count}`;
+    this.module(body, `${name}${parameters} ==\n${body.text}\n----`);
+    return name;
+  }
+
+  formula(section: string, one: Entry): void {
+    const isName = /^\s*\w*[A-Za-z]\w*\s*$/.test(one.text);
+    this.config(one, `${section} ${isName ? one.text : this.define(section, one)}`);
+  }
+
+  modelValues(further: readonly Entry[], constants: readonly Assignment[]): void {
+    const sets = constants.filter(({ name, text }) => text !== name);
+    const declared = new Set<string>();
+    for (const set of [...further, ...sets])
+      for (const name of set.text.match(/[^\s,{}]+/g) ?? []) {
+        if (declared.has(name)) continue;
+        declared.add(name);
+        this.module(set, `CONSTANTS ${name}`);
+        this.config(set, `CONSTANT ${name} = ${name}`);
+      }
+    const permuted: Entry[] = [];
+    for (const one of constants) {
+      const set = sets.includes(one) ? this.define("constant", one) : null;
+      this.config(one, `CONSTANT ${one.name} ${set === null ? `= ${one.name}` : `<- ${set}`}`);
+      if (set !== null && one.isSymmetric) permuted.push({ ...one, text: `Permutations(${set})` });
+    }
+    const [first] = permuted;
+    const text = permuted.map((one) => one.text).join(" \\union ");
+    if (first !== undefined) this.config(first, `SYMMETRY ${this.define("symmetry", { ...first, text })}`);
+  }
+
+  /** A number or a Boolean stands in the configuration, so that reports show it. */
+  constant(one: Assignment): void {
+    const isPlain = one.parameters === "" && /^\s*(\d{1,9}|TRUE|FALSE)\s*$/.test(one.text);
+    const right = isPlain ? `= ${one.text}` : `<- ${this.define("constant", one, one.parameters)}`;
+    this.config(one, `CONSTANT ${one.name} ${right}`);
+  }
+
+  override(one: Assignment): void {
+    const right = one.isModelValue
+      ? `= [${DEFINING_MODULE}] ${one.name.split("!").at(-1)}`
+      : `<- [${DEFINING_MODULE}] ${this.define("override", one, one.parameters)}`;
+    this.config(one, `CONSTANT ${one.name} ${right}`);
+  }
+
+  sources(file: string): { module: SourceText; config: SourceText } {
+    const sourceOf = (parts: readonly Entry[]): SourceText => ({
+      file,
+      text: parts.map(({ text }) => text).join("\n"),
+      lines: parts.flatMap(({ text, place }) => text.split("\n").map(() => place.line)),
+    });
+    return { module: sourceOf(this.#module), config: sourceOf(this.#config) };
+  }
+}
