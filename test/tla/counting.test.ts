@@ -29,6 +29,10 @@ test.each([
     raw`RECURSIVE Do(_, _) Do(A(_), k) == IF k = 0 THEN A(x') ELSE Do(A, k - 1) Next == Do(LAMBDA v : v = 1, 2) /\ y' = y`,
     "RECURSIVE operator",
   ],
+  [
+    raw`INSTANCE Apalache Next == Up /\ ApaFoldSet(LAMBDA a, k : a /\ y' = k, TRUE, {1})`,
+    "RECURSIVE operator",
+  ],
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
   [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
   [raw`Next == Up /\ y' = TLCGet("level")`, "TLCGet"],

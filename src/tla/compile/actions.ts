@@ -8,6 +8,7 @@
  */
 
 import { BeyondLimits, type Place } from "../errors.ts";
+import { isRecursiveInText } from "../library/uses.ts";
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
 import { sharingIn, unrepresentedIn } from "../terms/shared-variables.ts";
@@ -141,7 +142,11 @@ export class ActionWriter {
   #solve(term: Term, then: string): string | null {
     switch (term.kind) {
       case "call": {
-        if (term.definition.body.kind === "native") return null;
+        if (term.definition.body.kind === "native") {
+          if (!isRecursiveInText(term.definition.body.native.name)) return null;
+          const test = `assigning(${this.#unit.refer(BY_ARGUMENT)},()=>${this.#of.truth(term)})`;
+          return `if(${this.#of.traced(term, test)}){${then}}`;
+        }
         if (!isRecursive(term.definition) && !this.#isPlainGuard(term)) return this.write(expand(term), then);
         const code = this.#unit.refer(this.#unit.linker.action(term.definition, this.#mode));
         const run = `${code}.run(s,n,()=>{${then}},${this.#of.passed(term)})`;

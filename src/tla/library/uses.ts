@@ -7,3 +7,8 @@ export function dependsOn(operator: string, used: string): boolean {
   for (const one of reached) for (const next of USES.get(one)?.split(" ") ?? []) reached.add(next);
   return operator !== used && reached.has(used);
 }
+
+/** Whether TLC computes an operator by a text that calls itself, as it does `ApaFoldSet`. */
+export function isRecursiveInText(operator: string): boolean {
+  return USES.get(operator)?.split(" ").includes(operator) ?? false;
+}
