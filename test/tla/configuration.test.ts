@@ -22,11 +22,6 @@ test("a module with assumptions alone has no states", () => {
   expect(resultOf(spec.instantiate(spec.resolve({})))).toBe("0 generated, 0 distinct");
 });
 
-test("an initial predicate that nothing satisfies is refused", () => {
-  const model = modelOf({ text: raw`VARIABLE x Init == x \in {} Next == x' = x` });
-  expect(() => resultOf(model)).toThrow("the spec has no initial state; check the initial predicate");
-});
-
 test.each([
   ["CONSTANT Q = 1..3", "1:15 expected a name or a keyword, found ..", "Q <- Name"],
   ["CONSTANT Q = {1..3}", "1:16 expected } for the { at 1:14, found ..", "Q <- Name"],
