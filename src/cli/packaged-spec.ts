@@ -2,13 +2,11 @@
  * Finds specs of this package by name, for projects that have only installed it: `dscheck raft`, `dscheck
  * specs/raft.ts`.
  */
-import { existsSync, realpathSync } from "node:fs";
-import { sep } from "node:path";
+import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { displayPath } from "../check/load/bundle.ts";
+import { SPECS } from "../check/packaged.ts";
 import { slashed } from "../check/paths.ts";
-
-const SPECS = new URL("../../specs/", import.meta.url);
 
 /** Commands that take specs. */
 const OF_SPECS: ReadonlySet<string> = new Set([
@@ -27,12 +25,6 @@ export function packagedSpec(word: string): string | null {
   if (name === undefined || existsSync(word)) return null;
   const found = [`${name}.ts`, `classic/${name}.ts`].map((file) => fileURLToPath(new URL(file, SPECS)));
   return found.find((path) => existsSync(path)) ?? null;
-}
-
-/** Whether a file is one of the specs of this installation. */
-export function isPackaged(file: string): boolean {
-  const specs = fileURLToPath(SPECS);
-  return existsSync(file) && existsSync(specs) && realpathSync(file).startsWith(realpathSync(specs) + sep);
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 import { isOptional } from "./source-facts.ts";
 
 /** The budget of a fault that is not among the parameters of a spec; see faults/index.ts. */
-const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
+export const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
 
 export interface Assumption<P extends Parameters> {
   /** What must be true of the parameter values together. */

@@ -51,7 +51,7 @@ export class EvaluationError extends SpecError {
 export function withoutHooks(message: string): string {
   return message
     .replace(
-      /\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+|box\[0\])/g,
+      /\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+|box\[\d+\])/g,
       "(intermediate value)",
     )
     .replace(

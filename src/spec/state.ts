@@ -105,6 +105,8 @@ export class State implements StateView {
   readonly #last: Made | null;
   readonly #fault: FaultKind | null;
   #isUsed = true;
+  /** Whether a call made this state, and no other state was made from it. */
+  #isLatest = false;
 
   /** @internal */
   constructor(source: Source, last: Made | null = null, fault: FaultKind | null = null) {
@@ -374,7 +376,8 @@ export class State implements StateView {
   #make(last: Made, fault: FaultKind | null): State {
     this.#use();
     const made = new State(this.#source, last, fault);
-    made.#isUsed = false;
+    this.#isLatest = false;
+    made.#isLatest = true;
     this.#source.calls?.set(last.operation, { made, stack: new Error() });
     return made;
   }
@@ -450,7 +453,8 @@ export class State implements StateView {
 
   /** Notes that the caller ignores this state. That is a mistake unless the state is read, changed or returned later. @internal */
   static noteDiscarded(state: State): void {
-    if (state.#isUsed) return;
+    if (!state.#isLatest) return;
+    state.#isUsed = false;
     state.#source.discarded = [...(state.#source.discarded ?? []), { made: state, stack: new Error() }];
   }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { dscheck, type Ran, Scratch } from "./binary.ts";
+import { dscheck, type Ran, ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -71,6 +72,26 @@ test("a report of an earlier release must still fit a spec that is not packaged"
     code: 1,
     stderr: expect.stringContaining("seen.last: the trace has 2, the spec gives 3;"),
   });
+});
+
+test("a report of an earlier release is followed by its steps if the spec imports a packaged module", () => {
+  const module = JSON.stringify(join(ROOT, "specs/raft/server.ts"));
+  scratch.write("spec.ts", `import ${module};\n${readFileSync(join(scratch.directory, "spec.ts"), "utf8")}`);
+  expect(run("replay", "old.json")).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining("by its steps only"),
+  });
+});
+
+test("the traces of a check with an added fault replay", () => {
+  writeSpec();
+  const reports = ["json=added.json", "itf=added.itf.json", "scenario=added.yaml"];
+  expect(
+    run("spec.ts", "--faults", "duplication=1", ...reports.flatMap((one) => ["--report", one])).code,
+  ).toBe(12);
+  for (const file of ["added.json", "added.itf.json", "added.yaml"])
+    expect(run("replay", file)).toMatchObject({ code: 0, stderr: "" });
+  expect(run("replay", "added.json", "--faults", "duplication=2").stderr).toContain("duplication");
 });
 
 test("--steps-only is refused for a scenario", () => {

@@ -7,11 +7,12 @@ import type { ReportInput } from "../../report/kinds.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
-import type { Spec } from "../../spec/define-spec.ts";
+import { type Spec, STANDARD_FAULT } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { EvaluationError, ParameterError, RuleError } from "../../spec/errors.ts";
+import { isStandardFault } from "../../spec/faults/index.ts";
 import type { Model } from "../../spec/model.ts";
-import { type ParameterValue, readParameter } from "../../spec/parameters.ts";
+import { type Parameter, type ParameterValue, readParameter } from "../../spec/parameters.ts";
 import {
   CLAIMS,
   type Claim,
@@ -34,6 +35,7 @@ import { declaredBy, dialectInfo, meaningsOf } from "../model-info.ts";
 import { optionWords, parameterWords } from "../option-table.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions, wrongOption } from "../options.ts";
 import { givenParameters } from "../options-for-spec.ts";
+import { isPackaged } from "../packaged.ts";
 import { placed } from "../placed.ts";
 import { shellCommand } from "../shell.ts";
 import { packageVersion } from "../version.ts";
@@ -53,6 +55,8 @@ export interface ReplayRequest {
   readonly claim: Claim | null;
   /** Whether only the steps of a recorded trace are followed if its values do not fit. */
   readonly mayDiffer?: boolean;
+  /** Whether another version of dscheck recorded the trace. */
+  readonly isOfOtherVersion?: boolean;
   /** The file of the scenario as a user reads it; null if there is none. */
   readonly source: string | null;
   /** Returns the place of a part of the scenario for errors, as `file:12: `; may be empty. */
@@ -97,7 +101,9 @@ export async function runReplay(
     const exact = modelForScenario(instantiate(), instantiate, request);
     useNotation(declaredBy(exact).notation);
     checkNames(spec, exact, request);
-    const stepsOnly = request.mayDiffer === true && !fitsExactly(exact, request.scenario);
+    // An upgrade may change what a packaged spec or module stores, and the user cannot take that back.
+    const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
+    const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
     const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
     const replayed = takeSteps(new Stepper(model), followed);
@@ -151,8 +157,14 @@ export function stepError(error: unknown): unknown {
 }
 
 function scenarioValue(spec: Spec, { parameters }: ReplayRequest, name: string): ParameterValue {
-  const parameter = spec.parameters[name]!;
+  const parameter = parameterOf(spec, name)!;
   return readParameter(name, parameter, parameters[name] ?? parameter.default);
+}
+
+/** A fault that `--faults` added is recorded among the parameters. */
+function parameterOf({ parameters }: Spec, name: string): Parameter | null {
+  if (Object.hasOwn(parameters, name)) return parameters[name]!;
+  return isStandardFault(name) ? STANDARD_FAULT : null;
 }
 
 // --- names that the scenario uses ------------------------------------------------------------------------
@@ -165,7 +177,7 @@ export function checkParameters(
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
     if (isRemoved(spec, parameter, value, place)) continue;
-    const declared = Object.hasOwn(spec.parameters, parameter) ? spec.parameters[parameter]! : null;
+    const declared = parameterOf(spec, parameter);
     if (declared === null)
       throw wrongOption(
         `${place}${spec.name} has no parameter ${parameter}${didYouMean(parameter, Object.keys(spec.parameters))}`,
@@ -185,7 +197,7 @@ export function checkParameters(
  */
 function isRemoved(spec: Spec, parameter: string, value: ParameterValue, place: string): boolean {
   try {
-    return Object.keys(spec.withoutRemoved({ [parameter]: value })).length === 0;
+    return !Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter);
   } catch (error) {
     if (error instanceof ParameterError) throw wrongOption(`${place}${error.message}`);
     throw error;

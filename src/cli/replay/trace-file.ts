@@ -16,7 +16,6 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { matches } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
-import { isPackaged } from "../packaged-spec.ts";
 import { argumentDifferences, changeDifferences, fromStandard, stateDifferences } from "./recorded-values.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -173,13 +172,12 @@ class Reader {
       ...(config === undefined ? {} : { config }),
       ...(library === undefined ? {} : { library: this.#list(library, "library").map(String) }),
     };
-    // An upgrade may change what a packaged spec stores, and the user cannot take that back.
-    const mayDiffer = document.dscheck !== packageVersion() && isPackaged(file);
     return {
       spec: file,
       files,
       parameters: values,
-      mayDiffer,
+      mayDiffer: false,
+      isOfOtherVersion: document.dscheck !== packageVersion(),
       source: this.#file,
       placeOf: () => `${this.#file}: `,
     };

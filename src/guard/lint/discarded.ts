@@ -9,13 +9,18 @@ import { type FunctionNode, isFunction, type Node, type NodeOf, partsOf } from "
 
 type Call = NodeOf<"CallExpression">;
 
+/** Methods that return a part or a combination of collections. A constant with such a value may be left over from debugging. */
+const DERIVES: ReadonlySet<string | null> = new Set([
+  ...["sort", "sortBy", "reverse", "slice", "take", "skip", "butLast", "rest", "filter", "filterNot"],
+  ...["concat", "union", "subtract", "intersect"],
+]);
+
 /** Methods of immutable collections and records that return a changed copy. */
 const CHANGES: ReadonlySet<string | null> = new Set([
   ...["set", "setIn", "update", "updateIn", "merge", "mergeIn", "mergeWith", "mergeDeep", "mergeDeepIn"],
   ...["delete", "deleteIn", "deleteAll", "remove", "removeIn", "removeAll", "clear", "withMutations"],
-  ...["push", "pushAll", "pop", "shift", "unshift", "insert", "splice", "setSize", "concat"],
-  ...["sort", "sortBy", "reverse", "slice", "take", "skip", "butLast", "rest", "filter", "filterNot"],
-  ...["add", "union", "subtract", "intersect"],
+  ...["push", "pushAll", "pop", "shift", "unshift", "insert", "splice", "setSize", "add"],
+  ...DERIVES,
 ]);
 
 const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStatement", "DoWhileStatement"];
@@ -39,10 +44,11 @@ const NOT_BOXED = [
 export const discarded: Rule = (module) => {
   const { edits } = module;
   let hasBox = false;
-  /** Passes the result and a box with some operands. The box is read first, so one variable serves nested and recursive calls. */
+  /** Passes the result and a box with some operands. Each operand restores the variable, so one serves nested and recursive calls. */
   const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
     edits.wrap(whole, `${RUNTIME}.${check}(__box = [], `, ")");
-    for (const [at, operand] of operands.entries()) edits.wrap(operand, `(__box[${at}] = (`, "))");
+    for (const [at, operand] of operands.entries())
+      edits.wrap(operand, `(__box = ${RUNTIME}.put(__box, ${at}, (`, `)))[${at}]`);
     if (!hasBox) edits.append("var __box;");
     hasBox = true;
   };
@@ -62,7 +68,9 @@ export const discarded: Rule = (module) => {
       const whole = parent.type === "ChainExpression" ? parent : call;
       const fate = fateOf(module, whole);
       if (fate === "used" || isLoop) return;
-      if (fate === "overwritten" || !isChange(call)) {
+      const isLeftOver =
+        fate === "overwritten" || (fate === "unread" && DERIVES.has(propertyName(call.callee)));
+      if (isLeftOver || !isChange(call)) {
         const operands = call.arguments.filter((one) => !NOT_BOXED.includes(one.type) && !isFunction(one));
         return pass(fate === "dropped" ? "dropped" : "unread", whole, operands);
       }
@@ -86,7 +94,8 @@ function pathOf(node: Node): string | null {
 
 /** Whether a function returns something that it also keeps, so that its caller may ignore it. */
 function isKept(module: ParsedModule, returned: Node): boolean {
-  if (returned.type === "AssignmentExpression") return true;
+  if (returned.type === "AssignmentExpression")
+    return returned.left.type === "MemberExpression" || module.isCaptured(returned.left);
   if (returned.type === "MemberExpression") return returned.object.type === "ThisExpression";
   const isAssigned = module.variableOf(returned)?.references.some((one) => one.isWrite() && !one.init);
   return isAssigned === true && module.isCaptured(returned);

@@ -66,7 +66,11 @@ export const identity: Rule = (module) => {
       if (outer.type !== "LogicalExpression" || !isShortcut(module, outer, node))
         return edits.wrap(node, isGeneric(module, node) ? call.replace("strict", "generic") : call, ")");
       const next = tokenAfter(module, node.end);
-      edits.wrap(outer, `${RUNTIME}.shortcut(`, `, ${outer.operator === "||"})`);
+      edits.wrap(
+        outer,
+        `${RUNTIME}.shortcut(`,
+        `, ${outer.operator === "||"}${module.isOwn(node) ? "" : ", false"})`,
+      );
       edits.replace({ start: next, end: next + 2 }, ", () =>");
     },
     ImportDeclaration({ source }) {

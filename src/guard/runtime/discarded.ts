@@ -6,6 +6,11 @@ import { RuleError } from "../../spec/errors.ts";
 import { State } from "../../spec/state.ts";
 import { isValueObject } from "../../spec/value.ts";
 
+export function put(box: unknown[], at: number, operand: unknown): unknown[] {
+  box[at] = operand;
+  return box;
+}
+
 let lastKept: unknown = null;
 
 /** Gets a result that its function has also stored, as in `(next = next.set(x, 1))`. */

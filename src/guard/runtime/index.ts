@@ -15,7 +15,7 @@ import { isLoading, watchClocks } from "./clocks.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
-export { discarding, dropped, droppedChange, kept, unread, unreadChange } from "./discarded.ts";
+export { discarding, dropped, droppedChange, kept, put, unread, unreadChange } from "./discarded.ts";
 export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
@@ -40,11 +40,11 @@ export function generic(a: unknown, b: unknown): boolean {
  * `a === b || rest()` if `stops` is true, and `a !== b && rest()` if it is false. `rest` has no effects. If it gives the value
  * that the comparison would stop with, the answer does not matter, and the evaluation needs no second attempt.
  */
-export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean): unknown {
+export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean, isOwn = true): unknown {
   if (!isObject(a) || !isObject(b)) return a === b ? stops : rest();
   if (identical(a, b, () => rest() === stops)) return stops;
   const answer = rest();
-  if (answer !== stops) refuseLookalikes(a, b);
+  if (isOwn && answer !== stops) refuseLookalikes(a, b);
   return answer;
 }
 

@@ -1,0 +1,12 @@
+/** The specs that come with this installation. */
+import { existsSync, realpathSync } from "node:fs";
+import { sep } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const SPECS = new URL("../../specs/", import.meta.url);
+
+/** Whether a file is one of the packaged specs or their modules. */
+export function isPackaged(file: string): boolean {
+  const specs = fileURLToPath(SPECS);
+  return existsSync(file) && existsSync(specs) && realpathSync(file).startsWith(realpathSync(specs) + sep);
+}
