@@ -99,6 +99,11 @@ export interface Parameters {
   readonly goals?: boolean;
 }
 
+const isRefusal = (message: Message): boolean =>
+  message.type === "RequestVoteResponse"
+    ? !message.granted
+    : message.type === "AppendEntriesResponse" && message.matchIndex === null;
+
 type Recorded = Required<Pick<Variables, "wins" | "committed">>;
 
 function historiesOf({ ghosts }: Parameters, { histories, wins, committed }: Variables): Recorded | null {
@@ -503,9 +508,15 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     if (p.once !== true) return;
 
     if ((p.isPapers ?? variables.isPapers) === true)
-      m.invariant("SaidOnce", two, (s, { i, j }) => s.unignored(net, i, j).every((count) => count === 1), {
-        meaning: "no message that is not ignored is under way twice",
-      });
+      m.invariant(
+        "SaidOnce",
+        two,
+        (s, { i, j }) => s.unignored(net, i, j).every((count, message) => count === 1 || isRefusal(message)),
+        {
+          meaning:
+            "no message that is not ignored is under way twice, except a refusal, which is the same for all old requests",
+        },
+      );
 
     m.invariant(
       "OneQuestion",

@@ -50,10 +50,7 @@ export class EvaluationError extends SpecError {
 /** Replaces the calls that guard/lint/watch-changes.ts adds to a spec by Node's own words for an unnamed value. */
 export function withoutHooks(message: string): string {
   return message
-    .replace(
-      /\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+|box\[\d+\])/g,
-      "(intermediate value)",
-    )
+    .replace(/\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+)/g, "(intermediate value)")
     .replace(
       "Class constructor Comparing cannot be invoked without 'new'",
       `JavaScript's Set and Map need 'new'; for a Set or Map of a state, import it from "immutable"`,

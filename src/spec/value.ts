@@ -17,6 +17,10 @@ const PROTOTYPE: ValueObject = Object.freeze(
     equals: {
       value(this: Record<string, unknown>, other: unknown): boolean {
         if (this === other) return true;
+        if (isPlainObject(other) && is(this, value(other)))
+          throw new RuleError(
+            "gives equals() an object literal, which equals no value; write value({ ... })",
+          );
         if (!isValueObject(other)) return false;
         const keys = Object.keys(this);
         const theirs = other as unknown as Record<string, unknown>;

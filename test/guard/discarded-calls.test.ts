@@ -13,6 +13,7 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["((t) => { const next = mark(t); return next.get(y) > 5 ? next.set(y, 0) : next; })(s);", STATE],
   ["((t) => (t = mark(t)))(s);", STATE],
   ["((e, all) => all.push(e))((() => { checked(n); return n; })(), log);", COLLECTION],
+  ["(() => { checked(n); return { append: (all) => all.push(1) }; })().append(log);", COLLECTION],
   ["const tail = log.slice(1);", null],
   ["n >= 0 && s.set(y, 1);", STATE],
   ["n < 0 ? null : mark(s);", STATE],

@@ -57,7 +57,9 @@ async function searchResult(row: RecordedCheck) {
   const parameters = (await specOf(row)).resolve(row.parameters ?? {});
   const spec = await bundled(fileURLToPath(urlOf(row)));
   try {
-    const options = { symmetry, deadlock, properties, statesMax: STATES_MAX + 1, audit: false };
+    // A search that finds a violation in the level where it reaches its limit reports the violation, with the counts so far.
+    // With twice the limit these counts are above STATES_MAX.
+    const options = { symmetry, deadlock, properties, statesMax: 2 * STATES_MAX, audit: false };
     const { states, levels, failure, verdict, ignoreOff } = await ignoringSearch(
       { ...DEFAULTS, ...options },
       {},

@@ -114,6 +114,11 @@ test("Zab has FieldsOfRole also where a seeded bug switches the reduction forget
   expect(model.properties.map(({ name }) => name)).toContain("FieldsOfRole");
 });
 
+test("two old requests may get the same refusal", () => {
+  const model = raft.instantiate(raft.resolve({ nodes: 2, refusals: true }));
+  expect(explore(model, { audit: false }).violations).toEqual([]);
+});
+
 test("removed parameters of Raft stand for values of unreduced", () => {
   expect(
     [{ sending: "later" }, { refusals: true }, { sending: "at-once" }].map(

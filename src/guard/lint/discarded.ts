@@ -43,14 +43,10 @@ const NOT_BOXED = [
 
 export const discarded: Rule = (module) => {
   const { edits } = module;
-  let hasBox = false;
-  /** Passes the result and a box with some operands. Each operand restores the variable, so one serves nested and recursive calls. */
+  /** Passes the result, and a box with some operands. */
   const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
-    edits.wrap(whole, `${RUNTIME}.${check}(__box = [], `, ")");
-    for (const [at, operand] of operands.entries())
-      edits.wrap(operand, `(__box = ${RUNTIME}.put(__box, ${at}, (`, `)))[${at}]`);
-    if (!hasBox) edits.append("var __box;");
-    hasBox = true;
+    edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(), `, ")");
+    for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put((`, "))");
   };
   const noteKept = (returned: Node | null | undefined): void => {
     if (returned && isKept(module, returned) && module.isOwn(returned))
@@ -76,9 +72,10 @@ export const discarded: Rule = (module) => {
       }
       const check = fate === "dropped" ? "droppedChange" : "unreadChange";
       const { object } = call.callee as NodeOf<"MemberExpression">;
-      if (lastOptionalLink(object) === null) return pass(check, whole, [object]);
-      // Brackets around the object would end its optional chain. A path can be read twice.
-      edits.wrap(whole, `${RUNTIME}.${check}([${pathOf(object) ?? ""}], `, ")");
+      if (object.type !== "Identifier" && lastOptionalLink(object) === null)
+        return pass(check, whole, [object]);
+      // A call around the object would end its optional chain, or replace its name in a TypeError. A path can be read twice.
+      edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${pathOf(object) ?? ""}), `, ")");
     },
   };
 };

@@ -6,9 +6,32 @@ import { RuleError } from "../../spec/errors.ts";
 import { State } from "../../spec/state.ts";
 import { isValueObject } from "../../spec/value.ts";
 
-export function put(box: unknown[], at: number, operand: unknown): unknown[] {
-  box[at] = operand;
-  return box;
+/** The operands of a call whose result is checked. */
+interface Box {
+  readonly operands: unknown[];
+  /** The box of the call in whose operands or body this call is. */
+  readonly outer: Box | null;
+}
+
+let open: Box | null = null;
+
+/** Begins such a call. The function that gets the result ends it. */
+export function box(...operands: unknown[]): Box {
+  open = { operands, outer: open };
+  return open;
+}
+
+export function put<T>(operand: T): T {
+  open?.operands.push(operand);
+  return operand;
+}
+
+function closing(check: (operands: readonly unknown[], result: unknown) => void) {
+  return <T>({ operands, outer }: Box, result: T): T => {
+    open = outer;
+    if (isObject(result)) check(operands, result);
+    return result;
+  };
 }
 
 let lastKept: unknown = null;
@@ -19,37 +42,44 @@ export function kept<T>(result: T): T {
   return result;
 }
 
-/** A result that is stored in a variable and never read. `given`: arguments of the call. */
-export function unread<T>(given: readonly unknown[], result: T): T {
+function checkState(given: readonly unknown[], result: unknown): void {
   if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
-  return result;
 }
 
-/** The result of any call. A function that returns a changed copy of its argument was called in vain. */
-export function dropped<T>(given: readonly unknown[], result: T): T {
-  if (!isObject(result) || result === lastKept) return result;
-  if (isValue(result) && !given.includes(result) && given.some((one) => isChangedCopy(result, one))) refuse();
-  return unread(given, result);
-}
-
-/** The result of a method such as `push`, after the object of the method if that is known. */
-export function droppedChange<T>([object]: readonly unknown[], result: T): T {
-  if (!isObject(result) || Array.isArray(object)) return result;
+function checkChange([object]: readonly unknown[], result: unknown): void {
+  if (Array.isArray(object)) return;
   // Inside withMutations() most methods change the collection, and return it.
   if (isImmutable(object) && isImmutable(result) && (isValue(object) || result !== object)) refuse();
-  return unread([object], result);
+  checkState([object], result);
 }
 
+/** For a result that is stored in a variable and never read. */
+export const unread = closing(checkState);
+
+/** For the result of any call. A function that returns a changed copy of its argument was called in vain. */
+export const dropped = closing((given, result) => {
+  const isNew = isValue(result) && result !== lastKept && !given.includes(result);
+  if (isNew && given.some((one) => isChangedCopy(result, one))) refuse();
+  checkState(given, result);
+});
+
+/** For the result of a method such as `push`. The operand is the object of the method, if that is known. */
+export const droppedChange = closing(checkChange);
+
 /** The same for a constant that is never read. A module may have such constants for other specs. */
-export function unreadChange<T>(box: readonly unknown[], result: T): T {
-  return currentAttempt() === null || !isValue(box[0]) ? unread(box, result) : droppedChange(box, result);
-}
+export const unreadChange = closing((operands, result) =>
+  currentAttempt() !== null && isValue(operands[0])
+    ? checkChange(operands, result)
+    : checkState(operands, result),
+);
 
 /** Stands around a function that is given to `forEach` by name. */
 export function discarding(callback: unknown): unknown {
   if (typeof callback !== "function") return callback;
   return function (this: unknown, ...given: unknown[]): unknown {
-    return unread(given, Reflect.apply(callback, this, given));
+    const result: unknown = Reflect.apply(callback, this, given);
+    checkState(given, result);
+    return result;
   };
 }
 

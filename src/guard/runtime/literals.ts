@@ -5,9 +5,12 @@
 import {
   is as areEqual,
   Map as ImmutableMap,
+  Record as ImmutableRecord,
   Set as ImmutableSet,
   isImmutable,
   isList,
+  isMap,
+  isRecord,
   isSet,
   List,
 } from "immutable";
@@ -19,10 +22,24 @@ import { isPlainObject, isValueObject, value } from "../../spec/value.ts";
 
 function isLiteralOf(stored: unknown, literal: unknown): boolean {
   if (isValueObject(stored)) return isPlainObject(literal) && haveSameContent(stored, value(literal));
-  if (!Array.isArray(literal)) return false;
+  // An empty literal may be a marker that differs from every value on purpose.
+  if (isPlainObject(literal))
+    return (
+      (isRecord(stored) || isMap(stored)) && Object.keys(literal).length > 0 && hasFields(stored, literal)
+    );
+  if (!Array.isArray(literal) || literal.length === 0) return false;
   const items = Unordered.itemsOf(literal);
   if (isSet(stored)) return haveSameContent(stored, ImmutableSet(items));
   return isList(stored) && haveSameContent(stored, List(items));
+}
+
+function hasFields(stored: object, literal: object): boolean {
+  const keyed = stored as ImmutableMap<unknown, unknown>;
+  const fields = Object.entries(literal);
+  return (
+    fields.every(([name, item]) => keyed.has(name) && haveSameContent(keyed.get(name), item)) &&
+    (isRecord(stored) || keyed.count() === fields.length)
+  );
 }
 
 /** Call this for two objects that were found to differ. */
@@ -44,7 +61,8 @@ export function watchLiterals(): void {
     }
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
   };
-  for (const { prototype } of [List, ImmutableSet]) watch(prototype, "equals", refuseLookalikes);
+  for (const { prototype } of [List, ImmutableSet, ImmutableMap, ImmutableRecord])
+    watch(prototype, "equals", refuseLookalikes);
   // A Set keeps its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) =>
