@@ -130,6 +130,10 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly waived?: readonly Lemma[];
   /** Whether every rule is the paper's, and no feature or option changes a step. */
   readonly isPapers?: boolean;
+  /** The actions in which a server does what a reduction, if it were on, would make part of another step. */
+  readonly laterActions?: readonly string[];
+  /** Whether server i can take one of them, other than a heartbeat that says nothing new. */
+  readonly hasWork?: (s: State, i: Node) => boolean;
   /** Server i becomes `me`, and if that is a leader, commits what it can and tells the others what they lack. */
   readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
   /** Server i starts an election. */
@@ -467,7 +471,20 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     });
   }
 
-  const steps = { become, say, stand, campaign, settled, marked, fromLeader };
+  const laterActions = [
+    ...(sendsAtOnce ? [] : ["SendAppendEntries"]),
+    ...(sendsHeartbeats ? ["SendHeartbeat"] : []),
+    ...(isStepwise ? ["BecomeLeader", "AdvanceCommit"] : []),
+  ];
+  const hasWork = (s: State, i: Node): boolean => {
+    if (sendsAtOnce && !isStepwise) return false;
+    const me = s.get(server, i);
+    if (me.role !== "leader") return isStepwise && me.role === "candidate" && isElected(me, rules);
+    if (isStepwise && committable(me, i, rules) !== me.commitIndex) return true;
+    return !sendsAtOnce && rules.others(me, i).some((j) => tell(s, i, j) !== null);
+  };
+
+  const steps = { laterActions, hasWork, become, say, stand, campaign, settled, marked, fromLeader };
   const waived = features.flatMap(({ waives = [] }) => waives);
   const isPapers = [changed, broken, options.broken, features, hooks].every(({ length }) => length === 0);
   const cluster = { nodes, server, net, requests, rules, histories, waived, isPapers, ...steps };

@@ -29,8 +29,15 @@ export function declareLiveness(
   calm: Calm,
   losesMessages = m.hasFault("loss"),
 ): void {
-  const { nodes, server, net, rules, become, campaign } = cluster;
-  const isQuiet = (s: State): boolean => nodes.every((i) => s.mailbox(net, i).isEmpty());
+  const { nodes, server, net, rules, become, campaign, laterActions = [], hasWork } = cluster;
+  // Where a leader sends heartbeats at any time, some may always be under way.
+  const beats = laterActions.includes("SendHeartbeat");
+  const isQuiet = (s: State): boolean =>
+    nodes.every((i) => {
+      const mailbox = s.mailbox(net, i);
+      const isIdle = beats ? mailbox.every((_, { type }) => type === "Heartbeat") : mailbox.isEmpty();
+      return isIdle && hasWork?.(s, i) !== true;
+    });
   /** Whether server i leads, in the latest term. */
   const isInCharge = (s: StateView, i: Node): boolean => {
     const { role, currentTerm } = s.get(server, i);
@@ -79,13 +86,19 @@ export function declareLiveness(
   // had, or has forgotten.
   m.action("CalmRetry", {}, { i: whoIsCalm, j: (s) => (isQuiet(s) ? nodes : []) }, (s, { i, j }) => {
     const me = s.get(server, i);
-    const isBehind = s.get(server, j).commitIndex < me.commitIndex;
+    const isBehind = !beats && s.get(server, j).commitIndex < me.commitIndex;
     if (me.role !== "leader" || i === j || !(me.awaiting.has(j) || isBehind)) return;
     const again = me.update("awaiting", (all) => all.delete(j)).setIn(["commitSent", j], 0);
     return become(s, i, again);
   });
 
-  m.fair("weak", [...DELIVERIES, "CalmTimeout", "CalmRetry", ...(losesMessages ? ["RefuseHeartbeat"] : [])]);
+  m.fair("weak", [
+    ...DELIVERIES,
+    ...laterActions,
+    "CalmTimeout",
+    "CalmRetry",
+    ...(losesMessages ? ["RefuseHeartbeat"] : []),
+  ]);
   m.fair("strong", "CalmDown", { per: "group" });
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {

@@ -7,6 +7,7 @@ import { declareEnsemble } from "../../specs/zab/ensemble.ts";
 import { PAPER } from "../../specs/zab/protocol.ts";
 import { firstZxid } from "../../specs/zab/server.ts";
 import zab from "../../specs/zab.ts";
+import { STOP } from "../../src/engine/stop.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model.ts";
 import { explore, modelOf } from "../support/engine.ts";
@@ -117,6 +118,15 @@ test("Zab has FieldsOfRole also where a seeded bug switches the reduction forget
 test("two old requests may get the same refusal", () => {
   const model = raft.instantiate(raft.resolve({ nodes: 2, refusals: true }));
   expect(explore(model, { audit: false }).violations).toEqual([]);
+});
+
+test.each(["sending", "steps", "heartbeats"])("Raft makes progress without the reduction %s", (unreduced) => {
+  const given = { nodes: 2, maxElections: 1, requests: 1, loss: 1, calm: true, unreduced };
+  const { violations, stop } = explore(raft.instantiate(raft.resolve(given)), {
+    audit: false,
+    statesMax: 20_000,
+  });
+  expect([violations, stop]).toEqual([[], STOP.none]);
 });
 
 test("removed parameters of Raft stand for values of unreduced", () => {
