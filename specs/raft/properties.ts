@@ -49,7 +49,7 @@ export interface Variables {
   readonly server: PerNode<Node, ServerRecord>;
   readonly net: Network<Message>;
   readonly requests: Budget;
-  /** What is a quorum in truth, whatever a seeded bug takes for one. By default a majority of the nodes. */
+  /** The quorum test that properties use; no seeded bug changes it. By default a majority of the nodes. */
   readonly isQuorum?: Rules["isQuorum"];
   readonly histories?: Histories | null;
   /** In place of `histories`, for a spec that records them itself. */

@@ -48,7 +48,7 @@ export interface Rules {
   /** A follower promises an epoch (f.p). */
   readonly promised: (me: ServerRecord, epoch: number) => ServerRecord;
   /**
-   * What a follower does with an epoch that it has promised already. It leaves (the paper), follows without being counted
+   * How a follower answers an epoch that it has promised already. It leaves (the paper), follows without being counted
    * (ZooKeeper; the default), or promises again and counts for the quorum (apache/zookeeper's specification of the protocol).
    */
   readonly equalEpoch?: "strict" | "uncounted" | "counted";

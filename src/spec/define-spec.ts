@@ -64,7 +64,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     this.#definition = definition;
   }
 
-  /** What is given, with removed parameters replaced or left out. Throws ParameterError for a value that has no meaning now. */
+  /** Returns the given values, with removed parameters replaced or left out. Throws ParameterError for a value that has no meaning now. */
   withoutRemoved(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const { removed = {}, replaced = {} } = this.#definition;
     const isRemoved = (name: string): boolean => Object.hasOwn(removed, name);

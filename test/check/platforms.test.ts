@@ -1,4 +1,4 @@
-/** What differs on Windows and macOS, as far as it can be tested on any system. */
+/** The code for Windows and macOS, as far as it can be tested on any system. */
 import { join, posix, win32 } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { defaultShare } from "../../src/check/memory.ts";

@@ -1,6 +1,6 @@
 /**
  * Finds the properties that a spec's types declare as optional: `{ slow?: boolean }`. A bundle has no types. Tokens suffice for
- * this, and cost a tenth of what parsing TypeScript does.
+ * this, and cost less than parsing TypeScript.
  */
 import { tokensOf } from "../../guard/lint/syntax.ts";
 

@@ -12,7 +12,7 @@ import type { Manifest } from "../../search/checkpoint-file.ts";
 import { isTla } from "../load/tla-files.ts";
 import type { SearchedSpec } from "../same-spec.ts";
 
-/** What is known of a stored search. */
+/** The facts about a stored search that the tests of corrections read. */
 export interface Evidence {
   readonly search: Pick<StoredSearch, "model" | "tables">;
   /** The options of the check, as words of the command. */
