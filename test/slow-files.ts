@@ -82,6 +82,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/walk/scenario-random.test.ts",
   "test/tla/cutting.test.ts",
   "test/tla/product/commands.test.ts",
+  "test/tla/product/data-files.test.ts",
   "test/tla/product/model-files.test.ts",
   "test/tla/product/settings.test.ts",
 ];

@@ -1,7 +1,7 @@
 /**
  * Hashes of what decides a result: the code of a spec, what it can read of the environment, and dscheck itself.
  *
- * Data that a spec reads from files or from the network is in no hash. A bundle names the files that could do so
+ * Data that a spec in TypeScript reads from files or from the network is in no hash. A bundle names the files that could do so
  * (`BundleFile.readers`), and results and checkpoints of such a spec are not used for another run.
  */
 import { createHash } from "node:crypto";
@@ -11,6 +11,7 @@ import { fileURLToPath } from "node:url";
 import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
 import { readPrinted } from "../guard/printed.ts";
 import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
+import { contentOf, filesRead, pathOfRead } from "./load/data-files.ts";
 import { packageVersion } from "./version.ts";
 
 export function hashOf(content: string | Uint8Array): string {
@@ -44,17 +45,30 @@ export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: st
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Environment variables by name, with hashes of their values. */
+/** Environment variables and the files of load/data-files.ts by name, with hashes of their values. */
 export type VariablesRead = readonly (readonly [name: string, hash: string])[];
 
-/** Returns the environment variables that the workers have read since a spec was bundled. */
+/** Returns the environment variables and files that the workers have read since a spec was bundled. */
 export function variablesRead({ file }: Pick<BundleFile, "file">): VariablesRead {
-  return environmentReads(file).map((name) => [name, variableHash(name)]);
+  return [...environmentReads(file).map((name) => [name, variableHash(name)] as const), ...filesRead(file)];
+}
+
+/** Returns the paths of the files that were read, and of those among them that have changed since. */
+export function dataFiles(read: VariablesRead, spec: string): { all: string[]; changed: string[] } {
+  const files = read.flatMap(([name, hash]) => {
+    const path = pathOfRead(name, spec);
+    return path === null ? [] : [{ path, isChanged: contentOf(path).hash !== hash }];
+  });
+  return {
+    all: files.map(({ path }) => path),
+    changed: files.filter(({ isChanged }) => isChanged).map(({ path }) => path),
+  };
 }
 
 /** Returns "the environment variable X" for the variable that has another value now; null if none has. */
 export function changedVariable(read: VariablesRead): string | null {
-  const [name] = read.findLast(([name, hash]) => variableHash(name) !== hash) ?? [];
+  const [name] =
+    read.findLast(([name, hash]) => pathOfRead(name, "") === null && variableHash(name) !== hash) ?? [];
   if (name === undefined) return null;
   return name === ALL_NAMES ? "the list of environment variables" : `the environment variable ${name}`;
 }

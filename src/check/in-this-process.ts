@@ -23,6 +23,7 @@ import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
 import { ignoringSearch } from "./ignoring-search.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
+import { fileWarnings } from "./load/data-files.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { isTla } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -43,6 +44,11 @@ export interface FinishedRun {
   readonly internalError: string | null;
 }
 
+export interface CheckHooks extends SearchHooks {
+  /** Is called at the end, also after an error. */
+  readonly onRead?: (read: VariablesRead) => void;
+}
+
 /** Runs the search: with threads of this process, or on a cluster. */
 export type SearchWith = (
   spec: UnloadedSpec,
@@ -57,7 +63,7 @@ export type SearchWith = (
 export async function checkHere(
   path: string,
   options: CheckedOptions,
-  hooks: SearchHooks,
+  hooks: CheckHooks,
   searchWith: SearchWith = isTla(path) ? search : splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
@@ -78,7 +84,8 @@ export async function checkHere(
     const bundled = await bundling;
     const info =
       told === null ? unloadedRun(file, options) : { ...told, declared: placed(told.declared, bundled) };
-    const run = { ...info, command: commandFor(file, options, found.stopped !== null) };
+    const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
+    const run = { ...info, ...remarks, command: commandFor(file, options, found.stopped !== null) };
     const result = withSourcePlaces(found, run, bundled, options.search.properties);
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;
@@ -99,7 +106,9 @@ export async function checkHere(
       report: checkReport(run, result, ending, options.fullStates),
     };
   } finally {
-    bundling.then(({ dispose }) => dispose()).catch(() => {});
+    const bundled = await bundling.catch(() => null);
+    if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
+    bundled?.dispose();
   }
 }
 

@@ -4,7 +4,7 @@ import { setFlagsFromString } from "node:v8";
 import type { Progress } from "../search/result.ts";
 import { errorData } from "./error-data.ts";
 import { hideHugePages } from "./huge-pages.ts";
-import { checkHere } from "./in-this-process.ts";
+import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 import { removeDirectory, useTemporaryRoot } from "./temporary-directory.ts";
 
@@ -29,7 +29,12 @@ async function answer({ path, options, scratch }: Extract<ToProcess, { type: "ch
   directory = scratch;
   useTemporaryRoot(scratch);
   const onProgress = (progress: Progress): void => void tell({ type: "progress", progress });
-  const hooks = { onProgress, signal: stopping.signal, bytesBeside: () => residentBytes(process.ppid) };
+  const hooks: CheckHooks = {
+    onProgress,
+    onRead: (read) => void tell({ type: "read", read }),
+    signal: stopping.signal,
+    bytesBeside: () => residentBytes(process.ppid),
+  };
   const told = await checkHere(path, options, hooks).then(
     (checked): FromProcess => ({ type: "done", checked }),
     (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),

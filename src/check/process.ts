@@ -7,11 +7,12 @@ import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { grouped } from "../report/layout.ts";
 import { inheritedArguments, inheritedEnvironment } from "../search/node-options.ts";
-import type { Progress, SearchHooks } from "../search/result.ts";
+import type { Progress } from "../search/result.ts";
+import type { VariablesRead } from "./content-hash.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { EXIT, UserError } from "./errors.ts";
 import { withHugePages } from "./huge-pages.ts";
-import type { FinishedRun } from "./in-this-process.ts";
+import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import type { CheckedOptions } from "./options.ts";
 import { removeDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
@@ -27,6 +28,7 @@ export type ToProcess =
 
 export type FromProcess =
   | { readonly type: "progress"; readonly progress: Progress }
+  | { readonly type: "read"; readonly read: VariablesRead }
   | { readonly type: "done"; readonly checked: FinishedRun }
   | { readonly type: "error"; readonly error: ErrorData };
 
@@ -61,7 +63,7 @@ export class CheckProcess {
   async check(
     path: string,
     options: CheckedOptions,
-    { onProgress, signal }: SearchHooks,
+    { onProgress, onRead, signal }: CheckHooks,
   ): Promise<FinishedRun> {
     const child = this.#child;
     const scratch = temporaryDirectory("dscheck");
@@ -72,6 +74,7 @@ export class CheckProcess {
         child.on("message", (message: FromProcess) => {
           if (message.type === "done") resolve(message.checked);
           else if (message.type === "error") reject(thrownFrom(message.error));
+          else if (message.type === "read") onRead?.(message.read);
           else {
             seen = message.progress;
             onProgress?.(seen);

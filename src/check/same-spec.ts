@@ -11,6 +11,7 @@ import { wordsFor } from "./check-words.ts";
 import {
   changedVariable,
   codeHash,
+  dataFiles,
   environmentHashes,
   hashOf,
   toolHash,
@@ -41,7 +42,7 @@ export interface SearchedSpec {
   readonly settings: string;
   /** Environment variables that the spec may ask for, with hashes of their values. */
   readonly environment: readonly (readonly [name: string, hash: string])[];
-  /** The environment variables that the search has read. */
+  /** The environment variables and files that the search has read. */
   readonly variablesRead?: VariablesRead;
   /**
    * Source files that import modules which read files or the network. What they read is in no hash, and may have
@@ -134,7 +135,10 @@ export function differenceFrom(
   about: SearchedSpec,
   now: SearchedSpec,
 ): readonly [what: string, remedy: string] | null {
-  const changed = changedFile(about, now);
+  const changed =
+    changedFile(about, now) ??
+    dataFiles(about.variablesRead ?? [], now.path).changed.map(displayPath)[0] ??
+    null;
   if (changed !== null) return [`was written before ${changed} was changed`, "take the change back"];
   const names = new Map([...about.environment, ...now.environment]).keys();
   const [before, after] = [new Map(about.environment), new Map(now.environment)];

@@ -4,7 +4,7 @@ import { noteOrderRead } from "../spec/order-reads.ts";
 import { Compiler, NO_STATE } from "./compile/compiler.ts";
 import { Frame } from "./compile/frame.ts";
 import { BeyondLimits, NoValue, type Place, TlaError, TooDeep, unsupported } from "./errors.ts";
-import type { Host } from "./library/native.ts";
+import type { DataFiles, Host } from "./library/native.ts";
 import { fileName } from "./parameters.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
@@ -37,9 +37,12 @@ export interface ProgramInput {
   /** Values that replace those of the configuration, written as there. */
   readonly constants?: Readonly<Record<string, string>>;
   readonly environment?: Environment;
+  readonly files?: DataFiles;
   /** Is given what Print and PrintT write in assumptions. Actions run too seldom for their output to mean anything. */
   readonly print?: (line: string) => void;
 }
+
+const NO_FILES: DataFiles = { id: "", read: () => "ENOENT", warn() {}, jsonMistake: () => null };
 
 const LEVEL_NAMES = ["a constant", "a formula about one state", "an action", "a temporal formula"];
 
@@ -113,6 +116,7 @@ export class Program {
     } = this.#behaviour());
     const host: Host = {
       names: this.names,
+      files: input.files ?? NO_FILES,
       print: (value) => {
         if (this.#isAssuming) input.print?.(textOf(value));
       },

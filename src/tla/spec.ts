@@ -5,6 +5,7 @@ import { AssumptionError, ParameterError, UnsupportedError } from "../spec/error
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, isStackOverflow, TlaError } from "./errors.ts";
+import type { DataFiles } from "./library/native.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
@@ -24,6 +25,7 @@ export interface TlaSources {
   readonly modules: readonly SourceText[];
   readonly config: SourceText;
   readonly environment?: Environment;
+  readonly files?: DataFiles;
 }
 
 /** For tests. */

@@ -120,6 +120,18 @@ function watch(files: Readonly<Record<string, string>>, ...words: string[]): Wat
   return watching;
 }
 
+test("a file that a spec in TLA+ reads is watched, also while it is missing", async () => {
+  const it = new Watching({
+    "M.tla": '---- MODULE M ----\nEXTENDS Json\nASSUME JsonDeserialize("data.json")\n====',
+    "M.cfg": "",
+  });
+  watching = it;
+  it.start("M.tla", "--watch", "--workers", "1");
+  expect(await it.printed("Ctrl-C ends.")).toContain("there is no file data.json");
+  it.save("data.json", "true");
+  expect(await it.printed("HOLDS")).toContain("data.json changed");
+});
+
 test("the report first, then after each save what is different; errors are a line; Ctrl-C ends with 0", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) });
   const first = await it.printed("Ctrl-C ends.");

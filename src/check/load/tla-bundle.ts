@@ -15,6 +15,7 @@ import { statOf } from "./stat.ts";
 import { foundFiles, isTla, type TlaFiles } from "./tla-files.ts";
 
 const SPEC_URL = new URL("../../../dist/tla/spec.js", import.meta.url).href;
+const DATA_URL = new URL("../../../dist/check/load/data-files.js", import.meta.url).href;
 
 export function bundleTla(path: string, files: TlaFiles): Bundle {
   const sources = sourcesOf(path, files, new Set());
@@ -23,16 +24,19 @@ export function bundleTla(path: string, files: TlaFiles): Bundle {
   const file = join(directory, "spec.mjs");
   writeFileSync(
     join(directory, "places.mjs"),
-    `export { specOfTla } from ${JSON.stringify(SPEC_URL)};\nexport const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};\n`,
+    `import { FilesOfBundle } from ${JSON.stringify(DATA_URL)};
+export { specOfTla } from ${JSON.stringify(SPEC_URL)};
+export const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};
+export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
   );
   // In Base64, since the words of a bundle are taken for the names of environment variables that it may read.
   const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));
   const lines = [
-    'import { files, specOfTla } from "./places.mjs";',
+    'import { data, files, specOfTla } from "./places.mjs";',
     `const texts = ${JSON.stringify(texts)};`,
     'const [config, ...modules] = texts.map((text, at) => ({ ...files[at], text: Buffer.from(text, "base64").toString() }));',
     `const environment = new Map(${JSON.stringify(environmentNames(sources.slice(1)))}.map((name) => [name, process.env[name]]));`,
-    "export default specOfTla({ modules, config, environment });",
+    "export default specOfTla({ modules, config, environment, files: data });",
   ];
   writeFileSync(file, lines.join("\n"));
   writeFileSync(`${file}.map`, JSON.stringify({ version: 3, sources: [], names: [], mappings: "" }));

@@ -2,7 +2,7 @@
  * Finds what has changed since a base revision. The files of the base are written to a temporary directory. A check is
  * unchanged if its key (result-cache.ts) is the same there, so changes of files that a spec imports count, too. What is
  * in no key must also be the same in the configuration: counts, allowances and budgets.
- * Packages are not tracked by git, so a spec that has one in its bundle counts as changed.
+ * Packages are not tracked by git, so a spec that has one in its bundle counts as changed. So does one that may read data files.
  */
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -72,7 +72,7 @@ export async function readBase(
       checks,
       isUnchanged: async (check, key) => {
         const then = checks.find((other) => other.name === check.name);
-        if (then === undefined || asked(then) !== asked(check)) return false;
+        if (then === undefined || key.readsData || asked(then) !== asked(check)) return false;
         return (await keyOf(then, root).catch(() => null))?.hash === key.hash;
       },
       dispose,

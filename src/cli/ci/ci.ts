@@ -63,7 +63,7 @@ export async function lookUp(
   for (const check of checks) {
     const key = await keyOf(check, process.cwd()).catch(expectUserError);
     const isUnchanged = key !== null && ((await base?.isUnchanged(check, key)) ?? false);
-    const known = key === null ? null : (cache?.read(key.hash) ?? null);
+    const known = key === null ? null : (cache?.read(key.hash, check.path) ?? null);
     found.push({ check, key, isUnchanged, known, runs: known === null && !(isUnchanged && changedOnly) });
   }
   return found;

@@ -11,18 +11,27 @@
  * Limits of time and memory and the number of workers are not in it: a result is stored only if the search came to its
  * end, and then they have decided nothing.
  *
- * An entry also lists the environment variables that the search read, and is used only if they have the same values.
+ * An entry also lists the environment variables and files that the search read, and is used only if they are the same.
  *
  * An entry has a hash of itself. If that does not match, the entry is not used, and there is a warning.
- * A spec that may read files or the network has no key, as what it reads cannot be in one.
+ * A spec in TypeScript that may read files or the network has no key, as what it reads cannot be in one.
  */
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
+import {
+  changedVariable,
+  codeHash,
+  dataFiles,
+  environmentHashes,
+  hashOf,
+  toolHash,
+} from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
+import { isTla } from "../../check/load/tla-files.ts";
 import { FORMATS } from "../../formats.ts";
+import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/kinds.ts";
 import { replaceFile } from "../../search/replace-file.ts";
 import { decisiveOptions } from "../recorded-check.ts";
@@ -33,6 +42,8 @@ export interface Key {
   readonly hash: string;
   /** The source files whose content is in the hash. */
   readonly inputs: readonly string[];
+  /** Whether the spec may read files that only a result names. */
+  readonly readsData: boolean;
 }
 
 /**
@@ -57,7 +68,10 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
       ),
       options: decisiveOptions(check),
     };
-    return { hash: hashOf(JSON.stringify(decides)), inputs: bundled.inputs };
+    const readsData = bundled.inputs.some(
+      (file) => isTla(file) && /Deserialize|CSVRe/.test(decoded(readFileSync(file))),
+    );
+    return { hash: hashOf(JSON.stringify(decides)), inputs: bundled.inputs, readsData };
   } finally {
     bundled.dispose();
   }
@@ -88,7 +102,7 @@ export class ResultCache {
     this.#warn = warn;
   }
 
-  read(key: string): ReportInput | null {
+  read(key: string, spec: string): ReportInput | null {
     const file = this.#file(key);
     let text: string;
     try {
@@ -100,8 +114,12 @@ export class ResultCache {
     }
     try {
       const entry = JSON.parse(text) as Entry;
-      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data)))
-        return changedVariable(entry.data.variablesRead ?? []) === null ? entry.data : null;
+      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data))) {
+        const read = entry.data.variablesRead ?? [];
+        return changedVariable(read) === null && dataFiles(read, spec).changed.length === 0
+          ? entry.data
+          : null;
+      }
     } catch {
       // The warning is below.
     }

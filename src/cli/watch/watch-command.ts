@@ -7,6 +7,7 @@
  */
 
 import { existsSync } from "node:fs";
+import { dataFiles, type VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
@@ -70,6 +71,8 @@ class Watch {
   /** Files that were saved since the last run that ended by itself. */
   #saved = new Set<string>();
   #filesTold = 0;
+  /** The data files that the last run read or missed. */
+  #data: readonly string[] = [];
 
   constructor(path: string, given: Arguments, options: CheckedOptions) {
     this.#path = path;
@@ -89,12 +92,20 @@ class Watch {
     const { files, complete } = await bundledFiles(this.#path, this.#options.files);
     if (this.#run !== run) return;
     // A spec that does not compile names only some of its files, so those that were known before stay.
-    this.#files.watch(complete ? files : [...new Set([...files, ...this.#files.files])]);
+    this.#files.watch(complete ? [...files, ...this.#data] : [...new Set([...files, ...this.#files.files])]);
     const onProgress = (progress: Progress): void => {
       if (this.#run === run) this.#progress.show(progress);
     };
+    const onRead = (read: VariablesRead): void => {
+      if (this.#run !== run) return;
+      this.#data = dataFiles(read, this.#path).all;
+      this.#files.watch([...files, ...(complete ? [] : this.#files.files), ...this.#data]);
+      // A file that the run was the first to read may have changed before it was watched.
+      const { changed } = dataFiles(read, this.#path);
+      if (changed.length > 0) this.#onSave(changed);
+    };
     try {
-      const checked = await run.check(this.#path, this.#options, { onProgress });
+      const checked = await run.check(this.#path, this.#options, { onProgress, onRead });
       if (this.#run === run) await this.#done(checked);
     } catch (error) {
       if (this.#run === run) await this.#fail(error);

@@ -5,13 +5,15 @@ import type { ModuleSyntax } from "../syntax/tree.ts";
 import { type Definition, type Local, newLocal, type Term, use } from "../terms/term.ts";
 import { Apalache, Variants } from "./apalache.ts";
 import { Bags, BagsExt } from "./bags.ts";
+import { CSV, IOUtils } from "./files.ts";
 import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
 import type { Form, ModuleWithForms } from "./form.ts";
 import { Graphs, Relation, UndirectedGraphs } from "./graphs.ts";
+import { Json } from "./json.ts";
 import type { Native } from "./native.ts";
-import { atoi, Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
+import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
-import { EXTERNAL, RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
+import { RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
 
 const OUTPUT = "dscheck writes traces itself: remove it from the formulas that are checked";
 
@@ -19,25 +21,10 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
   Object.entries<ModuleWithForms>({
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
-    ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants },
+    ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils },
     Randomization: {
       overridden: "*",
       refused: { [RANDOM]: "RandomSubset/00 RandomSetOfSubsets/000 TestRandomSetOfSubsets/000" },
-    },
-    CSV: { refused: { [EXTERNAL]: "CSVWrite/000 CSVWriteRecord/0000 CSVRead/000 CSVRecords/0" } },
-    Json: {
-      refused: {
-        [OUTPUT]: "ToJson/0 ToJsonArray/0 ToJsonObject/0",
-        [EXTERNAL]: "JsonSerialize/00 JsonDeserialize/0 ndJsonSerialize/00 ndJsonDeserialize/0",
-      },
-    },
-    IOUtils: {
-      hastened: "atoi",
-      operators: { atoi },
-      refused: {
-        [EXTERNAL]: `IOSerialize/000 IODeserialize/00 Serialize/000 Deserialize/00 IOExec/0 IOEnvExec/00 IOExecTemplate/00
-          IOEnvExecTemplate/000 IOEnv/ zeroPadN/00`,
-      },
     },
     SVG: {
       refused: {
@@ -127,13 +114,11 @@ export function overrideOf(
   const shared = all.filter((one) =>
     module.units.some((unit) => unit.kind === "definition" && unit.name === one.name),
   );
-  const isInJava =
-    hastened.split(" ").includes(name) || ("remedy" in operator && operator.remedy === EXTERNAL);
   const isOverridden =
     isStandard ||
     overridden === "*" ||
     overridden.split(" ").includes(name) ||
-    (isInJava && 2 * shared.length > all.length);
+    (hastened.split(" ").includes(name) && 2 * shared.length > all.length);
   return isOverridden ? bodyOf(operator, parameters, place) : null;
 }
 

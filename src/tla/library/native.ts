@@ -6,9 +6,29 @@ import type { Value } from "../values/value.ts";
 /** An operator that is given to a native as an argument. */
 export type Callback = (...args: Result[]) => Result;
 
+export interface Content {
+  readonly bytes: Uint8Array;
+  /** Without a byte order mark, and with `\n` at the end of lines. */
+  readonly text: string;
+  /** A cache of the values that were read from it, by their form. */
+  readonly values: Map<string, Value>;
+}
+
+export interface DataFiles {
+  /** Differs between runs that may see different contents. */
+  readonly id: string;
+  /** Returns the same in all threads: the content, or the code of the error, such as `ENOENT`. */
+  read(file: string, isBesideSpec: boolean): Content | string;
+  /** Adds a warning to the report. */
+  warn(message: string): void;
+  /** Returns the first mistake in a text, with its place; null if it is JSON. */
+  jsonMistake(text: string): string | null;
+}
+
 /** The services of the running specification that a native may use, as its `this`. */
 export interface Host {
   readonly names: Names;
+  readonly files: DataFiles;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
   readsOrder(values: readonly Value[]): void;

@@ -12,8 +12,6 @@ import { sorted } from "./sequences.ts";
 import { exactText } from "./to-string.ts";
 
 export const RANDOM = "a search must give the same result each time: choose with \\E";
-export const EXTERNAL =
-  "a specification cannot use files or programs, and of the environment only IOEnv.NAME";
 const OF_THE_RUN = "a formula can depend on the state only, not on the run of the checker";
 
 const ANY = new DescribedSet(() => true, "Any");

@@ -1,0 +1,97 @@
+/** The module Json. Arrays are sequences, and objects are records. */
+import { fail } from "../errors.ts";
+import { fromEntries } from "../values/functions.ts";
+import type { Result } from "../values/lazy.ts";
+import { Mapping, tupleOf, type Value } from "../values/value.ts";
+import { MISSING, parsed, stringOf, unreadable } from "./files.ts";
+import type { Host, LibraryModule } from "./native.ts";
+
+/** In a text that is JSON: strings, numbers and null. */
+const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
+
+/** Where TLC would fail for lack of the file, it is looked for beside the spec. */
+function read(host: Host, name: Result, isByLines: boolean): Value {
+  const file = stringOf(name);
+  let content = host.files.read(file, false);
+  if (content === MISSING) content = host.files.read(file, true);
+  if (content === MISSING)
+    fail(`there is no file ${file} in the working directory or beside the spec; check the name`);
+  if (typeof content === "string") return unreadable(file, content);
+  const { text } = content;
+  return parsed(content, `JSON ${isByLines}`, () => {
+    const reader = new Reader(host, file);
+    if (!isByLines) return reader.value(text, null);
+    return tupleOf(
+      text.split("\n").flatMap((line, at) => (line.trim() === "" ? [] : [reader.value(line, at + 1)])),
+    );
+  });
+}
+
+class Reader {
+  readonly #host: Host;
+  readonly #file: string;
+  #hasWarned = false;
+
+  constructor(host: Host, file: string) {
+    this.#host = host;
+    this.#file = file;
+  }
+
+  /** `line`: null if the text is the whole file. */
+  value(text: string, line: number | null): Value {
+    const mistake = this.#host.files.jsonMistake(text);
+    if (mistake !== null)
+      fail(
+        line === null
+          ? `${this.#file}: ${mistake}; correct the JSON, or use ndJsonDeserialize for one value a line`
+          : `${this.#file}:${line}: ${mistake}; write one JSON value on each line`,
+      );
+    const where = (at: number): string => `${this.#file}:${line ?? text.slice(0, at).split("\n").length}`;
+    const exact = text.replace(SCALARS, (written, whole?: string, fraction = "", exponent = "0", at = 0) => {
+      if (written === "null")
+        fail(`${where(at)}: TLA+ has no value for null; leave it out, or write a string`);
+      if (whole === undefined || (whole === written && whole.length < 10)) return written;
+      const number = lowBits(BigInt(whole + fraction), Number(exponent) - fraction.length);
+      if (number !== Number(written) && !this.#hasWarned)
+        this.#host.files.warn(
+          `${where(at)}: ${written} is read as ${number}; as in TLC, all numbers are cut to integers of 32 bits`,
+        );
+      this.#hasWarned ||= number !== Number(written);
+      return String(number);
+    });
+    return this.#converted(JSON.parse(exact));
+  }
+
+  #converted(json: unknown): Value {
+    const { names } = this.#host;
+    if (typeof json === "string") return names.string(json);
+    if (typeof json !== "object") return typeof json === "number" ? json | 0 : json === true;
+    if (Array.isArray(json)) return tupleOf(json.map((item) => this.#converted(item)));
+    const { keys, values } = fromEntries(
+      Object.entries(json!).map(([key, one]) => [names.string(key), this.#converted(one)]),
+    );
+    return new Mapping(keys && names.shared(keys), values);
+  }
+}
+
+/** Returns the last 32 bits of the whole part of `digits * 10^exponent`. */
+function lowBits(digits: bigint, exponent: number): number {
+  const power = 10n ** BigInt(Math.min(Math.abs(exponent), String(digits).length + 32));
+  return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
+}
+
+export const Json: LibraryModule = {
+  hastened: "ToJson ToJsonArray ToJsonObject JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
+  refused: {
+    "a specification cannot write files":
+      "ToJson/0 ToJsonArray/0 ToJsonObject/0 JsonSerialize/00 ndJsonSerialize/00",
+  },
+  operators: {
+    JsonDeserialize(name) {
+      return read(this, name, false);
+    },
+    ndJsonDeserialize(name) {
+      return read(this, name, true);
+    },
+  },
+};

@@ -1,0 +1,129 @@
+/** Json, CSV and IOUtils. The expected values are TLC's, except where a file is damaged. */
+import { afterAll, describe, expect, test } from "vitest";
+import { FilesOfBundle, filesRead, fileWarnings } from "../../src/check/load/data-files.ts";
+import { loadProgram } from "../../src/tla/program.ts";
+import { textOf } from "../../src/tla/values/text.ts";
+import { Scratch } from "../cli/binary.ts";
+
+const { raw } = String;
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+let bundles = 0;
+const newBundle = (): string => `${scratch.directory}/bundle${bundles++}`;
+const DATA = `${scratch.directory}/data`.replaceAll("\\", "/");
+
+/** Returns the value or the error of an expression in which `F` names a file, and the warnings. */
+function evaluated(expression: string, content?: string | Uint8Array): string {
+  if (content !== undefined) scratch.write("data", content);
+  const bundle = newBundle();
+  const program = loadProgram({
+    modules: [
+      {
+        file: "M.tla",
+        text: `---- MODULE M ----\nEXTENDS Integers, TLC, Json, CSV, IOUtils\nF == "${DATA}"\n====`,
+      },
+    ],
+    config: { file: "M.cfg", text: "" },
+    files: new FilesOfBundle(bundle, `${scratch.directory}/M.tla`),
+  });
+  const lines: string[] = [];
+  try {
+    lines.push(textOf(program.constant(program.expression({ file: "e", text: expression }))));
+  } catch (error) {
+    lines.push((error as Error).message);
+  }
+  return [...lines, ...fileWarnings(bundle).map(({ message }) => message)].join(" | ").replaceAll(DATA, "F");
+}
+
+describe("reading JSON", () => {
+  test("arrays are sequences, objects are records, and the last of two equal keys counts", () => {
+    const json = raw`{"b": [1, -2, true, "null \" 1.5"], "a": 0, "a": {}, "c": 1e2, "__proto__": -0}`;
+    expect(evaluated("JsonDeserialize(F)", json)).toBe(
+      raw`[a |-> <<>>, b |-> <<1, -2, TRUE, "null \" 1.5">>, c |-> 100, __proto__ |-> 0]`,
+    );
+  });
+
+  test.each([
+    ["clean", '{"a":1}\n[2]\n'],
+    ["no end of line", '{"a":1}\n[2]'],
+    ["a byte order mark and CRLF", '\ufeff{"a":1}\r\n[2]\r\n'],
+    ["empty lines", '\n{"a":1}\n \n[2]\n\n'],
+    ["UTF-16", Buffer.from('\ufeff{"a":1}\r\n[2]', "utf16le")],
+  ])("lines: %s", (_, content) => {
+    expect(evaluated("ndJsonDeserialize(F)", content)).toBe("<<[a |-> 1], <<2>>>>");
+  });
+
+  test("numbers are cut to 32 bits, and a warning names the first", () => {
+    expect(evaluated("JsonDeserialize(F)", "[2.0,\n-2.9, 2147483648, 18446744073709551621, 1e400]")).toBe(
+      "<<2, -2, -2147483648, 5, 0>> | F:2: -2.9 is read as -2; as in TLC, all numbers are cut to integers of 32 bits",
+    );
+  });
+
+  test.each([
+    [
+      "ndJsonDeserialize(F)",
+      '1\n\n{"a":NaN}',
+      'F:3: unexpected NaN at column 6: {"a":NaN}; write one JSON value on each line',
+    ],
+    [
+      "JsonDeserialize(F)",
+      "1\n2",
+      "F: unexpected 2 at line 2, column 1: 2; correct the JSON, or use ndJsonDeserialize for one value a line",
+    ],
+    ["JsonDeserialize(F)", "[1,\nnull]", "F:2: TLA+ has no value for null; leave it out, or write a string"],
+    [
+      'JsonDeserialize("absent")',
+      "",
+      "there is no file absent in the working directory or beside the spec; check the name",
+    ],
+    ['JsonDeserialize(".")', "", ". is a directory; name a file"],
+  ])("%s of %j names the cause", (expression, content, message) => {
+    expect(evaluated(expression, content)).toBe(message);
+  });
+
+  test("a file is also found beside the spec", () => {
+    expect(evaluated('JsonDeserialize("data")', "7")).toBe("7");
+  });
+});
+
+describe("reading CSV and text", () => {
+  const READ = 'CSVRead(<<"b", "a">>, ";", F)';
+  const TEXT = 'Deserialize(F, [format |-> "TXT", charset |-> "UTF-8"])';
+
+  test.each([
+    [READ, "1;x\n2;y;z\n", '<<[a |-> "x", b |-> "1"], [a |-> "y", b |-> "2"]>>'],
+    [READ, "\ufeff1;x\r\n2;", '<<[a |-> "x", b |-> "1"], [a |-> "", b |-> "2"]>>'],
+    [READ, "1;x\n\n", "F:2: the line is empty; remove it"],
+    [READ, "1,x\n", 'F:1: "1,x" has 1 of 2 fields; check the line and the delimiter'],
+    [
+      'CSVRead(<<"a">>, ";", "absent")',
+      "",
+      "<<>> | absent is not in the working directory, so CSVRead gives <<>>",
+    ],
+    ['<<CSVRecords(F), CSVRecords("absent")>>', "a\r\nb", "<<2, 0>>"],
+    ["CSVRecords(F)", "a\n\n", "2 | F:2: CSVRecords counts this empty line, as in TLC"],
+    [TEXT, "a\r\n", raw`[exitValue |-> 0, stdout |-> "a\r\n", stderr |-> ""]`],
+    [`${TEXT}.exitValue`, new Uint8Array([0xff]), "1"],
+    [`${TEXT.replace("F", '"absent"')}.exitValue`, "", "1"],
+    ["<<zeroPadN(42, 5), zeroPadN(123, 2)>>", "", '<<"00042", "123">>'],
+  ])("%s of %j", (expression, content, value) => {
+    expect(evaluated(expression, content)).toBe(value);
+  });
+});
+
+test("all threads see the content that the first one has read", () => {
+  const bundle = newBundle();
+  const [first, second] = [0, 1].map(() => new FilesOfBundle(bundle, "M.tla"));
+  scratch.write("data", "old");
+  first!.read(DATA, false);
+  scratch.write("data", "new");
+  expect(second!.read(DATA, false)).toMatchObject({ text: "old" });
+  expect(filesRead(bundle)).toHaveLength(1);
+});
+
+test("a spec cannot run a program", () => {
+  expect(evaluated('IOExec(<<"true">>)')).toMatch(
+    /^IOExec is not supported; a specification cannot run a program/,
+  );
+});

@@ -1,0 +1,37 @@
+/** Results of a spec that reads a file belong to the content of that file. */
+import { execFileSync } from "node:child_process";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { counters, filesOf } from "../models.ts";
+
+const FOLLOWING = counters(
+  String.raw`INSTANCE Json Log == ndJsonDeserialize("log.ndjson")
+Next == x < Len(Log) /\ x' = x + 1 /\ y' = y + Log[x'] Low == y < 9`,
+  "INVARIANT Low",
+);
+
+let scratch: Scratch;
+beforeEach(() => {
+  scratch = new Scratch();
+  for (const [name, text] of Object.entries(filesOf(FOLLOWING))) scratch.write(`specs/${name}`, text);
+  scratch.write("specs/log.ndjson", "1\n2\n3\n");
+});
+afterEach(() => scratch.remove());
+
+const run = (...words: string[]): Ran => dscheck(words, scratch.directory);
+
+test("ci uses a result only while the file is the same, and never takes the check for unchanged", () => {
+  expect(run("init").code).toBe(0);
+  for (const words of ["init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm a"])
+    execFileSync("git", words.split(" "), { cwd: scratch.directory });
+  expect(run("ci").code).toBe(0);
+  expect(run("ci")).toMatchObject({ code: 0, stdout: expect.stringContaining("cache") });
+  scratch.write("log.ndjson", "9\n");
+  expect(run("ci", "--base", "HEAD", "--changed-only").code).toBe(1);
+});
+
+test("a checkpoint does not continue with another content", () => {
+  run("specs/M.tla", "--workers", "1", "--checkpoint", "kept", "--max-states", "2");
+  scratch.write("specs/log.ndjson", "9\n2\n3\n");
+  expect(run("resume", "kept").stderr).toMatch(/was written before specs\/log.ndjson was changed/);
+});
