@@ -21,6 +21,7 @@ const CODE_OF_FAILURE: Readonly<Record<SearchFailure["kind"], number>> = {
   action: EXIT.actionThrew,
   property: EXIT.propertyThrew,
   assertion: EXIT.assertion,
+  condition: EXIT.assumption,
   rule: EXIT.rule,
   spec: EXIT.spec,
   system: EXIT.system,

@@ -63,6 +63,7 @@ export function dialectInfo(
       location: sourcePlace(remark.location, { locate: (location) => location }),
     })),
     ...(applied === null ? {} : { view: applied.name }),
+    ...(dialect.run.level && { hasLevel: true }),
   };
 }
 

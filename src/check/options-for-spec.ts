@@ -1,7 +1,7 @@
 /** Checks options against the spec that they are given for. */
 import type { Spec } from "../spec/define-spec.ts";
 import { isTemporal } from "../spec/definitions.ts";
-import { appliedView } from "../spec/dialect.ts";
+import { searchedView } from "../spec/dialect.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { UnsupportedError } from "../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
@@ -60,7 +60,8 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
     );
   const temporal = model.properties.filter(
-    ({ name, kind }) => isTemporal(kind) && (options.search.properties?.includes(name) ?? true),
+    ({ name, kind, role }) =>
+      isTemporal(kind) && role === undefined && (options.search.properties?.includes(name) ?? true),
   );
   if (options.search.checkpoint?.isDisk === true && temporal.length > 0)
     throw wrongOption(
@@ -90,10 +91,16 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
       `TLCGet("config").mode is not supported with ${label("simulate")}; remove one`,
       dialect.modeAskedAt,
     );
-  const view = appliedView(dialect, search.trustsView);
+  const order = dialect?.run.order;
+  if (order && search.checkpoint !== undefined)
+    throw new UnsupportedError(
+      `${order.name} depends on the order of the search, which a checkpoint does not keep; leave out ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
+      order.location,
+    );
+  const view = searchedView(dialect, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)
     throw wrongOption(
-      `${label("disk")}: VIEW ${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
+      `${label("disk")}: ${view.name === dialect?.view?.name ? "VIEW " : ""}${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
     );
   if (expect?.outcome === "deadlock" && dialect?.checksDeadlock === false)
     throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);

@@ -87,6 +87,8 @@ export interface RunInfo {
   }[];
   /** The name of the VIEW, if one was applied. */
   readonly view?: string;
+  /** Set if a formula uses the level of a state. */
+  readonly hasLevel?: true;
   /** All parameter values, in the order of their declaration. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The command that gives the same verdict and trace again. */

@@ -337,7 +337,11 @@ export function traceOf(
       values[at + 1]!,
     );
   });
-  const trace = values.map((value, at) => traceStep(stepper, at, at === 0 ? null : made[at - 1]!, value));
+  const aliases = stepper.model.dialect?.run.aliases(values) ?? [];
+  const trace = values.map((value, at) => ({
+    ...traceStep(stepper, at, at === 0 ? null : made[at - 1]!, value),
+    ...(aliases[at] && { alias: aliases[at] }),
+  }));
   return { trace, values };
 }
 

@@ -10,7 +10,7 @@ import { isTemporal } from "../spec/definitions.ts";
 import { appliedView } from "../spec/dialect.ts";
 import type { PartKind } from "../spec/part-kind.ts";
 import type { AuditedShare } from "./audit/audit-plan.ts";
-import type { BoundResult, PropertyResult, SearchOptions } from "./result.ts";
+import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 import { CONSTRAINT_BIT } from "./temporal/fair-steps.ts";
 
@@ -67,6 +67,10 @@ export interface Outcomes {
   readonly isSampled: boolean;
   /** Networks whose ignored messages were not shown to be ignored, because the search had to end. */
   readonly unshown: readonly string[];
+  readonly hasFindings: boolean;
+  /** See SearchResult. */
+  readonly inOrder?: string;
+  readonly failure?: SearchFailure;
 }
 
 /** The verdicts that a part of a formula passes on to the whole, the strongest first. */
@@ -153,6 +157,7 @@ export class ResultData {
         .map(({ name }) => name),
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,
+      hasFindings: findings.violations().length > 0,
       unshown:
         control[CONTROL.unshown] === 0 ? [] : [...new Set(model.ignores.map(({ network }) => network.name))],
     };

@@ -90,6 +90,8 @@ export interface PropertyResult {
   readonly why?: string;
   /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
   readonly isInitial?: true;
+  /** Set for a POSTCONDITION or a _POSSIBLE of TLA+. */
+  readonly role?: "postcondition" | "possible";
 }
 
 export interface BoundResult {
@@ -101,8 +103,8 @@ export interface BoundResult {
 }
 
 export interface SearchFailure {
-  /** `action`, `property`: a spec function threw; `assertion`: an `assert` in it failed; `rule`: impure or asymmetric; `internal`: a bug of dscheck. */
-  readonly kind: "action" | "property" | "assertion" | "rule" | "spec" | "system" | "internal";
+  /** `action`, `property`: a spec function threw; `assertion`: an `assert` in it failed; `condition`: a POSTCONDITION, _POSSIBLE or _PERIODIC of TLA+ failed; `rule`: impure or asymmetric; `internal`: a bug of dscheck. */
+  readonly kind: "action" | "property" | "assertion" | "condition" | "rule" | "spec" | "system" | "internal";
   readonly message: string;
   readonly action: string | null;
   /** What it is about, where that is known. */
@@ -158,6 +160,8 @@ export interface SearchResult {
   readonly wholeReaders?: readonly WholeReader[];
   /** The networks on which `m.ignore` was switched off; left out if none. */
   readonly ignoreOff?: readonly IgnoreOff[];
+  /** The construct of a spec in TLA+ for which the search had one worker, no cache and the order of TLC; left out if none. */
+  readonly inOrder?: string;
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
   /** What ended a search with split variables, so that this one was made on whole values. */

@@ -78,7 +78,7 @@ export async function search(
 
 class Search {
   readonly #spec: LoadedSpec | UnloadedSpec;
-  readonly #options: SearchOptions;
+  #options: SearchOptions;
   readonly #hooks: SearchHooks;
   readonly #control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
   readonly #calls: SharedArrayBuffer;
@@ -253,6 +253,7 @@ class Search {
         const { loaded } = message;
         const memory = memoryOf(loaded.buffers);
         this.#loaded = { ...loaded, memory };
+        if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
         this.#hooks.onLoaded?.(loaded.told);
         this.#watch.begin(memory);
         this.#checkpoints?.begin(memory);

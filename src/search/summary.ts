@@ -27,7 +27,8 @@ export function resultOf(
   options: SearchOptions,
   { seconds, peakBytes }: { readonly seconds: number; readonly peakBytes: number },
 ): SearchResult {
-  const { control, outcomes, violations, failure, givenUp } = ended;
+  const { control, outcomes, violations, givenUp } = ended;
+  const failure = ended.failure ?? outcomes?.failure ?? null;
   const counted = outcomes ?? countedSoFar(ended);
   // Workers that were ended had not repeated all that they would have to be sure.
   const stop =
@@ -62,6 +63,7 @@ export function resultOf(
     ...(outcomes?.crowdedVariables.length ? { crowdedVariables: outcomes.crowdedVariables } : {}),
     ...(outcomes?.wholeReaders.length ? { wholeReaders: outcomes.wholeReaders } : {}),
     ...(outcomes?.splitVariables.length ? { splitVariables: outcomes.splitVariables } : {}),
+    ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
     seconds,
     memory: {
       peakBytes,

@@ -27,7 +27,7 @@ import { CONTROL, headerOf, type MemoryNeeds, type SharedMemory, STATS } from ".
 import { PairTable } from "../engine/store/pair-table.ts";
 import { Savepoint } from "../engine/store/savepoint.ts";
 import type { Transitions } from "../engine/transitions.ts";
-import { appliedView } from "../spec/dialect.ts";
+import { appliedView, searchedView } from "../spec/dialect.ts";
 import { RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { runningCopy } from "../spec/record-types.ts";
@@ -60,6 +60,8 @@ import type { Storage } from "./disk/storage.ts";
 import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeLevel, takeRange } from "./levels.ts";
 import { Marking } from "./marking.ts";
+import { concluded } from "./ordered/conclusion.ts";
+import { searchInOrder } from "./ordered/ordered-program.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
@@ -229,7 +231,7 @@ export class WorkerProgram {
     this.#space = engine.space;
     this.#table = engine.space.table;
     this.#resultData = new ResultData(engine, options);
-    const view = appliedView(model.dialect, options.trustsView);
+    const view = searchedView(model.dialect, options.trustsView);
     this.#viewFilter = view && new ViewFilter(engine, view);
     this.#temporal =
       model.dialect === null
@@ -298,6 +300,7 @@ export class WorkerProgram {
 
   run(): void {
     const { control } = this.#memory;
+    if (this.#model.dialect?.run.order) return this.#runInOrder();
     if (this.#joins) this.#barrier.join();
     else this.#barrier.meet(() => (this.#kept === null ? this.#begin() : this.#resume(this.#kept())));
     for (;;) {
@@ -315,6 +318,13 @@ export class WorkerProgram {
       this.#barrier.meet(() => this.#serial());
     }
     if (this.#brokenRules.first !== null) this.#tell.refusal(this.#brokenRules.first);
+  }
+
+  #runInOrder(): void {
+    if (this.#worker > 0) return;
+    const { outcomes, violations } = searchInOrder(this.#engine, this.#options);
+    for (const [place, violation] of violations.entries()) this.#tell.violation(place, violation);
+    this.#tell.outcomes(concluded(this.#engine, this.#options, outcomes));
   }
 
   #work(phase: number): void {
@@ -990,15 +1000,14 @@ export class WorkerProgram {
 
   #finish(): void {
     this.#memory.control[CONTROL.phase] = PHASE.end;
-    this.#tell.outcomes(
-      this.#resultData.outcomes({
-        growing: this.#growingAtEnd(),
-        storedBytes: this.#storedBytes(),
-        isOnDisk: this.#isOnDisk,
-        audit: this.#auditPlan?.share ?? null,
-        lookedAgain: this.#hasSecondOpinion ? this.#memory.control[CONTROL.lookedAgain]! : null,
-      }),
-    );
+    const outcomes = this.#resultData.outcomes({
+      growing: this.#growingAtEnd(),
+      storedBytes: this.#storedBytes(),
+      isOnDisk: this.#isOnDisk,
+      audit: this.#auditPlan?.share ?? null,
+      lookedAgain: this.#hasSecondOpinion ? this.#memory.control[CONTROL.lookedAgain]! : null,
+    });
+    this.#tell.outcomes(concluded(this.#engine, this.#options, outcomes));
   }
 
   /** Told where there is no violation: then the search ended with a level, or in the middle of the last one. */
@@ -1023,7 +1032,9 @@ export class WorkerProgram {
         value: (kind, part) => this.#parts.value(kind, part),
       },
       isExact,
-      dialect && { hasIdleView: dialect.view !== null && this.#viewFilter === null },
+      dialect && {
+        hasIdleView: dialect.view !== null && appliedView(dialect, this.#options.trustsView) === null,
+      },
     );
   }
 

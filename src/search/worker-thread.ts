@@ -57,6 +57,8 @@ export interface FirstLoaded {
   /** Names of the actions, in the order in which workers count them. */
   readonly actions: readonly string[];
   readonly told: unknown;
+  /** Whether the spec allows one worker only. */
+  readonly isOrdered: boolean;
 }
 
 /** What the starting thread hands over. */
@@ -137,10 +139,11 @@ async function begin(): Promise<SharedMemory | null> {
   const reserved = reserve(memoryBytesMax, workers, needs);
   const memory = { ...reserved, control: new Int32Array(setup.control) };
   const { spec, told } = prepared;
-  copy = await loadCopy(spec);
+  const isOrdered = model.dialect?.run.order != null;
+  if (!isOrdered) copy = await loadCopy(spec);
   tell({
     type: "loaded",
-    loaded: { spec, buffers: buffersOf(memory), actions: actions.map(({ name }) => name), told },
+    loaded: { spec, buffers: buffersOf(memory), actions: actions.map(({ name }) => name), told, isOrdered },
   });
   return memory;
 }

@@ -140,6 +140,8 @@ export interface PropertyDefinition {
   readonly call?: ActionDefinition["call"];
   /** Set for an invariant that speaks of initial states alone. */
   readonly isInitial?: true;
+  /** Set for a formula of TLA+ that is decided when the search is over. Its kind is `temporal`. */
+  readonly role?: "postcondition" | "possible";
   /** Decides a property of the kind `temporal`. */
   readonly decide?: Decide;
   /** Why the property cannot be decided. A check that selects it is refused. */

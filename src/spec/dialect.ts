@@ -3,6 +3,7 @@
  * and temporal formulas that it decides itself. Types alone; src/tla makes the values.
  */
 import type { SourceLocation } from "./call-site.ts";
+import type { OfRun } from "./ordered.ts";
 import type { StateView } from "./state.ts";
 
 /** A value in ITF's encoding. */
@@ -39,6 +40,7 @@ export interface Dialect {
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
   readonly unused: readonly Remark[];
   readonly slips: Slips;
+  readonly run: OfRun;
 }
 
 /** The likely mistakes that show only during a search. */
@@ -74,6 +76,15 @@ export function appliedView(dialect: Dialect | null, isTrusted = false): View | 
   return view !== null && (view.doubt === null || isTrusted) ? view : null;
 }
 
+/** The same, but it also leaves out the level of a state, if the spec asks for that. */
+export function searchedView(dialect: Dialect | null, isTrusted = false): View | null {
+  const view = appliedView(dialect, isTrusted);
+  const level = dialect?.run.level ?? null;
+  if (level === null || view?.hidden === null) return view;
+  const { name, location, at } = level;
+  return { name, location, doubt: null, keyOf: () => "", ...view, hidden: [...(view?.hidden ?? []), at] };
+}
+
 /** How an action or a property with its arguments is printed. */
 export interface Call {
   readonly name: string;
@@ -97,6 +108,7 @@ export interface StateGraph {
   readonly standsFor: Int32Array;
   /** By step: its position in `instances`; -1 if it stutters. */
   readonly by: Int32Array;
+  /** Empty if the graph does not say which action takes a step. */
   readonly instances: readonly {
     readonly action: { readonly name: string };
     readonly bound: Readonly<Record<string, unknown>>;

@@ -3,6 +3,7 @@
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
 import type { Dialect, Shown } from "../spec/dialect.ts";
+import type { ShownState } from "../spec/ordered.ts";
 import { surveyOf } from "./model/survey.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { declareCalls } from "./notation-calls.ts";
@@ -24,10 +25,7 @@ export function declareNotation(tla: TlaModel): Printing {
   return {
     modelValues,
     ...nodesOf(program),
-    stateOf: (partAt) => {
-      const values = tla.join(partAt);
-      return Object.fromEntries(program.variables.map(({ name, index }) => [name, shown(values[index]!)]));
-    },
+    stateOf: (partAt) => shownState(program, tla.join(partAt), modelValues),
     partOf: (partAt, location) => {
       const path = tla.pathAt(location);
       if (path === null) return null;
@@ -75,7 +73,17 @@ function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
   };
 }
 
-function shownValue(value: Value, modelValues: readonly string[]): Shown {
+export function shownState(
+  program: Program,
+  values: readonly Value[],
+  modelValues = program.modelValues,
+): ShownState {
+  return Object.fromEntries(
+    program.variables.map(({ name, index }) => [name, shownValue(values[index]!, modelValues)]),
+  );
+}
+
+export function shownValue(value: Value, modelValues: readonly string[]): Shown {
   if (typeof value !== "object") return value;
   if (value instanceof Atom)
     return value.isModelValue || !modelValues.includes(value.text)

@@ -6,6 +6,8 @@ import { Frame } from "./compile/frame.ts";
 import { BeyondLimits, NoValue, type Place, TlaError, TooDeep, unsupported } from "./errors.ts";
 import type { DataFiles, Host } from "./library/native.ts";
 import { fileName } from "./parameters.ts";
+import { searchedIn, useOf } from "./run/effects.ts";
+import { LIVE, Run } from "./run/run.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
 import {
@@ -19,10 +21,10 @@ import { parseExpression, parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 import { Answers, type Environment } from "./terms/answers.ts";
 import { configure, misconfigured } from "./terms/configure.ts";
-import { LEVEL, levelOf } from "./terms/level.ts";
+import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
-import { isOperation, type Local, operation, type Term, type Variable } from "./terms/term.ts";
+import { isOperation, type Local, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
 import { Names } from "./values/names.ts";
 import { Symmetry } from "./values/symmetry.ts";
 import { textOf } from "./values/text.ts";
@@ -38,7 +40,7 @@ export interface ProgramInput {
   readonly constants?: Readonly<Record<string, string>>;
   readonly environment?: Environment;
   readonly files?: DataFiles;
-  /** Is given what Print and PrintT write in assumptions. Actions run too seldom for their output to mean anything. */
+  /** Is given what Print and PrintT write. */
   readonly print?: (line: string) => void;
 }
 
@@ -66,6 +68,8 @@ export class Program {
   readonly actionConstraints: readonly Named[];
   readonly properties: readonly Named[];
   readonly postconditions: readonly Named[];
+  readonly possible: readonly Named[];
+  readonly periodic: Named | null;
   readonly view: Named | null;
   readonly alias: Named | null;
   readonly checksDeadlock: boolean;
@@ -75,9 +79,9 @@ export class Program {
   /** The place of a SYMMETRY that has only some permutations of its sets, and is therefore not applied. */
   readonly partialSymmetry: Place | null;
   readonly compiler: Compiler;
+  readonly run = new Run();
   readonly #modules: Modules;
   readonly #config: Config;
-  #isAssuming = false;
   #isAssumed = false;
 
   constructor(input: ProgramInput) {
@@ -105,6 +109,8 @@ export class Program {
     this.actionConstraints = this.#section("ACTION_CONSTRAINT", LEVEL.action);
     this.properties = this.#section("PROPERTY", LEVEL.temporal);
     this.postconditions = this.#section("POSTCONDITION", LEVEL.constant);
+    this.possible = this.#section("_POSSIBLE", LEVEL.action);
+    this.periodic = this.#section("_PERIODIC", LEVEL.constant)[0] ?? null;
     this.view = this.#section("VIEW", LEVEL.state)[0] ?? null;
     this.alias = this.#section("ALIAS", LEVEL.action)[0] ?? null;
     this.checksDeadlock = this.#config.checksDeadlock;
@@ -117,13 +123,14 @@ export class Program {
     const host: Host = {
       names: this.names,
       files: input.files ?? NO_FILES,
-      print: (value) => {
-        if (this.#isAssuming) input.print?.(textOf(value));
-      },
+      variables: this.variables,
+      run: this.run,
+      print: (value) => (this.run.isLive ? input.print?.(textOf(value)) : this.run.onLostPrint()),
       readsOrder: (values) => {
         if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead();
       },
     };
+    this.run.writesRegisters = useOf(searchedIn(this), ["set"]) !== null;
     const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);
     this.permutations = symmetry ?? null;
     const plain = new Compiler(host, this.variables, null);
@@ -138,6 +145,10 @@ export class Program {
 
   get modelValues(): readonly string[] {
     return this.names.modelValues;
+  }
+
+  get assumptions(): readonly Named[] {
+    return this.#modules.assumptions;
   }
 
   /** All formulas that a check evaluates. */
@@ -162,18 +173,15 @@ export class Program {
   /** Throws a TlaError for the first ASSUME that is false or has no value. */
   checkAssumptions(): void {
     if (this.#isAssumed) return;
-    this.#isAssuming = true;
-    try {
+    this.run.during(LIVE, () => {
       for (const { name, place, term } of this.#modules.assumptions) {
-        if (levelOf(term) > LEVEL.constant)
+        if (writtenLevelOf(term) > LEVEL.constant)
           throw new TlaError("meaning", place, "an ASSUME can speak of constants only");
         if (!this.#holds({ name, place, term }))
           throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
       }
-      this.#isAssumed = true;
-    } finally {
-      this.#isAssuming = false;
-    }
+    });
+    this.#isAssumed = true;
   }
 
   /** As in TLC, an assumption that has no value fails like a false one. */
@@ -219,7 +227,7 @@ export class Program {
     return [...distinct.values()].map(({ name, place }) => {
       const parts = name.split("!").map((part) => ({ name: part, place, args: [] }));
       const term = this.#modules.term({ kind: "name", parts, place });
-      const level = levelOf(term);
+      const level = writtenLevelOf(term);
       if (level > levelMax)
         throw misconfigured(
           place,
@@ -248,6 +256,13 @@ export class Program {
     if (specification !== undefined) return behaviourOf(specification);
     return { init: init?.term ?? null, next: next?.term ?? null, subscript: null, temporal: [] };
   }
+}
+
+/** In TLA+, TLCGet is a constant, although it is evaluated in each state. */
+function writtenLevelOf(term: Term): number {
+  const level = levelOf(term);
+  const isOfRun = level === LEVEL.state && factsOf(term).hasEffect;
+  return isOfRun && !termsIn(term).some(({ kind }) => kind === "variable") ? LEVEL.constant : level;
 }
 
 type Behaviour = Pick<Program, "init" | "next" | "subscript" | "temporal">;

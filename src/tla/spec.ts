@@ -12,6 +12,8 @@ import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
 import { loadProgram, type Program } from "./program.ts";
+import { declareRun } from "./run/declare-run.ts";
+import { orderIn } from "./run/effects.ts";
 import type { SourceText } from "./sources.ts";
 import { tooDeep } from "./syntax/depth.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
@@ -91,7 +93,10 @@ function declare(
   { modules, config }: TlaSources,
   { cut = true, properties = true }: TlaOptions,
 ): void {
-  const tla = declareModel(model, program, { cut, apart: new Set(hiddenVariables(program)) });
+  const tla = declareModel(model, program, {
+    cut: cut && orderIn(program, false) === null,
+    apart: new Set(hiddenVariables(program)),
+  });
   const trivial = properties ? declareProperties(tla) : [];
   completeConstraints(tla);
   if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
@@ -104,5 +109,6 @@ function declare(
     view: viewOf(tla),
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,
+    run: declareRun(tla),
   };
 }

@@ -6,16 +6,12 @@ import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
 import { KEYWORDS } from "./syntax/symbols.ts";
 import { variablesOf } from "./temporal/closed.ts";
-import { termsIn } from "./terms/term.ts";
 
 export function unusedIn(program: Program, config: SourceText): Remark[] {
-  const { alias, subscript, variables, init, next, invariants, constraints, actionConstraints, properties } =
-    program;
+  const { subscript, variables } = program;
   const remarks: Remark[] = [];
   const say = (name: string, location: Place, message: string): void =>
     void remarks.push({ name, message, location });
-  if (alias !== null)
-    say("ALIAS", alias.place, `ALIAS ${alias.name} is not applied: traces show the variables`);
   const named = subscript && variablesOf(subscript);
   const free = variables.find((variable) => named?.includes(variable) === false);
   if (free !== undefined)
@@ -27,21 +23,6 @@ export function unusedIn(program: Program, config: SourceText): Remark[] {
   for (const { name, text, module, place } of parseConfig(config).constants)
     if (module === null && text !== name && !isDeclared(program, name))
       say(name, place, `The value for ${name} has no effect: no module declares that name`);
-  const checked = [...invariants, ...constraints, ...actionConstraints, ...properties].map(
-    ({ term }) => term,
-  );
-  const print = termsIn(...[init, next, ...checked].filter((term) => term !== null)).find(
-    (term) =>
-      term.kind === "call" &&
-      term.definition.body.kind === "native" &&
-      /^PrintT?$/.test(term.definition.body.native.name),
-  );
-  if (print !== undefined)
-    say(
-      "Print",
-      print.place,
-      "Print and PrintT write only in assumptions, as other formulas are not evaluated in every state; look at states with dscheck repl",
-    );
   return remarks;
 }
 

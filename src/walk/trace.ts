@@ -37,6 +37,8 @@ export interface TraceStep {
   /** Which kind of fault; left out for other steps. */
   readonly faultKind?: FaultKind;
   readonly state: ItfState;
+  /** The value of the ALIAS of a spec in TLA+, which is printed in place of the state. */
+  readonly alias?: ItfState;
   readonly sent: readonly TraceMessage[];
   readonly received: readonly TraceMessage[];
   /** Taken out of a network unread: by the action, or because their receivers ignore them. */

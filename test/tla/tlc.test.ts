@@ -12,6 +12,7 @@ import { CORNERS, moduleOfCorner } from "./corners.ts";
 import { CONSTANTS, EXPRESSIONS, moduleOf } from "./expressions.ts";
 import { DIFFERENCES, moduleOfDifference } from "./grammar/differences.ts";
 import { filesOf, MODELS } from "./models.ts";
+import { RUNS, summaryOf } from "./runs.ts";
 import { recorded } from "./support.ts";
 import { moduleWith, TEXTS } from "./texts.ts";
 
@@ -62,6 +63,17 @@ describe.runIf(TLA2TOOLS !== undefined)(
         ];
       });
       await expectRecorded("models", results);
+    });
+
+    test("runs", async () => {
+      const before = process.env.ONLY_NEW === undefined ? {} : recorded("runs");
+      const results = Object.entries(RUNS).map(([name, one]) => {
+        if (name in before) return [name, before[name]];
+        const { status, stdout } = java(filesOf(one), ...TLC);
+        const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
+        return [name, summaryOf(status!, `${generated} generated, ${distinct} distinct`, stdout.split("\n"))];
+      });
+      await expectRecorded("runs", results);
     });
 
     test.runIf(COMMUNITY_MODULES !== undefined)("expressions", async () => {

@@ -84,7 +84,11 @@ function name(root: string, file: string): string {
 
 /** Whether a result depends only on what is in its key: the search ended by itself. */
 export function isLasting({ result }: ReportInput): boolean {
-  return result.failure === null && (result.stopped === null || result.stopped.by === "depth");
+  return (
+    result.failure === null &&
+    result.inOrder === undefined &&
+    (result.stopped === null || result.stopped.by === "depth")
+  );
 }
 
 interface Entry {

@@ -51,6 +51,8 @@ export interface ReportedStep {
   readonly lists?: ListChanges;
   /** At the first and the last step; at every step when full states are asked for, and in a check of TLA+. */
   readonly state?: ItfState;
+  /** The value of the ALIAS of a spec in TLA+. */
+  readonly alias?: ItfState;
 }
 
 export interface ReportedViolation {
@@ -128,6 +130,8 @@ export interface CheckReport extends TlaFiles {
   readonly audit: NonNullable<SearchResult["audit"]> | null;
   /** For how many states the spec's functions, asked without the search, said the same; null where they were not asked. */
   readonly secondOpinion: { readonly states: number } | null;
+  /** The construct of a spec in TLA+ for which the search had one worker, no cache and the order of TLC; left out if none. */
+  readonly inOrder?: string;
   /** What to know before relying on the verdict. */
   readonly warnings: readonly Warning[];
   /** Why there is no verdict, when a limit or an interrupt ended the run. */
@@ -186,6 +190,7 @@ export function checkReport(
     coverage: result.coverage,
     audit: result.audit ?? null,
     secondOpinion: result.secondOpinion ?? null,
+    ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
@@ -258,7 +263,8 @@ export function reportedStep(
   networks: readonly string[],
   fullStates: boolean,
 ): ReportedStep {
-  const state = fullStates || at === 0 || at === trace.length - 1 ? { state: step.state } : {};
+  const isWhole = fullStates || at === 0 || at === trace.length - 1;
+  const state = { ...(isWhole && { state: step.state }), ...(step.alias && { alias: step.alias }) };
   if (at === 0) return { step: step.step, action: step.action, relevant: step.relevant, ...state };
   const lists = listChangesIn(inNotation(null, () => changesOf(trace[at - 1]!.state, step.state, networks)));
   return {

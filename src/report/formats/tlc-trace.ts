@@ -24,7 +24,7 @@ export function tlcTrace(run: RunInfo, { trace, ending }: Violation): string {
   const last = trace.length - 1;
   const isLoop = ending !== undefined && repeats(ending, last);
   const told = isLoop ? trace.slice(0, -1) : trace;
-  const states = told.map((step): Json => [step.step + 1, values.fields(step.state)]);
+  const states = told.map((step): Json => [step.step + 1, values.fields(step.alias ?? step.state)]);
   const actions = trace.slice(1).map((step, at): Json => {
     return [states[at]!, actionOf(step, run, values), states[at + 1] ?? states[ending!.loopTo]!];
   });

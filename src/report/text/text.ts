@@ -83,7 +83,12 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
   const told = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
   const rows = told.map((property) => [
     property.name,
-    property.isInitial ? "initial states only" : property.kind === "step" ? "step property" : property.kind,
+    property.role ??
+      (property.isInitial
+        ? "initial states only"
+        : property.kind === "step"
+          ? "step property"
+          : property.kind),
     threw.has(property.name)
       ? "THREW"
       : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
@@ -179,6 +184,10 @@ function lastLines(
   say("Time", [
     `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(result.memory.peakBytes)}${onDisk}${perState}`,
   ]);
+  if (result.inOrder !== undefined)
+    say("Order", [
+      `one worker, no cache and no audit, as ${result.inOrder} depends on the order of the search`,
+    ]);
   if (result.splitVariables !== undefined)
     say("Split", [`${listed(result.splitVariables)}: read and stored by key`]);
   const faster = fasterModel(result, options.recipes);
@@ -223,6 +232,8 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
     return "HOLDS: every assumption is true; the module has no variables.";
   if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
     return "COUNTED, nothing else: no property was checked, and deadlocks were not looked for.";
+  if (result.verdict === "holds-within" && result.states.queued > 0)
+    return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} left.`;
   const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
   if (initial.length > 0 && (result.verdict === "holds" || result.verdict === "holds-within")) {
     const others =
@@ -408,16 +419,18 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
   }
   if (!run.audited) texts.push("purity and symmetry were not audited (--no-audit)");
   const opinion =
-    run.view === undefined
-      ? secondOpinion(result)
-      : `states with the same VIEW ${run.view} count as one; no second opinion`;
+    run.view !== undefined
+      ? `states with the same VIEW ${run.view} count as one; no second opinion`
+      : run.hasLevel && result.inOrder === undefined
+        ? 'no second opinion, as the spec uses TLCGet("level")'
+        : secondOpinion(result);
   if (opinion !== null) texts.push(opinion);
   return texts;
 }
 
-function secondOpinion({ secondOpinion: opinion, states }: SearchResult): string | null {
+function secondOpinion({ secondOpinion: opinion, states, inOrder }: SearchResult): string | null {
   if (states.generated === 0) return null;
-  if (opinion === null) return "no second opinion, as not all states were in memory";
+  if (opinion === null) return inOrder === undefined ? "no second opinion, as not all states were in memory" : null;
   if (opinion === undefined || opinion.states === 0) return null;
   if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
   const looked =

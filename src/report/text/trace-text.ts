@@ -204,7 +204,8 @@ export function stepLines(
   const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
   const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state") + place, width);
   const lines = [paint.strong(head), ...more.map(paint.strong)];
-  if (before === null) return [...lines, ...stateLines(step.state, run, width)];
+  if (before === null || step.alias !== undefined)
+    return [...lines, ...stateLines(step.alias ?? step.state, run, width)];
   const { messages, changes } = toldBy(step, before, run.networks);
   lines.push(...valueRows(messages, INDENT, width), ...valueRows(changes, INDENT, width));
   if (messages.length === 0 && changes.length === 0) lines.push(`${INDENT}(changes nothing)`);

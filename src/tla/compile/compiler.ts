@@ -16,7 +16,7 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import type { Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
-import { Frame } from "./frame.ts";
+import { Frame, LEVEL_INDEX } from "./frame.ts";
 import { attempt, type Continuation } from "./runtime.ts";
 import { type Linker, type Mode, Unit } from "./unit.ts";
 
@@ -37,7 +37,9 @@ const TABULATED_MAX = 4096;
 
 const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
 
-export const NO_STATE = new Frame(() => fail("a variable stands where a constant is expected"));
+export const NO_STATE = new Frame((index) =>
+  index === LEVEL_INDEX ? 0 : fail("a variable stands where a constant is expected"),
+);
 
 export class Compiler implements Linker {
   readonly host: Host;
@@ -125,9 +127,9 @@ export class Compiler implements Linker {
         const error = isTooDeep ? new TooDeep("the recursion is too deep, or has no end") : thrown;
         if (!(error instanceof NoValue)) throw error;
         try {
-          this.#tracing ??= new Compiler({ ...this.host, print() {} }, this.variables, this.#symmetry, true);
+          this.#tracing ??= new Compiler(this.host, this.variables, this.#symmetry, true);
           traced ??= compile(this.#tracing);
-          if (!isTooDeep) traced(...args);
+          if (!isTooDeep) this.host.run.during({ isLive: false }, () => traced!(...args));
         } catch (again) {
           if (again instanceof NoValue) error.at = again.at;
         }
@@ -177,9 +179,10 @@ export class Compiler implements Linker {
   }
 
   constant(term: Term): Constant {
+    // Its effects happen when it is computed, even if that is for a sample.
+    const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
-      this.#constants.get(term) ??
-      new Constant(() => this.lastingMisses.watch(() => this.#compute(term)), this.#symmetry);
+      this.#constants.get(term) ?? new Constant(() => this.lastingMisses.watch(compute), this.#symmetry);
     this.#constants.set(term, constant);
     return constant;
   }

@@ -257,10 +257,11 @@ export class ExpressionWriter {
   }
 
   #native({ native, args }: TermOf<"native">): string {
-    const { run, messageAt, totalAt } = native;
+    const { run, messageAt, totalAt, effects } = native;
     const codes = args.map((arg, at) =>
       arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
     );
+    if (effects?.includes("level")) codes.push("s");
     if (totalAt !== undefined) codes.push(String(args[0]!.kind === "lambda" && commutes(args[0]!, totalAt)));
     return `${this.#unit.refer(run)}.call(${this.#unit.refer(this.#unit.linker.host)},${codes})`;
   }
@@ -271,11 +272,11 @@ export class ExpressionWriter {
     // The body of a library's operator hands its parameters on as they are.
     if (body.kind === "native")
       return this.#code({ ...body, args: args.slice(args.length - body.args.length) });
-    const { free, level, hasEnabled } = factsOf(body);
+    const { free, level, hasEnabled, hasEffect } = factsOf(body);
     // ENABLED has to see the action that a parameter stands for.
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
     const code = this.#unit.refer(this.#unit.linker.operator(definition));
-    return free.size === 0 && level <= LEVEL.state
+    return free.size === 0 && level <= LEVEL.state && !hasEffect
       ? `s.remembered(${code})`
       : `${code}.run(s,${this.passed(term)})`;
   }

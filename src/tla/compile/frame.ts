@@ -8,6 +8,9 @@ export const KEPT = Symbol("kept");
 
 export type Assigned = Result | typeof KEPT;
 
+/** Stands in place of an index for TLCGet("level"). */
+export const LEVEL_INDEX = -1;
+
 /** Returns the value of the variable with an index. */
 export type Load = (index: number) => Result;
 
@@ -39,8 +42,13 @@ export class Frame {
     this.known = null;
   }
 
-  static of(values: readonly Result[]): Frame {
-    return new Frame((index) => values[index]!);
+  static of(values: readonly Result[], level = 1): Frame {
+    return new Frame((index) => (index === LEVEL_INDEX ? level : values[index]!));
+  }
+
+  /** 1 in an initial state, and 0 while that is built. */
+  get level(): number {
+    return this.before === null ? ((this.load?.(LEVEL_INDEX) ?? 0) as number) : this.before.level + 1;
   }
 
   /** Gives this state an empty next one, in which `count` variables are to be assigned, and returns that. */
@@ -52,7 +60,7 @@ export class Frame {
 
   /** Returns the same state without its next one. */
   copy(variables: readonly Variable[]): Frame {
-    return new Frame((index) => this.get(variables[index]!));
+    return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index]!)));
   }
 
   get(variable: Variable): Result {

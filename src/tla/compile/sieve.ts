@@ -36,9 +36,12 @@ export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound
     const term = unfolded(written);
     if (isOperation(term, "and")) return term.args.every(add);
     const fields: Value[] = [];
-    const { level, free } = factsOf(term);
+    const { level, free, hasEffect } = factsOf(term);
     const isUsable =
-      level <= LEVEL.state && !others.some((one) => free.has(one)) && addFields(term, locals[0]!, fields);
+      level <= LEVEL.state &&
+      !hasEffect &&
+      !others.some((one) => free.has(one)) &&
+      addFields(term, locals[0]!, fields);
     if (isUsable) all.push({ term, fields });
     return isUsable;
   };

@@ -8,8 +8,8 @@
 
 import type { Id } from "../../spec/ids.ts";
 import { State, type StateView } from "../../spec/state.ts";
-import { type Assigned, Frame, KEPT } from "../compile/frame.ts";
-import { NoValue } from "../errors.ts";
+import { type Assigned, Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
+import { BeyondLimits, NoValue } from "../errors.ts";
 import { force, type Result } from "../values/lazy.ts";
 import { tolerantly } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
@@ -31,6 +31,7 @@ export function readerOf(layout: Layout, state: StateView): Reader {
   return {
     read(location) {
       const part = layout.byLocation.get(location);
+      if (location === layout.level?.kind.firstLocation) return state.get(layout.level);
       return part === undefined ? state.get(layout.misfits!) : untyped.get(part, ...part.owners);
     },
   };
@@ -73,6 +74,10 @@ export class Access implements Parts {
   }
 
   load(index: number): Result {
+    if (index === LEVEL_INDEX) {
+      if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstLocation) as number;
+      throw new BeyondLimits('TLCGet("level") is not known here, because no formula of the spec uses it');
+    }
     const misfit = this.misfits?.get(index) ?? null;
     if (misfit !== null) return this.layout.store.decode(misfit);
     const cut = this.layout.cuts[index]!;

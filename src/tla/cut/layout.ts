@@ -42,6 +42,8 @@ export class Layout {
   readonly cuts: readonly Cut[];
   /** Null if no variable is cut. */
   readonly misfits: Cell<Misfits> | null;
+  /** The level of the state; null unless a formula asks for it. */
+  level: Cell<number> | null = null;
   readonly #model: Model;
   readonly #kinds = new Map<string, PartKind>();
   readonly #idSets = new Map<string, IdSet>();

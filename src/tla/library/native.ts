@@ -1,4 +1,6 @@
 /** Operators of standard and community modules that are computed in TypeScript. */
+import type { Run } from "../run/run.ts";
+import type { Variable } from "../terms/term.ts";
 import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";
@@ -29,16 +31,26 @@ export interface DataFiles {
 export interface Host {
   readonly names: Names;
   readonly files: DataFiles;
+  readonly variables: readonly Variable[];
+  readonly run: Run;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
   readsOrder(values: readonly Value[]): void;
 }
+
+/**
+ * How an operator is more than a function of its arguments. It reads the `level` of the state, which it is given as its last argument,
+ * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, or `write`s a file. With `ordered` the spec
+ * always gets the ordered search (run/ordered-search.ts). A call is never cached, except within a constant without parameters.
+ */
+export type Effect = "level" | "count" | "get" | "set" | "print" | "write" | "ordered";
 
 export interface Native {
   readonly name: string;
   /** For each parameter 0, or the arity of the operator that it takes. */
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
+  readonly effects?: readonly Effect[];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
   /**
@@ -79,6 +91,10 @@ export function taking<const Arities extends readonly number[]>(
 }
 
 /** Declares an operator that prints one of its arguments. */
-export function printing(messageAt: number, run: (this: Host, ...args: Result[]) => Result): Entry {
-  return { arities: Array<number>(run.length).fill(0), run, messageAt };
+export function printing(
+  messageAt: number,
+  run: (this: Host, ...args: Result[]) => Result,
+  effects: Effect[] = [],
+): Entry {
+  return { arities: Array<number>(run.length).fill(0), run, messageAt, effects };
 }

@@ -1,6 +1,7 @@
-/** The modules that come with TLC. An operator that is no function of its arguments is refused. */
+/** The modules that come with TLC. Calls of TLCGet and TLCSet are known by their form (terms/answers.ts). */
 
 import { FalseAssertion } from "../errors.ts";
+import { EXTENDED, GETTERS, JavaTime } from "../run/operators.ts";
 import { itemsOf, merge } from "../values/functions.ts";
 import { equals, expected, force, Lazy, truth } from "../values/lazy.ts";
 import { DescribedSet, isListable, members } from "../values/sets.ts";
@@ -12,7 +13,7 @@ import { sorted } from "./sequences.ts";
 import { exactText } from "./to-string.ts";
 
 export const RANDOM = "a search must give the same result each time: choose with \\E";
-const OF_THE_RUN = "a formula can depend on the state only, not on the run of the checker";
+const OF_THE_RUN = "it depends on the internals of TLC: remove it, or replace it in the configuration";
 
 const ANY = new DescribedSet(() => true, "Any");
 
@@ -20,12 +21,14 @@ export const TLC: LibraryModule = {
   isStandard: true,
   refused: {
     [RANDOM]: "RandomElement/0",
-    [OF_THE_RUN]: "JavaTime/ TLCSet/00",
-    [`${OF_THE_RUN} (to bound "level", use --max-depth)`]: "TLCGet/0",
+    'call it with a register or with "exit"': "TLCSet/00",
+    [`call it with a register or one of "${[...GETTERS.keys()].join('", "')}"; of "config", use .mode or .worker`]:
+      "TLCGet/0",
   },
   operators: {
     ":>": (key, value) => mappingOf([force(key)], [force(value)]),
     "@@": merge,
+    JavaTime,
     Any: () => ANY,
     TLCEval: (value) => (value instanceof Lazy && !value.isView && isListable(value) ? force(value) : value),
     Permutations: (set) =>
@@ -35,14 +38,22 @@ export const TLC: LibraryModule = {
       if (truth(condition)) return true;
       throw new FalseAssertion(isString(message) ? message.text : textOf(force(message)));
     }),
-    Print: printing(0, function (out, value) {
-      this.print(force(out));
-      return value;
-    }),
-    PrintT: printing(0, function (out) {
-      this.print(force(out));
-      return true;
-    }),
+    Print: printing(
+      0,
+      function (out, value) {
+        this.print(force(out));
+        return value;
+      },
+      ["print"],
+    ),
+    PrintT: printing(
+      0,
+      function (out) {
+        this.print(force(out));
+        return true;
+      },
+      ["print"],
+    ),
     ToString: exactText,
   },
 };
@@ -50,10 +61,10 @@ export const TLC: LibraryModule = {
 export const TLCExt: LibraryModule = {
   overridden: "*",
   refused: {
-    [OF_THE_RUN]: `AssertError/00 TLCGetOrDefault/00 TLCGetAndSet/0200 Trace/ CounterExample/ ToTrace/0 TLCDefer/0
-      PickSuccessor/0 TLCFP/0 TLCEvalDefinition/0`,
+    [OF_THE_RUN]: "AssertError/00 TLCDefer/0 PickSuccessor/0 TLCFP/0 TLCEvalDefinition/0",
   },
   operators: {
+    ...EXTENDED,
     AssertEq: equals,
     TLCNoOp: (value) => value,
     TLCCache: (value, _closure) => value,

@@ -7,6 +7,7 @@ import { takeOrderRead } from "../../spec/order-reads.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Compiled } from "../compile/compiler.ts";
+import { Frame } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import { type Access, accessing, joined, type Step, taken } from "../cut/access.ts";
 import { initialStates } from "../cut/initial.ts";
@@ -15,6 +16,7 @@ import { distinct, WHOLE } from "../cut/shape.ts";
 import { Store } from "../cut/stored.ts";
 import { BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
 import type { Named, Program } from "../program.ts";
+import { searchedIn, useOf } from "../run/effects.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
@@ -48,6 +50,7 @@ class Declaration implements TlaModel {
   readonly program: Program;
   readonly actions: readonly TlaAction[];
   readonly slips: SlipTable;
+  readonly level: TlaModel["level"];
   readonly #layout: Layout;
   readonly #division: Division;
 
@@ -64,6 +67,9 @@ class Declaration implements TlaModel {
       program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index]! : WHOLE]),
     );
     this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
+    const level = useOf(searchedIn(program), ["level"]);
+    if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
+    this.level = level && { ...level, at: this.#layout.level!.kind.firstLocation };
     this.#division = Division.of(program, this.#layout.cuts, cut);
     this.#initial(survey);
     for (const action of this.actions) placing(action.place, () => this.#action(action));
@@ -136,6 +142,8 @@ class Declaration implements TlaModel {
   }
 
   #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
+    // The ordered search has no states of the engine, and gives a frame in their place.
+    if (before instanceof Frame) return asserting(() => compiled(before, values));
     return this.#evaluate(before, after, ({ frame }) => compiled(frame, values));
   }
 
@@ -180,7 +188,9 @@ class Declaration implements TlaModel {
         pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         return steps;
       };
-      return this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));
+      const made = this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));
+      const { level } = this.#layout;
+      return level === null ? made : made.map((next) => next.set(level, state.get(level) + 1));
     });
   }
 

@@ -2,7 +2,7 @@
  * Estimates from the sample whether dividing a formula pays. Pieces that each read nearly all that the whole does are run as
  * often as it, and every run has its price.
  */
-import { Frame, KEPT } from "../compile/frame.ts";
+import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import { addWrites, type Cut, viewOf, type Write } from "../cut/views.ts";
 import type { Program } from "../program.ts";
@@ -78,7 +78,8 @@ export class Estimates {
           !this.#cuts.every(
             (cut, index) => values[index] === KEPT || addWrites(cut, values[index]!, parts, []),
           );
-        attempt(() => run(new Frame((index) => viewOf(this.#cuts[index]!, parts)), row, write), false);
+        const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#cuts[index]!, parts)));
+        attempt(() => run(frame, row, write), false);
       }
       const inputs = this.#inputs([...read]);
       // Where nearly every state of the sample is another input, there are far more than it shows.

@@ -1,5 +1,6 @@
 /** A TLA+ specification as it is declared in a Model: what temporal properties, views and traces build on. */
 import type { Model } from "../../spec/model.ts";
+import type { OfRun } from "../../spec/ordered.ts";
 import type { PartKind } from "../../spec/part-kind.ts";
 import type { StateView } from "../../spec/state.ts";
 import type { Place } from "../errors.ts";
@@ -31,6 +32,7 @@ export interface TlaModel {
   readonly program: Program;
   readonly actions: readonly TlaAction[];
   readonly slips: SlipTable;
+  readonly level: OfRun["level"];
   /** Compiles a term of one state. The function takes the values of `free` in the same order. */
   stateFunction(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => Value;
   statePredicate(

@@ -29,9 +29,16 @@ export interface ConfigConstant extends Name {
 /** In place of a module in `[module]`: the one in which the definition was written, as the Toolbox overrides it. */
 export const DEFINING_MODULE = "_";
 
-const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS"] as const;
-const SEVERAL = ["INVARIANT", "PROPERTY", "CONSTRAINT", "ACTION_CONSTRAINT", "POSTCONDITION"] as const;
-const UNSUPPORTED = ["_PERIODIC", "_RL_REWARD", "_POSSIBLE"];
+const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS", "_PERIODIC"] as const;
+const SEVERAL = [
+  "INVARIANT",
+  "PROPERTY",
+  "CONSTRAINT",
+  "ACTION_CONSTRAINT",
+  "POSTCONDITION",
+  "_POSSIBLE",
+] as const;
+const UNSUPPORTED = ["_RL_REWARD"];
 
 export type Section = (typeof SINGLE)[number] | (typeof SEVERAL)[number];
 
@@ -64,7 +71,8 @@ export function parseConfig(source: SourceText): Config {
       const { message } = cursor.unexpected("a keyword such as CONSTANT, SPECIFICATION or INVARIANT");
       throw new TlaError("syntax", place, `${message}${didYouMean(text, KEYWORDS)}`);
     }
-    if (UNSUPPORTED.includes(text)) throw unsupported(place, text);
+    if (UNSUPPORTED.includes(text))
+      throw unsupported(place, text, "remove it: it only guides the simulation of TLC");
     cursor.next();
     const section = SECTIONS.get(text);
     if (text === "CHECK_DEADLOCK") {

@@ -6,10 +6,11 @@ import { placing } from "../../spec/call-site.ts";
 import type { PropertyDefinition } from "../../spec/definitions.ts";
 import type { Decide, Remark } from "../../spec/dialect.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
-import { type Place, TlaError, unsupported } from "../errors.ts";
+import { type Place, TlaError } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
 import type { Named } from "../program.ts";
+import { expectSupported } from "../terms/supported.ts";
 import { type Assumed, decider } from "./decide.ts";
 import { and, type Fairness, type Formula, fair } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
@@ -34,7 +35,8 @@ export function declareProperties(tla: TlaModel): Remark[] {
       declaring.refuse(property, error);
     }
   }
-  for (const one of program.postconditions) declaring.refuse(one, unsupported(one.place, "POSTCONDITION"));
+  for (const one of program.postconditions) declaring.declareLast(one, "postcondition");
+  for (const one of program.possible) declaring.declareLast(one, "possible");
   return declaring.remarks;
 }
 
@@ -112,6 +114,17 @@ class Declaring {
       if (typeof found === "object" && found.loopTo === found.steps.length) slips.note(slip);
       return found;
     };
+  }
+
+  /** Declares a formula that is decided when the search is over; see OfRun. */
+  declareLast(property: Named, role: "postcondition" | "possible"): void {
+    try {
+      expectSupported(property.term);
+      this.#add(property, { kind: "temporal", role });
+    } catch (error) {
+      if (!(error instanceof TlaError) || error.refusal !== "unsupported") throw error;
+      this.refuse(property, error);
+    }
   }
 
   refuse(property: Named, { message, at }: TlaError): void {

@@ -51,9 +51,12 @@ export class Truths {
   }
 
   #ofAtom(atom: Atom): Truth {
-    const { by, standsFor } = this.#graph;
+    const { by, standsFor, instances } = this.#graph;
     const { isStep, shortcut } = atom;
-    const compute = shortcut === undefined ? this.#remembering(atom) : this.#bySteps(atom, shortcut);
+    const compute =
+      shortcut === undefined || instances.length === 0
+        ? this.#remembering(atom)
+        : this.#bySteps(atom, shortcut);
     const known = new Uint8Array(isStep ? by.length : standsFor.length);
     return (state, step) => {
       if (isStep && by[step]! < 0) return false;

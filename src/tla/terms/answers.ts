@@ -1,20 +1,17 @@
 /**
- * The uses of TLCGet, TLCSet and IOEnv that have one value in the whole run. They are known by their form; every other use of
- * these operators stays refused.
+ * The uses of TLCGet, TLCSet and IOEnv. They are known by their form; every other use of these operators stays refused.
  */
 import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
+import { EXIT, GET_REGISTER, GETTERS, SET_REGISTER } from "../run/operators.ts";
 import type { Names } from "../values/names.ts";
 import { EMPTY_TUPLE, isString, mappingOf } from "../values/value.ts";
-import { isOperation, literal, operation, type Term } from "./term.ts";
+import { isOperation, lambda, literal, operation, type Term } from "./term.ts";
 
 /** The environment variables that a specification names; undefined for one that is not set. */
 export type Environment = ReadonlyMap<string, string | undefined>;
 
 const ARITIES = { IOEnv: 0, TLCGet: 1, TLCSet: 2 } as const;
-
-/** Since TLCGet of a register is refused, nothing can see what is written to one. */
-const SET_REGISTER: Native = { name: "TLCSet", arities: [0, 0], run: () => true };
 
 export class Answers {
   /** The first place of an answer that is true only of a breadth-first search. */
@@ -32,7 +29,7 @@ export class Answers {
 
   /** Returns the answer to a term, or the term itself. */
   to(term: Term): Term {
-    return this.#setting(term) ?? this.#register(term) ?? this.#variable(term) ?? term;
+    return this.#setting(term) ?? this.#ofRun(term) ?? this.#variable(term) ?? term;
   }
 
   #setting(term: Term): Term | null {
@@ -50,12 +47,29 @@ export class Answers {
     return literal(this.#names.string("bfs"), place);
   }
 
-  #register(term: Term): Term | null {
-    const args = this.#argsOf(term, "TLCSet");
-    const isNumbered = args?.[0]?.kind === "value" && typeof args[0].value === "number";
-    if (!isNumbered) return null;
+  #ofRun(term: Term): Term | null {
+    const { place } = term;
+    const [key, value] = this.#argsOf(term, "TLCSet") ?? this.#argsOf(term, "TLCGet") ?? [];
+    if (key === undefined) return null;
+    const name = stringIn(key);
+    const isRegister = name === null || name.startsWith("s:");
     // A definition whose body is a native term would be taken for a library's, which hands on its own parameters.
-    return operation("and", [{ kind: "native", native: SET_REGISTER, args, place: term.place }], term.place);
+    const call = (native: Native, ...args: Term[]): Term =>
+      operation(
+        "if",
+        [literal(true, place), { kind: "native", native, args, place }, literal(true, place)],
+        place,
+      );
+    if (value === undefined)
+      return isRegister ? call(GET_REGISTER, key) : GETTERS.has(name) ? call(GETTERS.get(name)!) : null;
+    // Properties of Java only tune the output of TLC.
+    if (name?.startsWith("-Dtlc2.output.")) return literal(true, place);
+    if (!isRegister && name !== "exit") return null;
+    return call(
+      isRegister ? SET_REGISTER : EXIT,
+      key,
+      lambda(0, () => value, place),
+    );
   }
 
   #variable(term: Term): Term | null {

@@ -12,11 +12,20 @@ export interface Facts {
   readonly carried: ReadonlySet<Local>;
   /** Whether it has ENABLED or `\cdot`, which solve the actions that parameters stand for. */
   readonly hasEnabled: boolean;
+  /** Whether it must be evaluated each time; see Effect. */
+  readonly hasEffect: boolean;
 }
 
 const NONE: ReadonlySet<Local> = new Set();
-const CONSTANT: Facts = { level: LEVEL.constant, free: NONE, carried: NONE, hasEnabled: false };
+const CONSTANT: Facts = {
+  level: LEVEL.constant,
+  free: NONE,
+  carried: NONE,
+  hasEnabled: false,
+  hasEffect: false,
+};
 const OF_ACTIONS: readonly Operator[] = ["'", "UNCHANGED", "[A]_v", "<<A>>_v", "\\cdot"];
+const OF_STATES: readonly string[] = ["level", "count", "get", "set"];
 const TEMPORAL: readonly string[] = ["[]", "<>", "~>", "-+->", "WF", "SF", "\\AA", "\\EE"];
 
 const known = new WeakMap<Term, Facts>();
@@ -29,8 +38,8 @@ export function levelOf(term: Term): number {
 
 /** Whether a term has one value, wherever it stands. */
 export function isFixed(term: Term): boolean {
-  const { level, free } = factsOf(term);
-  return level === LEVEL.constant && free.size === 0;
+  const { level, free, hasEffect } = factsOf(term);
+  return level === LEVEL.constant && free.size === 0 && !hasEffect;
 }
 
 export function factsOf(term: Term, cache = known): Facts {
@@ -80,7 +89,7 @@ function ofBody(definition: Definition): Facts {
 /** Finds the least facts that fit definitions which call each other. */
 function settle(definitions: readonly Definition[]): void {
   const amountOf = (facts: Facts): number =>
-    facts.level + facts.free.size + facts.carried.size + Number(facts.hasEnabled);
+    facts.level + facts.free.size + facts.carried.size + Number(facts.hasEnabled) + Number(facts.hasEffect);
   for (const one of definitions) ofBodies.set(one, CONSTANT);
   for (let hasGrown = true; hasGrown; ) {
     hasGrown = false;
@@ -97,6 +106,9 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
   if (term.kind === "call") {
     const { parameters } = term.definition;
     const body = ofBody(term.definition);
+    // As in TLC, a constant without parameters is computed once, whatever its effects.
+    const isOnce = parameters.length + body.free.size === 0 && body.level === LEVEL.constant;
+    if (isOnce && body.hasEffect && term.definition.body.kind !== "native") return CONSTANT;
     const args = children.map((arg, at) => (body.carried.has(parameters[at]!) ? arg : levelless(arg)));
     return args.reduce(joined, outside(body, parameters));
   }
@@ -113,6 +125,11 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
       const free = new Set([term.local]);
       const own = joined(facts, { ...CONSTANT, free, carried: role === "parameter" ? free : NONE });
       return meaning === null ? own : joined(own, factsOf(meaning, cache));
+    }
+    case "native": {
+      const { effects = [] } = term.native;
+      const level = effects.some((one) => OF_STATES.includes(one)) ? LEVEL.state : LEVEL.constant;
+      return effects.length === 0 ? facts : { ...atLeast(level), hasEffect: true };
     }
     case "binder":
       return TEMPORAL.includes(term.binder) ? atLeast(LEVEL.temporal) : facts;
@@ -143,6 +160,7 @@ function joined(a: Facts, b: Facts): Facts {
     free: both(a.free, b.free),
     carried: both(a.carried, b.carried),
     hasEnabled: a.hasEnabled || b.hasEnabled,
+    hasEffect: a.hasEffect || b.hasEffect,
   };
 }
 

@@ -2,6 +2,7 @@
 import { type Place, TlaError } from "../errors.ts";
 import { entriesOf, fromEntries } from "./functions.ts";
 import { areSame, compare, same, setOf } from "./order.ts";
+import { ordersOf } from "./spaces.ts";
 import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
 
@@ -50,6 +51,20 @@ export class Symmetry {
   /** Returns the value under each of some renamings that generate all. */
   neighbours(value: Value): Value[] {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
+  }
+
+  /** Returns a function for each renaming. */
+  renamings(): ((value: Value) => Value)[] {
+    const all = this.orbits.reduce<(readonly [Atom, Atom])[][]>(
+      (some, orbit) =>
+        ordersOf(orbit).flatMap((order) =>
+          some.map((pairs) => [...pairs, ...orbit.map((atom, at) => [atom, order[at] as Atom] as const)]),
+        ),
+      [[]],
+    );
+    return all
+      .map((pairs) => new Map(pairs))
+      .map((by) => (value) => (hasSymmetric(value) ? renamed(value, by) : value));
   }
 
   /** Whether each renaming of each of the values is among them. */

@@ -1,0 +1,59 @@
+/** What follows either search of a spec in TLA+: the output of Print, POSTCONDITION and _POSSIBLE. */
+import type { Engine } from "../../engine/engine.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import type { SearchOptions } from "../result.ts";
+import type { Outcomes } from "../result-data.ts";
+import { orderedOptions } from "./ordered-program.ts";
+
+/** A search of up to so many states is repeated in order, for its output alone. */
+const PRINTED_STATES_MAX = 100_000;
+
+export function concluded(engine: Engine, options: SearchOptions, searched: Outcomes): Outcomes {
+  const { model } = engine;
+  if (model.dialect === null) return searched;
+  let outcomes = printed(engine, options, searched);
+  const { generated, distinct, queued, depth, stop, actions } = outcomes;
+  const steps = Object.values(actions).reduce((sum, one) => sum + one.generated, 0);
+  const counts = { generated, distinct, queue: queued, initial: generated - steps, diameter: depth + 1 };
+  const isViolated = outcomes.hasFindings;
+  for (const property of model.checkedProperties(options.properties)) {
+    const { name, role, location } = property;
+    if (role === undefined) continue;
+    // As in TLC, a postcondition is evaluated after a violation, too, but only for its effects.
+    const isDue = (stop === STOP.none || isViolated) && outcomes.failure === undefined;
+    const message = isDue ? model.dialect.run.conclude(property, counts) : null;
+    const verdict = !isDue || isViolated ? "undecided" : message === null ? "holds" : "violated";
+    outcomes = {
+      ...outcomes,
+      properties: outcomes.properties.map((one) =>
+        one.name === name && one.verdict !== "violated" ? { name, kind: "invariant", role, verdict } : one,
+      ),
+      ...(verdict === "violated" && {
+        failure: { kind: "condition", message: message!, action: null, location },
+      }),
+    };
+  }
+  return outcomes;
+}
+
+/** The engine evaluates a formula far less often than TLC, so its search prints nothing and notes only that it would have. */
+function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
+  const { stop, distinct, symmetry, specWarnings } = outcomes;
+  const others = specWarnings.filter(({ name }) => name !== "Print");
+  const isSmall =
+    distinct <= PRINTED_STATES_MAX && [STOP.none, STOP.depth, STOP.states].some((one) => one === stop);
+  if (others.length === specWarnings.length || !isSmall) return outcomes;
+  const given = orderedOptions(model, options);
+  model.dialect!.run.search({
+    ...given,
+    properties: given.properties.filter(({ decide }) => decide === undefined),
+    // The audit has accepted the symmetry.
+    symmetry: symmetry.length > 0 && "trusted",
+    mustStop: (counts, depth) =>
+      depth === options.depthMax ||
+      counts.distinct > 2 * distinct ||
+      memory.control[CONTROL.interrupt] !== STOP.none,
+  });
+  return { ...outcomes, specWarnings: others };
+}

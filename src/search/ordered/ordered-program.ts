@@ -1,0 +1,110 @@
+/** Runs the ordered search of a spec in TLA+ (src/tla/run) within the limits of a check, and reports it as the engine's search does. */
+import type { Engine } from "../../engine/engine.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import { appliedView } from "../../spec/dialect.ts";
+import { SpecError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Counts, OrderedOptions } from "../../spec/ordered.ts";
+import type { Violation } from "../../walk/trace.ts";
+import type { PropertyResult, SearchOptions } from "../result.ts";
+import { type Outcomes, ResultData } from "../result-data.ts";
+import { violationOf } from "./ordered-trace.ts";
+
+/** A Map holds 2 ** 24 entries, and one state may have many successors. */
+const STATES_MAX = 15_000_000;
+
+export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
+  return {
+    properties: model.checkedProperties(options.properties),
+    deadlock: options.deadlock && model.dialect!.checksDeadlock,
+    keepGoing: options.keepGoing,
+    usesView: appliedView(model.dialect, options.trustsView) !== null,
+    symmetry: options.symmetry,
+    sample: options.sample ?? null,
+  };
+}
+
+export function searchInOrder(
+  engine: Engine,
+  options: SearchOptions,
+): { outcomes: Outcomes; violations: Violation[] } {
+  const { model, memory, findings } = engine;
+  const { control, stats } = memory;
+  const { order, search } = model.dialect!.run;
+  const mustStop = ({ generated, distinct, queue }: Counts, depth: number | null): boolean => {
+    stats[STATS.generated] = generated;
+    stats[STATS.distinct] = distinct;
+    stats[STATS.expanded] = distinct - queue;
+    if (depth !== null) {
+      control[CONTROL.depth] = depth;
+      if (depth === options.depthMax) control[CONTROL.interrupt] ||= STOP.depth;
+      if (distinct >= (options.statesMax ?? Number.POSITIVE_INFINITY))
+        control[CONTROL.interrupt] ||= STOP.states;
+      if (distinct >= STATES_MAX) findings.noteCapacity("states");
+    }
+    return control[CONTROL.interrupt] !== STOP.none;
+  };
+  const found = search({ ...orderedOptions(model, options), mustStop });
+  const { counts, levels, end } = found;
+  if (counts.distinct === 0 && found.findings.length === 0)
+    throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
+  const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
+  const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
+  const limit = end === "stopped" ? control[CONTROL.interrupt]! : STOP.none;
+  const stop =
+    isSampled && isOpen && end !== "exit" && (limit === STOP.none || limit === STOP.depth)
+      ? STOP.sample
+      : limit;
+  // From here on a limit leaves the time for traces.
+  control[CONTROL.explored] = 1;
+  control[CONTROL.interrupt] = STOP.none;
+  const base = new ResultData(engine, options, false).outcomes({
+    growing: "",
+    storedBytes: 0,
+    isOnDisk: false,
+    audit: null,
+    lookedAgain: null,
+  });
+  const verdictOf = ({ name, kind }: PropertyResult): PropertyResult["verdict"] => {
+    if (found.findings.some(({ property }) => property === name)) return "violated";
+    if (stop !== STOP.none || !isOpen || end === "periodic") return "undecided";
+    return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
+  };
+  const cut = (name: string) => ({ name, kind: "constraint" as const, limit: null, hit: true });
+  const message = `SYMMETRY is not applied, so the search may count more than TLC: with ${order!.name} it applies only without liveness and output, and if no formula tells its members apart`;
+  const lacksSymmetry = base.symmetry.length > 0 && !found.isSymmetric;
+  const outcomes: Outcomes = {
+    ...base,
+    ...{
+      stop,
+      levels,
+      isSampled,
+      actions: found.actions,
+      inOrder: order!.name,
+      hasFindings: found.findings.length > 0,
+    },
+    ...{
+      generated: counts.generated,
+      distinct: counts.distinct,
+      queued: counts.queue,
+      depth: counts.diameter - 1,
+    },
+    properties: base.properties.map(({ why, ...one }) => ({ ...one, verdict: verdictOf(one) })),
+    bounds: [
+      ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? cut(bound.name) : bound)),
+      ...(end === "exit" ? [cut('TLCSet("exit")')] : []),
+    ],
+    symmetry: found.isSymmetric ? base.symmetry : [],
+    specWarnings: [
+      ...base.specWarnings,
+      ...(lacksSymmetry
+        ? [{ kind: "field" as const, name: "SYMMETRY", message, location: order!.location }]
+        : []),
+    ],
+    ...(end === "periodic" && {
+      failure: { kind: "condition", message: "_PERIODIC is false", action: null, location: order!.location },
+    }),
+  };
+  return { outcomes, violations: found.findings.map((finding) => violationOf(model, finding)) };
+}

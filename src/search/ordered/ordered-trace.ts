@@ -1,0 +1,55 @@
+/** Makes a violation of what the ordered search has found. */
+import { supposing } from "../../engine/run-spec.ts";
+import type { Model } from "../../spec/model.ts";
+import type { OrderedFinding } from "../../spec/ordered.ts";
+import { failedProperties } from "../../walk/evaluate.ts";
+import { NO_MESSAGES } from "../../walk/step-text.ts";
+import { type Parts, Stepper } from "../../walk/stepper.ts";
+import type { TraceStep, Violation } from "../../walk/trace.ts";
+import { traceStep, withRelevance } from "../../walk/trace-step.ts";
+
+export function violationOf(model: Model, { steps, ...finding }: OrderedFinding): Violation {
+  const trace = steps.map(
+    ({ call, ...rest }, step): TraceStep => ({
+      ...{
+        step,
+        action: call && call.name + call.text,
+        actionName: call?.name ?? null,
+        arguments: call?.arguments ?? {},
+      },
+      ...{ ...rest, ...NO_MESSAGES, fault: false, enabled: [], relevant: false, choice: null },
+    }),
+  );
+  return {
+    ...finding,
+    ...(supposing(() => retraced(new Stepper(model), trace, finding.property)) ?? { trace, reads: [] }),
+  };
+}
+
+/** Takes the steps again without effects, to learn what a scenario needs and what the property read. Throws if they depend on the run. */
+function retraced(
+  stepper: Stepper,
+  steps: readonly TraceStep[],
+  property: string,
+): Pick<Violation, "trace" | "reads"> {
+  const states: Parts[] = [];
+  const trace = steps.map((step, at) => {
+    const wanted = JSON.stringify(step.state);
+    const fits = (parts: Parts): boolean => JSON.stringify(stepper.stateOf(parts)) === wanted;
+    const made =
+      at === 0
+        ? null
+        : stepper
+            .expand(states[at - 1]!)
+            .successors.find(({ text, parts }) => text === step.action && fits(parts));
+    const parts = made === null ? stepper.initialStates().find(fits) : made?.parts;
+    if (made === undefined || parts === undefined) throw new Error("a step is not found again");
+    states.push(parts);
+    return { ...step, ...traceStep(stepper, at, made, parts) };
+  });
+  const actions = steps.slice(1).map(({ actionName }) => actionName!);
+  const reads =
+    supposing(() => failedProperties(stepper, { states, actions }))?.find(({ name }) => name === property)
+      ?.reads ?? [];
+  return { trace: withRelevance(trace, reads), reads };
+}

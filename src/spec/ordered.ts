@@ -1,0 +1,83 @@
+/** How the search reaches the formulas of a spec in TLA+ that speak of the check itself. Types alone; src/tla/run makes the values. */
+import type { SourceLocation } from "./call-site.ts";
+import type { PropertyDefinition } from "./definitions.ts";
+import type { Call, EndlessPath, Shown } from "./dialect.ts";
+
+export type ShownState = Readonly<Record<string, Shown>>;
+
+/** The statistics of TLCGet. */
+export interface Counts {
+  generated: number;
+  distinct: number;
+  queue: number;
+  initial: number;
+  /** The number of levels. */
+  diameter: number;
+}
+
+export interface Use {
+  readonly name: string;
+  readonly location: SourceLocation;
+}
+
+export interface OfRun {
+  /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
+  readonly order: Use | null;
+  /** The first use of a state's level, or null. The level is stored `at` a location, but is no part of the state's identity. */
+  readonly level: (Use & { readonly at: number }) | null;
+  search(options: OrderedOptions): OrderedResult;
+  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was met. Returns the failure, or null. */
+  conclude(property: PropertyDefinition, counts: Counts): string | null;
+  /** Returns the value of the ALIAS for each state of a trace; nothing without one. */
+  aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
+}
+
+export interface OrderedOptions {
+  readonly properties: readonly PropertyDefinition[];
+  readonly deadlock: boolean;
+  readonly keepGoing: boolean;
+  readonly usesView: boolean;
+  /** Unless it is trusted, symmetry applies only while no formula tells its members apart. */
+  readonly symmetry: boolean | "trusted";
+  readonly sample: { readonly width: number; readonly seed: number } | null;
+  /** Called before a state of that depth is expanded; with null while temporal properties are decided. */
+  readonly mustStop: (counts: Counts, depth: number | null) => boolean;
+}
+
+export interface OrderedResult {
+  readonly counts: Counts;
+  /** Distinct states by depth. */
+  readonly levels: number[];
+  readonly actions: Record<string, { enabled: number; generated: number }>;
+  readonly findings: OrderedFinding[];
+  readonly decisions: Map<string, "holds" | "vacuous">;
+  /** The constraints that have rejected a state or a step. */
+  readonly cutting: Set<string>;
+  isSymmetric: boolean;
+  /** Why the search ended early, unless a finding ended it. `exit`: by TLCSet; `periodic`: _PERIODIC was false. */
+  end: "stopped" | "exit" | "periodic" | null;
+}
+
+export interface OrderedFinding {
+  readonly kind:
+    | "invariant"
+    | "step"
+    | "deadlock"
+    | "assertion"
+    | "action-error"
+    | "property-error"
+    | "temporal";
+  readonly property: string;
+  readonly isInitial?: true;
+  readonly question?: "constraint";
+  readonly instance: string;
+  readonly message: string;
+  readonly location: SourceLocation | null;
+  readonly ending?: Pick<EndlessPath, "loopTo" | "fair">;
+  readonly steps: readonly {
+    readonly call: Call | null;
+    readonly location: SourceLocation | null;
+    readonly state: ShownState;
+    readonly alias?: ShownState;
+  }[];
+}

@@ -1,0 +1,76 @@
+/** Declares in a model what its formulas need of the run. */
+import { AssertionFailure, EvaluationError, UnsupportedError } from "../../spec/errors.ts";
+import type { OfRun } from "../../spec/ordered.ts";
+import { NO_STATE } from "../compile/compiler.ts";
+import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { expectSupported } from "../terms/supported.ts";
+import { orderIn, searchedIn, useOf } from "./effects.ts";
+import { searchInOrder } from "./ordered-search.ts";
+import { LIVE } from "./run.ts";
+import { aliasesOf } from "./trace.ts";
+
+export function declareRun(tla: TlaModel): OfRun {
+  const { program, model, slips } = tla;
+  const { run, periodic } = program;
+  const order = orderIn(
+    program,
+    model.properties.some(({ decide }) => decide),
+  );
+  const print = useOf(searchedIn(program), ["print"], true);
+  if (print !== null && order === null) {
+    const message =
+      "Print and PrintT have written nothing, as they would have to be evaluated without the cache: they write after a search of up to 100,000 states";
+    const slip = slips.add({ name: "Print", message, location: print.location });
+    const others = run.onLostPrint;
+    run.onLostPrint = () => {
+      others();
+      slips.note(slip);
+    };
+  }
+  if (periodic !== null) expectSupported(periodic.term);
+  const met = new Set<string>();
+  return {
+    order,
+    level: tla.level,
+    search(options) {
+      try {
+        return searchInOrder(tla, options, met);
+      } catch (error) {
+        if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+        if (!(error instanceof NoValue)) throw error;
+        const cause =
+          error instanceof FalseAssertion
+            ? Object.assign(new AssertionFailure(error.message), { at: error.at })
+            : error;
+        throw new EvaluationError(
+          "action",
+          `the initial predicate, VIEW or _PERIODIC threw: ${error.message}`,
+          cause,
+        );
+      }
+    },
+    conclude({ name, role }, counts) {
+      if (role === "possible")
+        return met.has(name) ? null : `_POSSIBLE ${name} is true in no reachable state or step`;
+      const holds = program.compiler.predicate(program.postconditions.find((one) => one.name === name)!.term);
+      run.now = Date.now();
+      try {
+        return run.during({ ...LIVE, counts }, () => holds(NO_STATE, []))
+          ? null
+          : `POSTCONDITION ${name} is false`;
+      } catch (error) {
+        if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+        if (!(error instanceof NoValue)) throw error;
+        return `POSTCONDITION ${name} cannot be evaluated in line ${error.at?.line}: ${error.message}`;
+      }
+    },
+    aliases: (states) =>
+      program.alias === null
+        ? []
+        : aliasesOf(
+            program,
+            states.map((parts) => tla.join((at) => parts[at])),
+          ),
+  };
+}

@@ -1,0 +1,35 @@
+/** The instances of actions, in the order in which TLC tries them. */
+import type { Solver } from "../compile/compiler.ts";
+import type { TlaAction, TlaModel } from "../model/tla-model.ts";
+import { childrenOf, localsOf } from "../terms/term.ts";
+import { compare, tolerantly } from "../values/order.ts";
+import type { Value } from "../values/value.ts";
+
+export interface Move {
+  readonly action: TlaAction;
+  readonly row: readonly Value[];
+  readonly solve: Solver;
+}
+
+export function movesOf({ actions, program }: TlaModel): Move[] {
+  const ranked = actions.flatMap((action) => {
+    const { term, path, parameters, rows } = action;
+    const locals = parameters.map(({ local }) => local);
+    const solve = program.compiler.solver(term, locals, "next");
+    // The choices on the way from Next: disjuncts, and the values of bound names, of which the first changes fastest.
+    const rankOf = (row: readonly Value[]): Value[] =>
+      path.slice(0, -1).flatMap((above, at) =>
+        above.kind === "binder"
+          ? localsOf(above)
+              .toReversed()
+              .map((local) => row[locals.lastIndexOf(local)]!)
+          : childrenOf(above).indexOf(path[at + 1]!),
+      );
+    return rows.map((row) => ({ action, row, solve, rank: rankOf(row) }));
+  });
+  return tolerantly(() =>
+    ranked.sort((a, b) =>
+      a.rank.reduce<number>((order, one, at) => order || compare(one, b.rank[at] ?? one), 0),
+    ),
+  );
+}

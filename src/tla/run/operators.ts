@@ -1,0 +1,169 @@
+/** The operators of TLC and TLCExt that read or change the run. */
+import type { Frame } from "../compile/frame.ts";
+import { BeyondLimits, fail } from "../errors.ts";
+import type { Callback, Entry, Host, Native } from "../library/native.ts";
+import { apply, fromEntries, itemsOf } from "../values/functions.ts";
+import { expected, force, type Result, truth } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import { members } from "../values/sets.ts";
+import { textOf } from "../values/text.ts";
+import { isString, tupleOf, type Value } from "../values/value.ts";
+
+class OutsideSearch extends BeyondLimits {}
+
+function expectKnown({ run }: Host, what: string): void {
+  if (!run.isKnown)
+    throw new OutsideSearch(`${what} has a value only in the order of a check; run one, with --full-states`);
+}
+
+function recordOf({ names }: Host, fields: Readonly<Record<string, Value>>): Value {
+  return fromEntries(Object.entries(fields).map(([name, value]) => [names.string(name), value]));
+}
+
+function stateOf(host: Host, values: readonly Value[]): Value {
+  return recordOf(host, Object.fromEntries(host.variables.map(({ name, index }) => [name, values[index]!])));
+}
+
+function keyOf(given: Result): Value {
+  if (typeof given === "number" ? given >= 0 : isString(given) && given.text.startsWith("s:"))
+    return given as Value;
+  if (!isString(given)) return expected("the number of a register", given);
+  throw new BeyondLimits(
+    `the computed key ${textOf(given)} is not supported; write it out in TLCGet or TLCSet`,
+  );
+}
+
+function read(host: Host, key: Result): Value | undefined {
+  if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
+  const value = host.run.registers.get(keyOf(key));
+  // A register may hold one member of a symmetry set.
+  if (value !== undefined) host.readsOrder([value, value]);
+  return value;
+}
+
+/** Outside the search the write has no effect, so its value may read what is not known there. */
+function write({ run }: Host, key: Result, value: () => Result): true {
+  try {
+    const entry = [keyOf(key), force(value())] as const;
+    if (run.isLive) run.registers = new Map(run.registers).set(...entry);
+  } catch (error) {
+    if (!(error instanceof OutsideSearch)) throw error;
+  }
+  return true;
+}
+
+function statistics(host: Host) {
+  const { counts, now, startedAt } = host.run;
+  return { ...counts, duration: Math.floor((now - startedAt) / 1000), worker: 0 };
+}
+
+/** Returns the registers with numbers, or those with names, each as a sequence for the one worker. */
+function allOf(host: Host, areNamed: boolean): Value {
+  const entries = [...host.run.registers].filter(([key]) => isString(key) === areNamed);
+  return fromEntries(entries.map(([key, value]) => [key, tupleOf([value])]));
+}
+
+function getter(key: string, effects: Native["effects"], valueIn: (host: Host) => Value): [string, Native] {
+  const name = `TLCGet("${key}")`;
+  function run(this: Host): Value {
+    expectKnown(this, name);
+    return valueIn(this);
+  }
+  return [key, { name, arities: [], effects: effects!, run }];
+}
+
+/** TLCGet of a string, by the string. */
+export const GETTERS: ReadonlyMap<string, Native> = new Map([
+  ["level", { name: 'TLCGet("level")', arities: [], effects: ["level"], run: (state: Frame) => state.level }],
+  ...(["generated", "distinct", "queue", "diameter"] as const).map((key) =>
+    getter(key, ["count"], (host) => statistics(host)[key]),
+  ),
+  getter("duration", ["count", "ordered"], (host) => statistics(host).duration),
+  getter("stats", ["count"], (host) => recordOf(host, statistics(host))),
+  getter("all", ["count", "get"], (host) => allOf(host, false)),
+  getter("all:named", ["count", "get"], (host) => allOf(host, true)),
+]);
+
+export const GET_REGISTER: Native = {
+  name: "TLCGet of a register",
+  arities: [0],
+  effects: ["get"],
+  run(key: Result) {
+    return (
+      read(this, key) ??
+      fail(`TLCGet(${textOf(keyOf(key))}) has no value; call TLCSet first, as in an ASSUME`)
+    );
+  },
+};
+
+/** The value is given as a function without parameters. */
+export const SET_REGISTER: Native = {
+  name: "TLCSet",
+  arities: [0, 0],
+  effects: ["set"],
+  run(key: Result, value: Callback) {
+    return write(this, key, value);
+  },
+};
+
+export const EXIT: Native = {
+  name: 'TLCSet("exit")',
+  arities: [0, 0],
+  effects: ["set", "ordered"],
+  run(_: Result, isOver: Callback) {
+    if (this.run.isLive && truth(isOver())) this.run.mustExit = true;
+    return true;
+  },
+};
+
+export const JavaTime: Entry = {
+  arities: [],
+  effects: ["ordered"],
+  run() {
+    return Math.floor(this.run.now / 1000);
+  },
+};
+
+/** The operators of TLCExt. */
+export const EXTENDED: Readonly<Record<string, Entry>> = {
+  TLCGetOrDefault: {
+    arities: [0, 0],
+    effects: ["get"],
+    run(key: Result, otherwise: Result) {
+      return read(this, key) ?? otherwise;
+    },
+  },
+  TLCGetAndSet: {
+    arities: [0, 2, 0, 0],
+    effects: ["get", "set"],
+    run(key: Result, change: Callback, value: Result, otherwise: Result) {
+      const old = read(this, key) ?? otherwise;
+      return write(this, key, () => change(old, value)) && old;
+    },
+  },
+  Trace: {
+    arities: [],
+    effects: ["level", "count"],
+    run(state: Frame) {
+      expectKnown(this, "Trace");
+      const last = this.variables.map((variable) => force(state.get(variable)));
+      const before = this.run.trace().slice(0, Math.max(0, state.level - 1));
+      return tupleOf([...before, last].map((values) => stateOf(this, values)));
+    },
+  },
+  CounterExample: {
+    arities: [],
+    effects: ["count", "ordered"],
+    run() {
+      const steps = this.run.counterexample;
+      const states = steps.map(({ values }, at) => tupleOf([at + 1, stateOf(this, values)]));
+      const edges = steps.slice(1).map(({ action }, at) => {
+        return tupleOf([states[at]!, recordOf(this, { name: this.names.string(action) }), states[at + 1]!]);
+      });
+      return recordOf(this, { action: setOf(edges), state: setOf(states) });
+    },
+  },
+  ToTrace(counterexample) {
+    return tupleOf(members(apply(counterexample, this.names.string("state"))).map((one) => itemsOf(one)[1]!));
+  },
+};

@@ -1,0 +1,131 @@
+/**
+ * The graph on which the ordered search decides temporal properties. TLC evaluates a property in a state when it has expanded the
+ * state, and when it has expanded a predecessor. If the property reads the run, the state has a vertex for each of these moments.
+ */
+import type { Decide, StateGraph } from "../../spec/dialect.ts";
+import { EvaluationError } from "../../spec/errors.ts";
+import type { OrderedFinding } from "../../spec/ordered.ts";
+import type { StateView } from "../../spec/state.ts";
+import { NoValue } from "../errors.ts";
+import type { Program } from "../program.ts";
+import { useOf } from "./effects.ts";
+import type { Moment } from "./run.ts";
+import { frameOf, type Node } from "./seen.ts";
+
+interface Vertex {
+  readonly node: Node;
+  readonly moment: Moment;
+  /** Under a view, `node` may be another state than the stored one. */
+  readonly stored: Node;
+}
+
+interface Lasso {
+  readonly path: readonly Node[];
+  readonly about: Pick<OrderedFinding, "message" | "ending">;
+}
+
+const STOPPED = new Error("the search must end");
+
+export class OrderedGraph {
+  readonly #program: Program;
+  readonly #readsRun: boolean;
+  readonly #usesView: boolean;
+  readonly #vertices: Vertex[] = [];
+  readonly #initial: number[] = [];
+  /** By expanded state: its own vertex, then those of its steps. */
+  readonly #targets = new Map<Node, number[]>();
+  #steps: Omit<Vertex, "moment">[] = [];
+
+  constructor(program: Program, usesView: boolean) {
+    this.#program = program;
+    this.#usesView = usesView;
+    this.#readsRun = useOf([...program.properties, ...program.temporal], ["count", "get"]) !== null;
+  }
+
+  /** Notes an initial state, or a step from the state that is being expanded. */
+  add(node: Node, stored: Node): void {
+    const step = { node: this.#usesView ? node : { ...node, values: stored.values }, stored };
+    if (node.parent !== null) this.#steps.push(step);
+    else this.#initial.push(...this.#numbered([step]));
+  }
+
+  close(node: Node): void {
+    this.#targets.set(node, this.#numbered([{ node, stored: node }, ...this.#steps]));
+    this.#steps = [];
+  }
+
+  #numbered(steps: readonly Omit<Vertex, "moment">[]): number[] {
+    const { counts, registers } = this.#program.run;
+    const moment = { counts: { ...counts }, registers };
+    return steps.map((step) => this.#vertices.push({ ...step, moment }) - 1);
+  }
+
+  /** Returns null if the search must end. */
+  decide(name: string, decide: Decide, mustStop: () => boolean): Lasso | "holds" | "vacuous" | null {
+    const graph = this.#graph(mustStop);
+    try {
+      const found = decide(graph);
+      if (typeof found === "string") return found;
+      const { start, steps, loopTo, fair, message } = found;
+      // A step between two moments of one state is no step of the trace.
+      const taken = (count: number): number[] => steps.slice(0, count).filter((step) => graph.by[step] === 0);
+      const shown = (at: number | null): number | null => at && taken(at).length;
+      const vertices = [start, ...taken(steps.length).map((step) => graph.made[step]!)];
+      const why = fair.map((one) => ({
+        ...one,
+        takenAt: shown(one.takenAt),
+        impossibleAt: shown(one.impossibleAt),
+      }));
+      const ending = { loopTo: shown(loopTo)!, fair: shown(loopTo) === vertices.length - 1 ? [] : why };
+      return { path: vertices.map((at) => this.#vertices[at]!.node), about: { message, ending } };
+    } catch (error) {
+      if (error === STOPPED) return null;
+      const isOfSpec = error instanceof NoValue || (error as Error).name === "AssertionFailure";
+      throw isOfSpec
+        ? new EvaluationError("property", `${name} threw: ${(error as Error).message}`, error as Error)
+        : error;
+    }
+  }
+
+  #graph(mustStop: () => boolean): StateGraph {
+    const vertices = this.#vertices;
+    const standsFor = vertices.map(({ stored }, at) => {
+      const own = this.#targets.get(stored)?.[0];
+      return own === undefined ? -1 : this.#readsRun ? at : own;
+    });
+    const [first, made, by]: [number[], number[], number[]] = [[], [], []];
+    for (const [at, { stored }] of vertices.entries()) {
+      first.push(made.length);
+      for (const [n, target] of standsFor[at] === at ? [at, ...this.#targets.get(stored)!].entries() : []) {
+        made.push(target);
+        by.push(n < 2 ? -1 : 0);
+      }
+    }
+    const heed = (): void => {
+      if (mustStop()) throw STOPPED;
+    };
+    return {
+      initial: this.#initial.map((at) => standsFor[at]!).filter((at) => at >= 0),
+      // The last vertex stands for all states outside the constraints.
+      first: Int32Array.from([...first, made.length, made.length]),
+      standsFor: Int32Array.from([...standsFor, -1]),
+      made: Int32Array.from(made),
+      by: Int32Array.from(by),
+      instances: [],
+      // Each vertex is one part, so no answer is used for another vertex.
+      partAt: (vertex) => vertex,
+      heed,
+      ask: (test, before, after, onRead) => {
+        heed();
+        onRead?.(0, 0);
+        onRead?.(0, 1);
+        const { stored, moment } = vertices[before]!;
+        const frame = frameOf(
+          stored,
+          before === after ? stored : vertices[after]!.node,
+        ) as unknown as StateView;
+        return this.#program.run.during({ isLive: false, ...moment }, () => test(frame, frame));
+      },
+    };
+  }
+}

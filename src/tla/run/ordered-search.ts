@@ -1,0 +1,280 @@
+/**
+ * The ordered search: breadth-first as TLC with one worker. It evaluates each formula when TLC does and as often, with effects on,
+ * and caches nothing. It keeps states as values, so a trace needs no second evaluation.
+ */
+import { UnsupportedError } from "../../spec/errors.ts";
+import { takeOrderRead } from "../../spec/order-reads.ts";
+import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/ordered.ts";
+import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
+import type { Frame } from "../compile/frame.ts";
+import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
+import { valuesIn } from "../model/sample.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import type { Named } from "../program.ts";
+import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import { searchedIn, useOf } from "./effects.ts";
+import { type Move, movesOf } from "./moves.ts";
+import { OrderedGraph } from "./ordered-graph.ts";
+import { LIVE } from "./run.ts";
+import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
+import { callOf, stepsOf } from "./trace.ts";
+
+/** TLC evaluates _PERIODIC after three seconds, and then once a minute. */
+const FIRST_PERIOD_MS = 3000;
+const PERIOD_MS = 60_000;
+
+type Test = Named & { readonly holds: Compiled<boolean> };
+type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
+
+/** `met` gets the names under _POSSIBLE that were true. */
+export function searchInOrder(tla: TlaModel, options: OrderedOptions, met: Set<string>): OrderedResult {
+  const { run, symmetry } = tla.program;
+  const { registers } = run;
+  const searched = (isSymmetric: boolean): OrderedResult | null => {
+    Object.assign(run, { registers, mustExit: false, now: Date.now() });
+    met.clear();
+    return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric, met).search());
+  };
+  // A search that has to start again would repeat what it has printed or written.
+  const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
+  const isSymmetric =
+    symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
+  return (isSymmetric && mayTry ? searched(true) : null) ?? searched(false)!;
+}
+
+class OrderedSearch {
+  readonly #tla: TlaModel;
+  readonly #options: OrderedOptions;
+  readonly #met: Set<string>;
+  readonly #result: OrderedResult;
+  readonly #seen: Seen;
+  readonly #graph: OrderedGraph | null;
+  readonly #tests: Readonly<
+    Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
+  >;
+  /** The states of the level that is being found. */
+  #found: Node[] = [];
+
+  constructor(tla: TlaModel, options: OrderedOptions, isSymmetric: boolean, met: Set<string>) {
+    const { program } = tla;
+    this.#tla = tla;
+    this.#options = options;
+    this.#met = met;
+    this.#seen = new Seen(program, options.usesView, isSymmetric);
+    this.#graph = options.properties.some(({ decide }) => decide)
+      ? new OrderedGraph(program, options.usesView)
+      : null;
+    program.run.counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
+    this.#result = {
+      ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, end: null },
+      ...{ decisions: new Map(), cutting: new Set() },
+      actions: Object.fromEntries(tla.actions.map(({ name }) => [name, { enabled: 0, generated: 0 }])),
+    };
+    const compiled = (all: readonly Named[]): Test[] =>
+      all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
+    const selected = (all: readonly Named[]): Named[] =>
+      all.filter(({ name }) => options.properties.some((one) => one.name === name));
+    const conjuncts = (kind: SafetyKind): Named[] =>
+      selected(program.properties).flatMap((one) => {
+        const term = safetyTest(one.term, kind);
+        return term === null ? [] : { ...one, term };
+      });
+    this.#tests = {
+      constraints: compiled(program.constraints),
+      actionConstraints: compiled(program.actionConstraints),
+      possible: compiled(selected(program.possible)),
+      states: compiled([...selected(program.invariants), ...conjuncts("states")]),
+      initial: compiled(conjuncts("initial")),
+      steps: compiled(conjuncts("steps")),
+    };
+  }
+
+  /** Returns null if symmetry must not be applied. */
+  search(): OrderedResult | null {
+    const { compiler, init, run } = this.#tla.program;
+    const result = this.#result;
+    takeOrderRead();
+    compiler.lastingMisses.watch(() => {
+      this.#solve(compiler.solver(init!, [], "initial"), null, null);
+      this.#explore();
+    });
+    if (this.#isAsymmetric) return null;
+    const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
+    if (hasGraph && (result.end === null || result.end === "exit")) this.#decide();
+    run.trace = () => [];
+    return result;
+  }
+
+  #hasReadOrder = false;
+
+  get #isAsymmetric(): boolean {
+    this.#hasReadOrder ||= takeOrderRead();
+    return this.#hasReadOrder && this.#result.isSymmetric && this.#options.symmetry !== "trusted";
+  }
+
+  get #isOver(): boolean {
+    return this.#result.findings.length > 0 && !this.#options.keepGoing;
+  }
+
+  #explore(): void {
+    const { run, periodic, compiler } = this.#tla.program;
+    const result = this.#result;
+    const moves = movesOf(this.#tla);
+    let dueAt = run.now + FIRST_PERIOD_MS;
+    while (this.#found.length > 0) {
+      const level = this.#sampled(this.#found);
+      this.#found = [];
+      for (const node of level) {
+        run.now = Date.now();
+        if (periodic !== null && run.now >= dueAt) {
+          dueAt = run.now + PERIOD_MS;
+          if (compiler.value(periodic.term)(NO_STATE, []) === false) result.end = "periodic";
+        }
+        if (this.#isOver || this.#isAsymmetric) return;
+        result.end ??= run.mustExit
+          ? "exit"
+          : this.#options.mustStop(result.counts, node.level - 1)
+            ? "stopped"
+            : null;
+        if (result.end !== null) return;
+        this.#expand(node, moves);
+      }
+    }
+  }
+
+  /** Returns the states of a level that a simulation expands. */
+  #sampled(level: readonly Node[]): readonly Node[] {
+    const { sample } = this.#options;
+    if (sample === null || level.length <= sample.width) return level;
+    const drawn = (at: number): number => (Math.imul(at + sample.seed, 0x9e3779b1) >>> 0) / 2 ** 32;
+    return level.filter((_, at) => drawn(at) < sample.width / level.length);
+  }
+
+  #expand(node: Node, moves: readonly Move[]): void {
+    const { counts, actions } = this.#result;
+    const enabled = new Set<string>();
+    this.#tla.program.run.trace = () => pathTo(node).map(({ values }) => values);
+    counts.queue--;
+    for (const move of moves) {
+      const before = counts.generated;
+      const isSolved = this.#solve(move.solve, node, move);
+      if (counts.generated > before || !isSolved) enabled.add(move.action.name);
+      actions[move.action.name]!.generated += counts.generated - before;
+      if (this.#isOver) break;
+    }
+    for (const name of enabled) actions[name]!.enabled++;
+    if (enabled.size === 0 && this.#options.deadlock)
+      this.#note({ kind: "deadlock", property: "deadlock" }, node);
+    this.#graph?.close(node);
+  }
+
+  /** Adds the initial states, or the successors by one move. Returns false if the action has no value. */
+  #solve(solve: Solver, parent: Node | null, move: Move | null): boolean {
+    const { program } = this.#tla;
+    const add = (built: Frame): boolean => {
+      // After an error the action is evaluated once more without effects, to find the place.
+      if (program.run.isLive)
+        this.#add({ values: valuesIn(program, built), level: (parent?.level ?? 0) + 1, parent, move });
+      return this.#isOver;
+    };
+    try {
+      solve(parent && frameOf(parent), move?.row ?? [], add);
+      return true;
+    } catch (error) {
+      if (parent === null || move === null) throw error;
+      const { text } = callOf(this.#tla, move);
+      const kind = error instanceof FalseAssertion ? "assertion" : "action-error";
+      this.#note({ kind, property: move.action.name, instance: text, ...thrown(error) }, parent);
+      return false;
+    }
+  }
+
+  #add(node: Node): void {
+    const { counts, levels } = this.#result;
+    const { parent, level } = node;
+    const tests = this.#tests;
+    const state = frameOf(node);
+    const step = parent && frameOf(parent, node);
+    counts.generated++;
+    if (parent === null) counts.initial++;
+    const isInside =
+      this.#allows(tests.constraints, state, node, LEVEL.state) &&
+      (step === null || this.#allows(tests.actionConstraints, step, node, LEVEL.action));
+    const { stored, isNew } = isInside ? this.#seen.add(node) : { stored: null, isNew: true };
+    const isQueued = stored !== null && isNew;
+    if (isQueued) {
+      counts.distinct++;
+      counts.diameter = level;
+      levels[level - 1] = (levels[level - 1] ?? 0) + 1;
+      this.#found.push(stored);
+      // TLC queues an initial state before it checks it, and another one afterwards.
+      if (parent === null) counts.queue++;
+    }
+    if (stored !== null) this.#graph?.add(node, stored);
+    if (isNew) this.#check(tests.states, state, node, { kind: "invariant" });
+    if (step !== null) this.#check(tests.steps, step, node, { kind: "step" });
+    else if (isNew) this.#check(tests.initial, state, node, { kind: "invariant", isInitial: true });
+    if (isQueued && parent !== null && !this.#isOver) counts.queue++;
+  }
+
+  /** TLC treats the formulas of _POSSIBLE as the last constraints of their level. */
+  #allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
+    const rejecting = constraints.find(
+      (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,
+    );
+    if (rejecting !== undefined) this.#result.cutting.add(rejecting.name);
+    for (const test of rejecting === undefined ? this.#tests.possible : [])
+      if (Math.max(LEVEL.state, levelOf(test.term)) === level && this.#answer(test, frame, node))
+        this.#met.add(test.name);
+    return rejecting === undefined;
+  }
+
+  #check(tests: readonly Test[], frame: Frame, node: Node, as: Omit<Found, "property">): void {
+    for (const test of tests)
+      if (this.#answer(test, frame, node) === false)
+        this.#note({ ...as, property: test.name, location: test.place }, node);
+  }
+
+  /** Returns null after an error, and when the search is over. */
+  #answer({ name, holds }: Test, frame: Frame, node: Node, as: Partial<Found> = {}): boolean | null {
+    try {
+      return this.#isOver ? null : holds(frame, []);
+    } catch (error) {
+      this.#note({ ...as, kind: "property-error", property: name, ...thrown(error) }, node);
+      return null;
+    }
+  }
+
+  #decide(): void {
+    const { properties, mustStop, sample } = this.#options;
+    const result = this.#result;
+    if (result.levels.some((width) => width > (sample?.width ?? width))) return;
+    for (const { name, decide, location } of properties) {
+      if (decide === undefined) continue;
+      const found = this.#graph!.decide(name, decide, () => mustStop(result.counts, null));
+      if (found === null) result.end = "stopped";
+      else if (typeof found === "string") result.decisions.set(name, found);
+      else this.#note({ kind: "temporal", property: name, location, ...found.about }, found.path);
+    }
+  }
+
+  #note(found: Found, last: Node | readonly Node[]): void {
+    const { findings } = this.#result;
+    if (findings.some(({ kind, property }) => kind === found.kind && property === found.property)) return;
+    const path = "level" in last ? pathTo(last) : last;
+    if (findings.length === 0)
+      this.#tla.program.run.counterexample = path.map(({ values, move }) => ({
+        values,
+        action: move?.action.definitionName ?? "",
+      }));
+    findings.push({ instance: "", message: "", location: null, ...found, steps: stepsOf(this.#tla, path) });
+  }
+}
+
+/** Describes an error of the spec, and throws any other. */
+function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
+  if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+  if (!(error instanceof NoValue)) throw error;
+  return { message: error.message, location: error.at };
+}

@@ -1,0 +1,70 @@
+/** The states that the ordered search has found. Equal values of variables are stored once. */
+import { Frame } from "../compile/frame.ts";
+import type { Program } from "../program.ts";
+import { codeOf } from "../values/code.ts";
+import { Mapping, type Value } from "../values/value.ts";
+import type { Move } from "./moves.ts";
+
+export interface Node {
+  readonly values: readonly Value[];
+  readonly level: number;
+  /** Both are null for an initial state. */
+  readonly parent: Node | null;
+  readonly move: Move | null;
+}
+
+export function frameOf({ values, level }: Node, next: Node | null = null): Frame {
+  const frame = Frame.of(values, level);
+  frame.next = next && frameOf(next);
+  return frame;
+}
+
+export function pathTo(last: Node | null): Node[] {
+  const path: Node[] = [];
+  for (let node = last; node !== null; node = node.parent) path.push(node);
+  return path.reverse();
+}
+
+export class Seen {
+  readonly #nodes = new Map<string, Node>();
+  readonly #numbers = new Map<string, number>();
+  readonly #values: Value[] = [];
+  /** By the number of a value: those of its renamings. */
+  readonly #renamed: (readonly number[])[] = [];
+  readonly #renamings: readonly ((value: Value) => Value)[];
+  readonly #viewOf: (node: Node) => readonly Value[];
+
+  constructor({ symmetry, view, compiler }: Program, usesView: boolean, isSymmetric: boolean) {
+    this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
+    const compiled = usesView ? compiler.value(view!.term) : null;
+    this.#viewOf = (node) => (compiled === null ? node.values : partsOf(compiled(frameOf(node), [])));
+  }
+
+  /** Stores a state unless it is known. Returns the stored one. */
+  add(node: Node): { readonly stored: Node; readonly isNew: boolean } {
+    const parts = this.#viewOf(node).map((value) => {
+      const number = this.#numberOf(value);
+      this.#renamed[number] ??= this.#renamings.map((rename) => this.#numberOf(rename(value)));
+      return this.#renamed[number];
+    });
+    const key = this.#renamings
+      .map((_, at) => parts.map((all) => all[at]).join())
+      .reduce((a, b) => (a < b ? a : b));
+    const known = this.#nodes.get(key);
+    if (known !== undefined) return { stored: known, isNew: false };
+    const stored = { ...node, values: node.values.map((value) => this.#values[this.#numberOf(value)]!) };
+    this.#nodes.set(key, stored);
+    return { stored, isNew: true };
+  }
+
+  #numberOf(value: Value): number {
+    const code = codeOf(value);
+    if (!this.#numbers.has(code)) this.#numbers.set(code, this.#values.push(value) - 1);
+    return this.#numbers.get(code)!;
+  }
+}
+
+/** The items of a view repeat far more often than the whole. The length tells a tuple from another value. */
+function partsOf(view: Value): readonly Value[] {
+  return view instanceof Mapping && view.keys === null ? [view.values.length, ...view.values] : [-1, view];
+}

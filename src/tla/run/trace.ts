@@ -1,0 +1,58 @@
+/** Traces of the ordered search, and ALIAS. */
+import type { Call } from "../../spec/dialect.ts";
+import type { OrderedFinding, ShownState } from "../../spec/ordered.ts";
+import { NoValue } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { shownState, shownValue } from "../notation.ts";
+import type { Program } from "../program.ts";
+import { entriesOf } from "../values/functions.ts";
+import { isString, Mapping, type Value } from "../values/value.ts";
+import type { Move } from "./moves.ts";
+import { LIVE } from "./run.ts";
+import { frameOf, type Node } from "./seen.ts";
+
+function declaredAs({ model }: TlaModel, { action }: Move) {
+  return model.actions.find(({ name }) => name === action.name)!;
+}
+
+export function callOf(tla: TlaModel, move: Move): Call {
+  const bound = move.action.parameters.map(({ name }, at) => [name, tla.toStored(move.row[at]!)]);
+  return tla.program.run.during({ isLive: false }, () =>
+    declaredAs(tla, move).call!(Object.fromEntries(bound)),
+  );
+}
+
+export function stepsOf(tla: TlaModel, path: readonly Node[]): OrderedFinding["steps"] {
+  const aliases = aliasesOf(
+    tla.program,
+    path.map(({ values }) => values),
+  );
+  return path.map(({ values, move }, at) => ({
+    call: move && callOf(tla, move),
+    location: move && declaredAs(tla, move).location,
+    state: shownState(tla.program, values),
+    ...(aliases[at] && { alias: aliases[at] }),
+  }));
+}
+
+/** As in TLC, the last state is its own successor, a value that is no record is ignored, and an error becomes a field. */
+export function aliasesOf(program: Program, states: readonly (readonly Value[])[]): ShownState[] {
+  const { alias, run, compiler, modelValues } = program;
+  if (alias === null) return [];
+  const nodes = states.map((values, at): Node => ({ values, level: at + 1, parent: null, move: null }));
+  const aliasOf = (node: Node, at: number): ShownState => {
+    try {
+      const value = compiler.value(alias.term)(frameOf(node, nodes[at + 1] ?? node), []);
+      const fields = value instanceof Mapping ? entriesOf(value) : [];
+      if (fields.length === 0 || !fields.every(([key]) => isString(key)))
+        return shownState(program, node.values);
+      return Object.fromEntries(
+        fields.map(([key, one]) => [isString(key) && key.text, shownValue(one, modelValues)]),
+      );
+    } catch (error) {
+      if (!(error instanceof NoValue)) throw error;
+      return { ...shownState(program, node.values), _ALIASEvalError: error.message };
+    }
+  };
+  return run.during({ ...LIVE, registers: run.registers, trace: () => states }, () => nodes.map(aliasOf));
+}
