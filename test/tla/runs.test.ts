@@ -16,7 +16,11 @@ function checked(one: TlaCase, options: Partial<SearchOptions> = {}) {
   try {
     const { violations, ...outcomes } = explore(modelOf(one), options);
     const ended = { control: new Int32Array(0), memory: null, actions: [], failure: null, givenUp: null };
-    const result = resultOf({ ...ended, outcomes, violations }, { ...DEFAULTS, ...options }, { seconds: 0, peakBytes: 0 });
+    const result = resultOf(
+      { ...ended, outcomes, violations },
+      { ...DEFAULTS, ...options },
+      { seconds: 0, peakBytes: 0 },
+    );
     return { ...result, lines, code: exitCodeOf(result) };
   } finally {
     log.mockRestore();
@@ -27,5 +31,7 @@ const TLC = recorded("runs");
 
 test.each(Object.keys(RUNS))("as in TLC: %s", (name) => {
   const { code, states, lines } = checked(RUNS[name]!);
-  expect(summaryOf(code, `${states.generated} generated, ${states.distinct} distinct`, lines)).toBe(TLC[name]);
+  expect(summaryOf(code, `${states.generated} generated, ${states.distinct} distinct`, lines)).toBe(
+    TLC[name],
+  );
 });

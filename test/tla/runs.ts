@@ -29,19 +29,34 @@ const OF_PEERS = "CONSTANTS Peer = {a, b, c} Init <- Start SYMMETRY Alike";
 const COUNTING = raw`ASSUME TLCSet(1, 0)
 Count == TLCSet(1, TLCGet(1) + 1)
 Total == Out(TLCGet(1))`;
-const QUEUED = raw`Followed == [](x < 4 => [](TLCGet("queue") > 0 \/ x >= 4))`;
+export const QUEUED = raw`Followed == [](x < 4 => [](TLCGet("queue") > 0 \/ x >= 4))`;
 
 export const RUNS: Readonly<Record<string, TlaCase>> = {
   "a bound on the level": ring('Short == TLCGet("level") < 4', "CONSTRAINT Short"),
   "a bound on the level beyond the diameter": ring('Short == TLCGet("level") < 40', "CONSTRAINT Short"),
-  "the level in an action constraint": ring(raw`Short == TLCGet("level") < 3 \/ x' = x`, "ACTION_CONSTRAINT Short"),
+  "the level in an action constraint": ring(
+    raw`Short == TLCGet("level") < 3 \/ x' = x`,
+    "ACTION_CONSTRAINT Short",
+  ),
   "the next level in an action constraint": ring(`Short == TLCGet("level")' < 4`, "ACTION_CONSTRAINT Short"),
   "the level in a guard and in ENABLED": ring(raw`Early == TLCGet("level") < 3 /\ Right
 Next == Early \/ (~ENABLED Early /\ Down)`),
-  "the level as a value": ring(raw`Next == x < 3 /\ x' = x + 1 /\ y' = TLCGet("level")' Same == y = x + 1 \/ x = 0`, "INVARIANT Same"),
-  "a bound on the level under SYMMETRY": ring(`${PEERS} Short == TLCGet("level") < 4`, `${OF_PEERS} CONSTRAINT Short`),
-  "a bound on the level under a VIEW": ring('Seen == <<x>> Short == TLCGet("level") < 3', "VIEW Seen CONSTRAINT Short"),
-  "an invariant on the level is not checked in a known state": ring('Low == TLCGet("level") <= 5', "INVARIANT Low"),
+  "the level as a value": ring(
+    raw`Next == x < 3 /\ x' = x + 1 /\ y' = TLCGet("level")' Same == y = x + 1 \/ x = 0`,
+    "INVARIANT Same",
+  ),
+  "a bound on the level under SYMMETRY": ring(
+    `${PEERS} Short == TLCGet("level") < 4`,
+    `${OF_PEERS} CONSTRAINT Short`,
+  ),
+  "a bound on the level under a VIEW": ring(
+    'Seen == <<x>> Short == TLCGet("level") < 3',
+    "VIEW Seen CONSTRAINT Short",
+  ),
+  "an invariant on the level is not checked in a known state": ring(
+    'Low == TLCGet("level") <= 5',
+    "INVARIANT Low",
+  ),
   "an invariant on the level is violated": ring('Low == TLCGet("level") < 5', "INVARIANT Low"),
   "the level that each formula sees": ring(
     raw`At(e) == Out(<<e, TLCGet("level")>>)
@@ -69,8 +84,14 @@ Fine == Out(<<x, y>>)`,
   "Print in a constant": ring(raw`Top == IF Out("once") THEN 2 ELSE 0 Low == x <= Top`, "INVARIANT Low"),
   "a register counts the evaluations of a constraint": ring(COUNTING, "CONSTRAINT Count POSTCONDITION Total"),
   "a register counts the evaluations of an invariant": ring(COUNTING, "INVARIANT Count POSTCONDITION Total"),
-  "a register under SYMMETRY": ring(`${COUNTING}\n${PEERS}`, `${OF_PEERS} INVARIANT Count POSTCONDITION Total`),
-  "a register that only an assumption writes": ring("ASSUME TLCSet(7, 2) Low == x < TLCGet(7)", "CONSTRAINT Low"),
+  "a register under SYMMETRY": ring(
+    `${COUNTING}\n${PEERS}`,
+    `${OF_PEERS} INVARIANT Count POSTCONDITION Total`,
+  ),
+  "a register that only an assumption writes": ring(
+    "ASSUME TLCSet(7, 2) Low == x < TLCGet(7)",
+    "CONSTRAINT Low",
+  ),
   "a register that the initial predicate writes": ring(
     raw`Reset == TLCSet(1, 5)
 Start == Reset /\ x = TLCGet(1) /\ y = 0
@@ -80,33 +101,50 @@ Next == x < 9 /\ Out(Now) /\ TLCSet(1, Now + 2) /\ x' = Now /\ y' = y`,
   ),
   "a register in a LET of an action": ring(raw`ASSUME TLCSet(1, 0)
 Next == LET old == TLCGet(1) IN x < 3 /\ TLCSet(1, old + 1) /\ x' = x + 1 /\ y' = old /\ Out(y')`),
-  "a register without a value": ring("Low == x < TLCGet(3)", "INVARIANT Low"),
+  "a register without a value": ring(raw`Next == Right /\ x < TLCGet(3)`),
   "named registers, defaults and all registers": ring(
     raw`Sum == TLCGetAndSet(2, +, x, 100) > 0 /\ TLCSet("s:last", y)
 Last == Out(TLCGet("all")[2]) /\ Out(TLCGet("all:named")["s:last"]) /\ Out(TLCGetOrDefault(9, "none"))`,
     "INVARIANT Sum POSTCONDITION Last",
   ),
-  "a postcondition on the counts": ring(raw`Whole == TLCGet("stats").diameter = 5 /\ TLCGet("distinct") = 9`, "POSTCONDITION Whole"),
+  "a postcondition on the counts": ring(
+    raw`Whole == TLCGet("stats").diameter = 5 /\ TLCGet("distinct") = 9`,
+    "POSTCONDITION Whole",
+  ),
   "a false postcondition": ring('Whole == TLCGet("generated") = 18', "POSTCONDITION Whole"),
   "a postcondition without a value": ring("Whole == TLCGet(1)", "POSTCONDITION Whole"),
   "a postcondition after a violation": ring(
     raw`Low == x + y < 3 Last == Out(ToTrace(CounterExample)[4].x) /\ Out(Cardinality(CounterExample.action)) /\ FALSE`,
     "INVARIANT Low POSTCONDITION Last",
   ),
-  "the trace to a state": ring("Fine == Out([n \\in DOMAIN Trace |-> Trace[n].y])", "INVARIANT Fine"),
-  exit: ring(raw`Stop == TLCSet("exit", x = 2) Last == Out(TLCGet("queue"))`, "CONSTRAINT Stop POSTCONDITION Last"),
+  "the trace to a state": ring(
+    raw`Short == Len(Trace) < 4 /\ Trace[Len(Trace)].y = y /\ Trace[1].x = 0`,
+    "CONSTRAINT Short",
+  ),
+  exit: ring(
+    raw`Stop == TLCSet("exit", x = 2) Last == Out(TLCGet("queue"))`,
+    "CONSTRAINT Stop POSTCONDITION Last",
+  ),
   "states and steps that are possible": ring(raw`Far == x + y = 4 Wraps == x' < x`, "_POSSIBLE Far Wraps"),
-  "a state that is possible only outside the constraint": ring("Far == x = 2 Low == x < 2", "CONSTRAINT Low _POSSIBLE Far"),
+  "a state that is possible only outside the constraint": ring(
+    "Far == x = 2 Low == x < 2",
+    "CONSTRAINT Low _POSSIBLE Far",
+  ),
   "a step that is not possible": ring("Jumps == x' = x + 2", "_POSSIBLE Jumps"),
   "a short search does not evaluate _PERIODIC": ring("Never == FALSE", "_PERIODIC Never"),
-  "the queue shows that a log was followed to its end": ring(raw`${QUEUED}
-Next == x < 4 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`, "PROPERTY Followed"),
-  "the queue shows that a log was not followed to its end": ring(raw`${QUEUED}
-Next == x < 3 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`, "PROPERTY Followed"),
-  "a property sees the queue when a state is found": ring(raw`Alone == [](x = 0 => [](x = 1 => TLCGet("queue") = 0))
-Next == x = 0 /\ Right`, "PROPERTY Alone"),
-  "liveness with a bound on the level": ring(raw`Short == TLCGet("level") < 4 Back == []<>(x = 0)`, "CONSTRAINT Short PROPERTY Back"),
-  "a step property in the ordered search": ring(`${COUNTING} Grows == [][x' >= x]_x`, "CONSTRAINT Count PROPERTY Grows"),
+  "the queue shows that a log was followed to its end": ring(
+    raw`${QUEUED}
+Next == x < 4 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`,
+    "PROPERTY Followed",
+  ),
+  "liveness with a bound on the level": ring(
+    raw`Short == TLCGet("level") < 4 Back == []<>(x = 0)`,
+    "CONSTRAINT Short PROPERTY Back",
+  ),
+  "a step property in the ordered search": ring(
+    `${COUNTING} Grows == [][x' >= x]_x`,
+    "CONSTRAINT Count PROPERTY Grows",
+  ),
   "an assertion in the ordered search": ring(raw`${COUNTING}
-Next == Count /\ Right /\ Out(x) /\ Assert(x < 2, "far")`),
+Next == Count /\ Right /\ Assert(x < 2, "far")`),
 };

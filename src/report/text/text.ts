@@ -430,7 +430,8 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
 
 function secondOpinion({ secondOpinion: opinion, states, inOrder }: SearchResult): string | null {
   if (states.generated === 0) return null;
-  if (opinion === null) return inOrder === undefined ? "no second opinion, as not all states were in memory" : null;
+  if (opinion === null)
+    return inOrder === undefined ? "no second opinion, as not all states were in memory" : null;
   if (opinion === undefined || opinion.states === 0) return null;
   if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
   const looked =

@@ -165,7 +165,10 @@ export class ActionWriter {
       case "mapped":
         return this.write(term.args[0]!, then);
       case "let":
-        return this.#hoisting(then, (go) => this.#of.declaration(term.local) + this.write(term.body, go));
+        return this.#hoisting(
+          then,
+          (go) => this.#of.declaration(term.local, true) + this.write(term.body, go),
+        );
       case "binder":
         if (term.binder === "\\E")
           return this.#hoisting(then, (go) => this.#of.loops(term, this.write(term.body, go)));

@@ -210,7 +210,7 @@ function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
     ...given.map((local, at) =>
       given.includes(local, at + 1) ? "" : `const ${unit.name(local)}=values[${at}];`,
     ),
-    ...defined.map((local) => writer.declaration(local)),
+    ...defined.map((local) => writer.declaration(local, true)),
   ].join("");
 }
 

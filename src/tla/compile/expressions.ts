@@ -102,10 +102,12 @@ export class ExpressionWriter {
     return this.traced(term, `fail(${this.#unit.refer(message)})`);
   }
 
-  declaration(local: Local): string {
+  /** Where a LET stands around an action, TLC evaluates a definition at each use. That shows if it has effects. */
+  declaration(local: Local, isOfAction = false): string {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
-    return `const ${this.#unit.name(local)}=${thunk(meaning, code)};`;
+    const isRepeated = isOfAction && local.role === "let" && factsOf(meaning).hasEffect;
+    return `const ${this.#unit.name(local)}=${thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
   }
 
   /** The captured locals and the arguments of a call. */

@@ -152,6 +152,11 @@ export class Thunk {
     this.value = false;
   }
 
+  /** Makes the thunk forget each value. */
+  repeated(): this {
+    return Object.assign(this, { isKnown: () => false });
+  }
+
   isKnown(frame: Frame): boolean {
     return this.frame === frame && (this.stamp === frame.stamp || (this.isUnprimed && frame.load !== null));
   }

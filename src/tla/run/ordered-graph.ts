@@ -24,6 +24,9 @@ interface Lasso {
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
+/** In place of an action: the step from one moment of a state to its last. */
+const WAITING = 1;
+
 const STOPPED = new Error("the search must end");
 
 export class OrderedGraph {
@@ -67,8 +70,8 @@ export class OrderedGraph {
       const found = decide(graph);
       if (typeof found === "string") return found;
       const { start, steps, loopTo, fair, message } = found;
-      // A step between two moments of one state is no step of the trace.
-      const taken = (count: number): number[] => steps.slice(0, count).filter((step) => graph.by[step] === 0);
+      const taken = (count: number): number[] =>
+        steps.slice(0, count).filter((step) => graph.by[step] !== WAITING);
       const shown = (at: number | null): number | null => at && taken(at).length;
       const vertices = [start, ...taken(steps.length).map((step) => graph.made[step]!)];
       const why = fair.map((one) => ({
@@ -89,23 +92,22 @@ export class OrderedGraph {
 
   #graph(mustStop: () => boolean): StateGraph {
     const vertices = this.#vertices;
-    const standsFor = vertices.map(({ stored }, at) => {
-      const own = this.#targets.get(stored)?.[0];
-      return own === undefined ? -1 : this.#readsRun ? at : own;
-    });
+    // A state that TLCSet("exit") has left in the queue can only stutter.
+    const targetsOf = (stored: Node): readonly number[] => this.#targets.get(stored) ?? [];
+    const standsFor = vertices.map(({ stored }, at) => (this.#readsRun ? at : (targetsOf(stored)[0] ?? at)));
     const [first, made, by]: [number[], number[], number[]] = [[], [], []];
     for (const [at, { stored }] of vertices.entries()) {
       first.push(made.length);
-      for (const [n, target] of standsFor[at] === at ? [at, ...this.#targets.get(stored)!].entries() : []) {
+      for (const [n, target] of standsFor[at] === at ? [at, ...targetsOf(stored)].entries() : []) {
         made.push(target);
-        by.push(n < 2 ? -1 : 0);
+        by.push(n === 0 ? -1 : n === 1 ? WAITING : 0);
       }
     }
     const heed = (): void => {
       if (mustStop()) throw STOPPED;
     };
     return {
-      initial: this.#initial.map((at) => standsFor[at]!).filter((at) => at >= 0),
+      initial: this.#initial.map((at) => standsFor[at]!),
       // The last vertex stands for all states outside the constraints.
       first: Int32Array.from([...first, made.length, made.length]),
       standsFor: Int32Array.from([...standsFor, -1]),
