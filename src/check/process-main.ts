@@ -8,12 +8,13 @@ import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 import { removeDirectory, useTemporaryRoot } from "./temporary-directory.ts";
 
-// Node.js 20 spends a third of a short search on compiling it, in other threads. If functions inline less, and are
-// compiled only after more use, that is half as much, and long searches are no slower. Threads that are started from
-// here use these flags. Since version 22 a quicker compiler comes first, and they make no difference.
+// Node.js 20 spends a third of a short search on compiling it, in other threads. If functions inline less and loops are
+// not duplicated, that is half as much, and long searches are no slower. Threads that are started from here use these
+// flags. Since version 22 a quicker compiler comes first, and they make no difference.
 if (Number.parseInt(process.versions.node, 10) < 22) {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
-  setFlagsFromString("--interrupt-budget=200000");
+  setFlagsFromString("--interrupt-budget=100000");
+  setFlagsFromString("--no-turbo-loop-peeling");
 }
 
 const stopping = new AbortController();
