@@ -8,6 +8,8 @@ export interface CheckOptions {
   readonly library?: readonly string[];
   /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
   readonly trustView?: boolean;
+  /** For a spec in TLA+: apply its SYMMETRY without testing that the spec is symmetric. */
+  readonly trustSymmetry?: boolean;
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;
   /** Parameter values by name; the others have their defaults. */

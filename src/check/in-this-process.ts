@@ -31,6 +31,7 @@ import { placed } from "./placed.ts";
 import type { CheckAsk } from "./prepare.ts";
 import { simulate } from "./simulate.ts";
 import { splitSearch } from "./split-search.ts";
+import { unreducedIfAsymmetric } from "./unreduced-search.ts";
 import { packageVersion } from "./version.ts";
 
 export interface FinishedRun {
@@ -137,7 +138,8 @@ async function searched(
     told = loaded as RunInfo;
   };
   try {
-    const found = await ignoringSearch(options.search, { ...hooks, onLoaded }, (...given) =>
+    const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
+    const found = await repeating(options.search, { ...hooks, onLoaded }, (...given) =>
       searchWith({ preparedBy, ask }, ...given),
     );
     return { found, told };
@@ -198,7 +200,7 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const { failure, stopped } = result;
+  const { failure, stopped, symmetryOff } = result;
   return {
     ...result,
     stopped: stopped === null || !isTla(run.file) ? stopped : stoppedInTla(stopped),
@@ -209,6 +211,9 @@ function withSourcePlaces(
       location: sourcePlace(warning.location, bundled),
     })),
     failure: failure === null ? null : placedFailure(failure, bundled),
+    ...(symmetryOff && {
+      symmetryOff: { ...symmetryOff, location: sourcePlace(symmetryOff.location, bundled) },
+    }),
     ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
   };
 }

@@ -58,12 +58,26 @@ export function dialectInfo(
     files: storedFiles(file, files),
     // A model value that stands for itself tells a reader nothing.
     parameters: Object.fromEntries(Object.entries(parameters).filter(([name, value]) => name !== value)),
-    remarks: [...viewRemarks(dialect.view, applied !== null), ...dialect.unused].map((remark) => ({
+    ...(search.trustsSymmetry && {
+      trustsSymmetry: true,
+      assumed: ["the spec is symmetric (--trust-symmetry)"],
+    }),
+    remarks: [
+      ...partialRemarks(search.symmetry ? dialect.partialSymmetry : null),
+      ...viewRemarks(dialect.view, applied !== null),
+      ...dialect.unused,
+    ].map((remark) => ({
       ...remark,
       location: sourcePlace(remark.location, { locate: (location) => location }),
     })),
     ...(applied === null ? {} : { view: applied.name }),
   };
+}
+
+function partialRemarks(location: Remark["location"]): Remark[] {
+  const message =
+    "SYMMETRY is not applied, because it has only some permutations of its sets. The search may count more states than TLC; a union of Permutations(S) can be applied";
+  return location === null ? [] : [{ name: "SYMMETRY", message, location }];
 }
 
 function viewRemarks(view: View | null, isApplied: boolean): Remark[] {

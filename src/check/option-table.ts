@@ -126,6 +126,15 @@ export const OPTION_TABLE = {
     decides: "search",
     inConfig: true,
   },
+  trustSymmetry: {
+    on: {
+      name: "trust-symmetry",
+      of: ["check"],
+      help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
+    },
+    decides: "search",
+    inConfig: true,
+  },
   properties: {
     on: {
       name: "property",

@@ -80,10 +80,14 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
     );
   if (search.split === false && dialect !== null)
     throw wrongOption(`${label("split")} has no effect on a spec in TLA+; remove it`);
-  if (search.symmetry && dialect?.partialSymmetry)
+  if (search.trustsSymmetry && dialect?.partialSymmetry)
     throw new UnsupportedError(
-      `a SYMMETRY that has only some permutations of its sets is not supported; use a union of Permutations(S), or ${label("symmetry")}`,
+      `a SYMMETRY that has only some permutations of its sets cannot be applied; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
       dialect.partialSymmetry,
+    );
+  if (search.trustsSymmetry && (dialect === null || model.idSets.every((set) => set.ordered)))
+    throw wrongOption(
+      `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
     );
   if (seed !== null && dialect?.modeAskedAt)
     throw new UnsupportedError(

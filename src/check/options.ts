@@ -67,6 +67,15 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     );
   if (isSimulated && !reader.flag("split", true))
     throw wrongOption(`${reader.label("split")} has no effect with ${reader.label("simulate")}; remove one`);
+  const trustsSymmetry = reader.flag("trustSymmetry", false);
+  if (trustsSymmetry && !reader.flag("symmetry", true))
+    throw wrongOption(
+      `${reader.label("trustSymmetry")} has no effect with ${reader.label("symmetry")}; remove one`,
+    );
+  if (trustsSymmetry && raw.audit !== undefined && raw.audit !== false)
+    throw wrongOption(
+      `${reader.label("trustSymmetry")} switches the audit off; remove it, or the option for the audit`,
+    );
   const { nodes: _nodes, set: _set, faults: _faults, onProgress: _told, signal: _signal, ...given } = raw;
   const options: CheckedOptions = {
     caller,
@@ -81,9 +90,10 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
       secondsMax: reader.seconds("maxSeconds") ?? (isSimulated ? SIMULATED.secondsMax : null),
       memoryBytesMax: reader.memory("maxMemory"),
       keepGoing: reader.flag("continue", false),
-      audit: reader.audit(),
+      audit: !trustsSymmetry && reader.audit(),
       ...(reader.flag("split", true) ? {} : { split: false }),
       ...(reader.flag("trustView", false) ? { trustsView: true } : {}),
+      ...(trustsSymmetry && { trustsSymmetry, secondOpinion: false }),
       ...(checkpoint === null ? {} : { checkpoint }),
     },
     parameters: reader.parameters(),

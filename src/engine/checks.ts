@@ -13,7 +13,7 @@
  */
 
 import type { PropertyDefinition } from "../spec/definitions.ts";
-import { RuleError } from "../spec/errors.ts";
+import { RuleError, rangesNotClosed } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { PartKind } from "../spec/part-kind.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "./decision-tree.ts";
@@ -599,8 +599,5 @@ export class Checks {
 function renamedInstance(check: Check, instance: CheckInstance, renaming: Renaming): CheckInstance {
   const renamed = check.renamed.of(instance, renaming);
   if (renamed !== null) return renamed;
-  throw new RuleError(
-    `${check.name}: its ranges are not closed under renaming of interchangeable values; range over the whole scalarset`,
-    check.name,
-  );
+  throw rangesNotClosed(check.name, check.name);
 }

@@ -116,6 +116,7 @@ export interface RunInfo {
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
   /** The claims of `m.assume`; left out if there are none. */
   readonly assumed?: readonly string[];
+  readonly trustsSymmetry?: true;
   /** The steps after which the search began, where it did not begin at the start. */
   readonly startAfter?: readonly string[];
   /** Left out where there are none. */

@@ -23,7 +23,8 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   const specWarnings = result.specWarnings
     .filter(({ kind }) => kind !== "unsent")
     .map(({ name, message, location }): Warning => ({ kind: "slip", name, message, location }));
-  specWarnings.push(...remarks.map((remark): Warning => ({ kind: "configuration", ...remark })));
+  const all = result.symmetryOff === undefined ? remarks : [result.symmetryOff, ...remarks];
+  specWarnings.push(...all.map((remark): Warning => ({ kind: "configuration", ...remark })));
   // A search that has not seen all states may still find what is missing.
   if (!sawAll(result)) return specWarnings;
   const placeOf = (name: string, of: Declared): Place | null =>

@@ -5,6 +5,7 @@
  * process, the directory holds the new checkpoint, the one before it, or none. Every file has a checksum, `checkpoint.json` too,
  * and nothing is used before all of them were found right.
  */
+
 import { createHash, randomUUID } from "node:crypto";
 import {
   closeSync,
@@ -21,6 +22,7 @@ import { endianness } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { FORMATS } from "../formats.ts";
+import type { Remark } from "../spec/dialect.ts";
 import { CheckpointError, type Kept, type StoredSearch } from "./checkpoint.ts";
 import { numberInName } from "./disk/state-files.ts";
 
@@ -57,6 +59,8 @@ export interface Manifest {
   readonly about: unknown;
   /** Set if the search has tried split variables, and must use whole values. */
   readonly staysWhole?: true;
+  /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
+  readonly symmetryOff?: Remark;
   /** Null in format 1: no search goes on from it. */
   readonly search: StoredSearch | null;
 }

@@ -62,7 +62,7 @@ export interface WriterHooks {
 export class CheckpointWriter {
   readonly #directory: string;
   readonly #everyMs: number;
-  readonly #staysWhole: boolean;
+  readonly #marks: Pick<CheckpointOptions, "staysWhole" | "symmetryOff">;
   readonly #hooks: WriterHooks;
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
@@ -84,9 +84,9 @@ export class CheckpointWriter {
   /** State files that are on disk, by name: nothing is added to them any more. */
   readonly #synced = new Map<string, StoredFile>();
 
-  constructor({ directory, everySeconds, staysWhole }: CheckpointOptions, hooks: WriterHooks) {
+  constructor({ directory, everySeconds, staysWhole, symmetryOff }: CheckpointOptions, hooks: WriterHooks) {
     this.#directory = directory;
-    this.#staysWhole = staysWhole === true;
+    this.#marks = { ...(staysWhole && { staysWhole }), ...(symmetryOff && { symmetryOff }) };
     // Whether this search goes on from it or begins anew, the checkpoint that is there stays until there is another.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));
@@ -203,7 +203,7 @@ export class CheckpointWriter {
       states: saved.stats[STATS.distinct]!,
       seconds,
       about: this.#hooks.about,
-      ...(this.#staysWhole && { staysWhole: true }),
+      ...this.#marks,
       search: storedSearch(outline, saved),
     });
     const partial = `${MANIFEST}.${randomUUID()}`;

@@ -19,7 +19,7 @@ import type { StateSpace } from "../engine/state-space.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import type { CompiledOutcome, Run, Transitions } from "../engine/transitions.ts";
 import { callSite } from "../spec/call-site.ts";
-import { AssertionFailure, IMPURITY, impure, RuleError } from "../spec/errors.ts";
+import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../spec/errors.ts";
 import { type Id, isId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { SENDING } from "../spec/part-kind.ts";
@@ -112,8 +112,9 @@ function lost({ parts }: TraceContext, what: string): Error {
   const { sets } = parts.names;
   if (sets.length === 0) return new Error(what);
   const names = sets.map((set) => set.name).join(", ");
-  return new RuleError(
-    `the spec is not symmetric in ${names}: ${what} under another naming. Do not choose by order or position; or use --no-symmetry, or declare the ids with orderedIds()`,
+  return new AsymmetryError(
+    `the spec is not symmetric in ${names}: ${what} under another naming`,
+    ". Do not choose by order or position; or use --no-symmetry, or declare the ids with orderedIds()",
   );
 }
 

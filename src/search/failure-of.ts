@@ -1,8 +1,10 @@
 /** From what was thrown while a model was searched to what is told of it. */
 
+import { basename } from "node:path";
 import { IgnoreOffWanted } from "../engine/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
-import { EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
+import type { Remark } from "../spec/dialect.ts";
+import { AsymmetryError, EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import { CheckpointError } from "./checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
@@ -13,7 +15,24 @@ import { withTlaAdvice } from "./tla-advice.ts";
 /** `model`: null before it is declared. */
 export function failureOf(error: unknown, model: Model | null): SearchFailure {
   const failure = asThrown(error, model);
-  return model?.dialect == null ? failure : { ...failure, message: withTlaAdvice(failure.message) };
+  if (model?.dialect == null) return failure;
+  const symmetryOff = error instanceof AsymmetryError && { symmetryOff: symmetryRemark(error, failure) };
+  return { ...failure, message: withTlaAdvice(failure.message), ...symmetryOff };
+}
+
+/** A warning names at most so many causes. */
+const SITES_MAX = 3;
+
+function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {
+  const sorted = sites.toSorted((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
+  const named = sorted.map(({ construct, place }) => `${construct} at ${basename(place.file)}:${place.line}`);
+  const causes = [...new Set(named)].slice(0, SITES_MAX);
+  const cause = causes.length === 0 ? "" : `, because of ${causes.join(" or ")}`;
+  return {
+    name: "SYMMETRY",
+    message: `SYMMETRY is not applied: ${finding}${cause}. The search may count more states than TLC`,
+    location: sorted[0]?.place ?? location,
+  };
 }
 
 function asThrown(error: unknown, model: Model | null): SearchFailure {

@@ -5,6 +5,7 @@
 import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { PropertyKind } from "../spec/definitions.ts";
+import type { Remark } from "../spec/dialect.ts";
 import type { IgnoreOff } from "../spec/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
@@ -32,6 +33,8 @@ export interface SearchOptions {
   readonly split?: false;
   /** Whether the view of a spec in TLA+ applies even if it may hide a violation. */
   readonly trustsView?: boolean;
+  /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
+  readonly trustsSymmetry?: boolean;
   /** False for tests that show what one of two ways finds alone. */
   readonly secondOpinion?: boolean;
   /** Go on from some states of each level only, chosen at random; absent for all. */
@@ -59,6 +62,8 @@ export interface CheckpointOptions {
   readonly filesBefore?: number;
   /** Set if split variables have failed. The checkpoints record it, so that a resumed search does not try them again. */
   readonly staysWhole?: true;
+  /** Why SYMMETRY is not applied. The checkpoints record it. */
+  readonly symmetryOff?: Remark;
   /** Whether states go there for which memory has no room. */
   readonly isDisk: boolean;
   /** Then at most so many are in memory, if less than there is room for. */
@@ -111,6 +116,8 @@ export interface SearchFailure {
   readonly isCheckpointUnusable?: true;
   /** Set if nothing is wrong with the spec, and the search must begin anew with these added to its options. */
   readonly ignoreOff?: readonly IgnoreOff[];
+  /** Set if a spec in TLA+ is not symmetric: the warning for a search without symmetry reduction. */
+  readonly symmetryOff?: Remark;
 }
 
 export interface SearchResult {
@@ -158,6 +165,8 @@ export interface SearchResult {
   readonly wholeReaders?: readonly WholeReader[];
   /** The networks on which `m.ignore` was switched off; left out if none. */
   readonly ignoreOff?: readonly IgnoreOff[];
+  /** Why the SYMMETRY of a spec in TLA+ was not applied; left out if it was. */
+  readonly symmetryOff?: Remark;
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
   /** What ended a search with split variables, so that this one was made on whole values. */

@@ -31,7 +31,7 @@ export interface Dialect {
   readonly checksDeadlock: boolean;
   /** False if the spec has assumptions alone. Its one state is for evaluating expressions, and a search does not begin there. */
   readonly hasBehaviour: boolean;
-  /** The place of a SYMMETRY that cannot be applied, so that a check needs `--no-symmetry`. */
+  /** The place of a SYMMETRY that cannot be applied, because it has only some permutations of its sets. */
   readonly partialSymmetry: SourceLocation | null;
   /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */
   readonly modeAskedAt: SourceLocation | null;

@@ -84,6 +84,33 @@ export class RuleError extends SpecError {
   }
 }
 
+/** A construct of TLA+ that can single out one of several interchangeable values: `CHOOSE`, `SetToSeq`. */
+export interface OrderSite {
+  readonly construct: string;
+  readonly place: SourceLocation;
+}
+
+/** The spec treats interchangeable ids differently. `finding` says so without a remedy; `sites` are the likely causes. */
+export class AsymmetryError extends RuleError {
+  readonly finding: string;
+  readonly sites: readonly OrderSite[];
+  constructor(
+    finding: string,
+    remedy: string,
+    culprit: string | null = null,
+    sites: readonly OrderSite[] = [],
+  ) {
+    super(`${finding}${remedy}`, culprit);
+    this.finding = finding;
+    this.sites = sites;
+  }
+}
+
+export function rangesNotClosed(name: string, culprit: string): AsymmetryError {
+  const finding = `${name}: its ranges are not closed under renaming of interchangeable values`;
+  return new AsymmetryError(finding, "; range over the whole scalarset", culprit);
+}
+
 /** What was different when a function of the spec ran again, and for what reasons it may not be. */
 export const IMPURITY = {
   action:

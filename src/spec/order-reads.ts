@@ -24,6 +24,7 @@ import {
   Seq,
   Stack,
 } from "immutable";
+import type { OrderSite } from "./errors.ts";
 
 let wasRead = false;
 let isWatching = false;
@@ -46,8 +47,22 @@ const FREE_AS_WHOLE =
 const FREE_IN_SETS = ["flatten", "flatMap"];
 
 /** Notes that the order of a collection without one was read. */
-export function noteOrderRead(): void {
+export function noteOrderRead(site?: OrderSite): void {
   wasRead = true;
+  if (site !== undefined) sites?.add(site);
+}
+
+let sites: Set<OrderSite> | null = null;
+
+/** Calls `run`, and adds to a set the constructs of TLA+ that read an order meanwhile. */
+export function collectingOrderSites<T>(into: Set<OrderSite>, run: () => T): T {
+  const outer = sites;
+  sites = into;
+  try {
+    return run();
+  } finally {
+    sites = outer;
+  }
 }
 
 /** Whether an order was read since this was asked last. */

@@ -120,8 +120,8 @@ export class Program {
       print: (value) => {
         if (this.#isAssuming) input.print?.(textOf(value));
       },
-      readsOrder: (values) => {
-        if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead();
+      readsOrder: (values, site) => {
+        if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead(site);
       },
     };
     const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);

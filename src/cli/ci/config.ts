@@ -23,6 +23,8 @@ export interface CheckConfig {
   readonly library?: readonly string[];
   /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
   readonly trustView?: boolean;
+  /** For a spec in TLA+: apply its SYMMETRY without testing that the spec is symmetric. */
+  readonly trustSymmetry?: boolean;
   /** Parameter values by name; the others have their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the parameters that are fault budgets, by name. They may also stand among the parameters. */

@@ -406,12 +406,15 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
       `symmetry and purity: checked for ${grouped(audited)} of ${grouped(runs)} remembered runs of actions`,
     );
   }
-  if (!run.audited) texts.push("purity and symmetry were not audited (--no-audit)");
+  if (!run.audited)
+    texts.push(
+      `purity and symmetry were not audited (${run.trustsSymmetry ? "--trust-symmetry" : "--no-audit"})`,
+    );
   const opinion =
     run.view === undefined
       ? secondOpinion(result)
       : `states with the same VIEW ${run.view} count as one; no second opinion`;
-  if (opinion !== null) texts.push(opinion);
+  if (opinion !== null && !run.trustsSymmetry) texts.push(opinion);
   return texts;
 }
 

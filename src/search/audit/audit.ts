@@ -30,9 +30,10 @@ import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engin
 import { readsOrder, watchingOrder } from "../../engine/run-spec.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import type { Run } from "../../engine/transitions.ts";
-import { impure, RuleError } from "../../spec/errors.ts";
+import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/ids.ts";
 import type { Model } from "../../spec/model.ts";
+import { collectingOrderSites } from "../../spec/order-reads.ts";
 import type { AuditPlan } from "./audit-plan.ts";
 import { AuditedAction } from "./audited-action.ts";
 import { AuditedAnswer } from "./audited-answer.ts";
@@ -321,9 +322,12 @@ export class Audit {
         continue;
       }
       // A function that gives another result each time also does so under other names, so purity is tested first.
-      const different = run.isRepeatable() ? this.#treatedDifferently(run, renamings) : null;
+      const sites = new Set<OrderSite>();
+      const different = run.isRepeatable()
+        ? collectingOrderSites(sites, () => this.#treatedDifferently(run, renamings))
+        : null;
       if (different === null) this.#refuseImpure(run);
-      else this.#refuseAsymmetric(run, different);
+      else this.#refuseAsymmetric(run, different, [...sites]);
       return null;
     }
     return beyond.reads;
@@ -333,13 +337,19 @@ export class Audit {
     this.#brokenRules.note(2 * run.of, impure(run.name, run.impurity, run.culprit));
   }
 
-  #refuseAsymmetric({ of, name, culprit }: RepeatableRun, { set, members }: Different): void {
+  #refuseAsymmetric(
+    { of, name, culprit }: RepeatableRun,
+    { set, members }: Different,
+    sites: readonly OrderSite[],
+  ): void {
     const [a, b] = members.map(nameOfId);
     this.#brokenRules.note(
       2 * of + 1,
-      new RuleError(
-        `${name} is not symmetric: it treats ${a} and ${b} differently, though members of ${set} are interchangeable. Do not choose by order or position, as first() does; or declare ${set} with orderedIds(), or use --no-symmetry`,
+      new AsymmetryError(
+        `${name} is not symmetric: it treats ${a} and ${b} differently`,
+        `, though members of ${set} are interchangeable. Do not choose by order or position, as first() does; or declare ${set} with orderedIds(), or use --no-symmetry`,
         culprit,
+        sites,
       ),
     );
   }

@@ -13,7 +13,7 @@ import type { Permutation } from "../../engine/permutation.ts";
 import { RenamedInstances } from "../../engine/renamings.ts";
 import type { CompiledOutcome, Transitions } from "../../engine/transitions.ts";
 import type { FairnessDefinition } from "../../spec/definitions.ts";
-import { RuleError } from "../../spec/errors.ts";
+import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 
 /** Stands for a constraint among the bits of bounds and budgets. */
@@ -127,11 +127,7 @@ export class FairSteps {
     const { instance, given, isStrong } = this.#processes[process]!;
     if (instance === null || permutation.rank === 0) return process;
     const renamed = this.#renamed[instance.action.ordinal]!.of(instance, permutation);
-    if (renamed === null)
-      throw new RuleError(
-        `action ${instance.action.name}: its ranges are not closed under renaming of interchangeable values; range over the whole scalarset`,
-        instance.action.name,
-      );
+    if (renamed === null) throw rangesNotClosed(`action ${instance.action.name}`, instance.action.name);
     const bytes = this.#parts.encodeRenamed(given, permutation);
     return this.#numberOf(`instance ${renamed.ordinal} ${bytes.join()}`, () => ({
       isStrong,

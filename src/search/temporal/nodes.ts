@@ -11,7 +11,7 @@ import { productOf } from "../../engine/instances.ts";
 import type { NameTable } from "../../engine/permutation.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import { isTemporal, type TemporalKind } from "../../spec/definitions.ts";
-import { EvaluationError, RuleError } from "../../spec/errors.ts";
+import { EvaluationError, rangesNotClosed } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 
 export interface TemporalProperty {
@@ -114,10 +114,7 @@ export class Nodes {
         Int32Array.from(check.instances, (instance) => {
           const renamed = check.renamed.of(instance, permutation);
           if (renamed !== null) return renamed.ordinal;
-          throw new RuleError(
-            `${check.name}: its ranges are not closed under renaming of interchangeable values; range over the whole scalarset`,
-            check.name,
-          );
+          throw rangesNotClosed(check.name, check.name);
         }),
       );
       this.#moved.set(rank, moved);

@@ -2,8 +2,9 @@
  * Compiles terms to JavaScript functions, each when it is first called. The code does not track places. When an expression
  * has no value, the formula is run again as code that does, which gives the error its place.
  */
-import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
-import { fail, isStackOverflow, NoValue, TooDeep } from "../errors.ts";
+import type { OrderSite } from "../../spec/errors.ts";
+import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
+import { fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
 import { capturedBy, factsOf, isRecursive } from "../terms/level.ts";
@@ -179,7 +180,7 @@ export class Compiler implements Linker {
   constant(term: Term): Constant {
     const constant =
       this.#constants.get(term) ??
-      new Constant(() => this.lastingMisses.watch(() => this.#compute(term)), this.#symmetry);
+      new Constant(() => this.lastingMisses.watch(() => this.#compute(term)), this.#symmetry, term.place);
     this.#constants.set(term, constant);
     return constant;
   }
@@ -216,25 +217,30 @@ class Constant {
   readonly #compute: () => Result;
   readonly #symmetry: Symmetry | null;
   #value: Result | undefined;
-  #isAsymmetric = false;
+  readonly #place: Place;
+  /** Empty if the value is symmetric. */
+  #sites: readonly OrderSite[] = [];
 
-  constructor(compute: () => Result, symmetry: Symmetry | null) {
+  constructor(compute: () => Result, symmetry: Symmetry | null, place: Place) {
+    this.#place = place;
     this.#compute = compute;
     this.#symmetry = symmetry;
   }
 
   get(): Result {
     this.#value ??= this.#symmetry === null ? this.#compute() : this.#judged(this.#symmetry);
-    if (this.#isAsymmetric) noteOrderRead();
+    for (const site of this.#sites) noteOrderRead(site);
     return this.#value;
   }
 
   #judged(symmetry: Symmetry): Result {
     const wasRead = takeOrderRead();
     try {
-      const value = this.#compute();
+      const sites = new Set<OrderSite>();
+      const value = collectingOrderSites(sites, this.#compute);
       const readsOrder = takeOrderRead();
-      this.#isAsymmetric = value instanceof Lazy ? readsOrder : !symmetry.preserves(value);
+      if (value instanceof Lazy ? readsOrder : !symmetry.preserves(value))
+        this.#sites = sites.size > 0 ? [...sites] : [{ construct: "the constant", place: this.#place }];
       return value;
     } finally {
       if (wasRead) noteOrderRead();

@@ -3,8 +3,9 @@
  * Thunk, and a parameter either; an operator is a function that takes the state first.
  */
 
-import { unsupported } from "../errors.ts";
+import { type Place, unsupported } from "../errors.ts";
 import { commutes } from "../library/any-order.ts";
+import type { Host } from "../library/native.ts";
 import { asMessage } from "../library/to-string.ts";
 import {
   appliesItself,
@@ -256,13 +257,22 @@ export class ExpressionWriter {
     }
   }
 
-  #native({ native, args }: TermOf<"native">): string {
+  #native({ native, args, place }: TermOf<"native">): string {
     const { run, messageAt, totalAt } = native;
     const codes = args.map((arg, at) =>
       arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
     );
     if (totalAt !== undefined) codes.push(String(args[0]!.kind === "lambda" && commutes(args[0]!, totalAt)));
-    return `${this.#unit.refer(run)}.call(${this.#unit.refer(this.#unit.linker.host)},${codes})`;
+    return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
+  }
+
+  /** Under SYMMETRY the host knows which construct calls it, so that a warning can name the cause of an asymmetry. */
+  #host(construct: string, place: Place): string {
+    const { host, isSymmetric } = this.#unit.linker;
+    if (!isSymmetric) return this.#unit.refer(host);
+    const site = { construct, place };
+    const readsOrder: Host["readsOrder"] = (values) => host.readsOrder(values, site);
+    return this.#unit.refer(Object.assign(Object.create(host), { readsOrder }));
   }
 
   #call(term: TermOf<"call">): string {
@@ -270,7 +280,7 @@ export class ExpressionWriter {
     const { body } = definition;
     // The body of a library's operator hands its parameters on as they are.
     if (body.kind === "native")
-      return this.#code({ ...body, args: args.slice(args.length - body.args.length) });
+      return this.#code({ ...body, place: term.place, args: args.slice(args.length - body.args.length) });
     const { free, level, hasEnabled } = factsOf(body);
     // ENABLED has to see the action that a parameter stands for.
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
@@ -294,14 +304,14 @@ export class ExpressionWriter {
         return this.function(term, this.#lazy.has(term));
       case "filter":
       case "CHOOSE": {
-        const { isSymmetric, host } = this.#unit.linker;
+        const { isSymmetric } = this.#unit.linker;
         const test = `key=>{${this.bindings(term)}return ${this.truth(body)}}`;
         const sieve = binder === "filter" ? this.#sieve(term, bounds[0]!) : null;
         if (sieve !== null) return `select(${this.result(bounds[0]!.set!)},${sieve},${test})`;
         const given = `${this.#set(term, bounds[0]!)},${test}`;
         return binder === "filter"
           ? `filter(${given})`
-          : `choose(${given},${this.#unit.refer(host)},${isSymmetric})`;
+          : `choose(${given},${this.#host(binder, term.place)},${isSymmetric})`;
       }
       default:
         return this.failure(term, `${binder} is temporal, and has no value in a state`);

@@ -1,4 +1,5 @@
 /** Operators of standard and community modules that are computed in TypeScript. */
+import type { OrderSite } from "../../spec/errors.ts";
 import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";
@@ -31,7 +32,7 @@ export interface Host {
   readonly files: DataFiles;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
-  readsOrder(values: readonly Value[]): void;
+  readsOrder(values: readonly Value[], site?: OrderSite): void;
 }
 
 export interface Native {

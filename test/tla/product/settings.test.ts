@@ -16,12 +16,15 @@ const JSON_FORMAT = ["--format", "json"];
 const distinct = ({ stdout }: Ran): number => JSON.parse(stdout).states.distinct;
 const refused = (pattern: RegExp) => ({ code: 150, stderr: expect.stringMatching(pattern) });
 
-test("a SYMMETRY of rotations is refused, unless --no-symmetry is given", () => {
+test("a SYMMETRY of rotations is not applied, and cannot be trusted", () => {
   const ring = counters(
     raw`CONSTANTS a, b, c Turns == {a :> b @@ b :> c @@ c :> a} Next == x' \in {a, b, c} /\ y' = y`,
     "CONSTANTS a = a b = b c = c SYMMETRY Turns",
   );
-  expect(run(ring)).toMatchObject(refused(/M.tla:6:.*only some permutations.*--no-symmetry/));
+  const report = JSON.parse(run(ring, JSON_FORMAT).stdout);
+  expect(report).toMatchObject({ states: { distinct: 4 }, symmetry: [] });
+  expect(report.warnings[0].message).toMatch(/^SYMMETRY is not applied, because it has only some/);
+  expect(run(ring, ["--trust-symmetry"])).toMatchObject(refused(/M.tla:6:.*only some permutations/));
   expect(distinct(run(ring, ["--no-symmetry", ...JSON_FORMAT]))).toBe(4);
 });
 

@@ -1,0 +1,72 @@
+/** A SYMMETRY that the spec does not have. */
+import { afterAll, expect, test } from "vitest";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+
+const { raw } = String;
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+/** The definitions begin in line 6. */
+function check(definitions: string, words: string[] = []) {
+  const head =
+    "---- MODULE M ----\nEXTENDS Naturals, Sequences, SequencesExt, TLC\nCONSTANTS S, a\nVARIABLE x";
+  scratch.write("M.tla", `${head}\nAlike == Permutations(S)\n${definitions}\n====\n`);
+  scratch.write(
+    "M.cfg",
+    "INIT Init NEXT Next INVARIANT Safe SYMMETRY Alike CONSTANTS a = a S = {a, b, c} CHECK_DEADLOCK FALSE",
+  );
+  const { code, stdout } = dscheck(["M.tla", "--format", "json", ...words], scratch.directory);
+  return { code, ...JSON.parse(stdout) };
+}
+
+const TAKING = raw`Init == x = S
+Pick(T) == CHOOSE s \in T : TRUE
+Next == x # {} /\ x' = x \ {Pick(x)}
+Safe == x \subseteq S`;
+
+test.each([
+  ["CHOOSE", TAKING, 7, 4],
+  ["SetToSeq", TAKING.replace(raw`CHOOSE s \in T : TRUE`, "Head(SetToSeq(T))"), 7, 4],
+  [
+    "CHOOSE",
+    raw`Init == x \in S
+First == CHOOSE s \in S : TRUE
+Next == x' = First
+Safe == x \in S`,
+    7,
+    3,
+  ],
+])("the warning names the %s, and the search keeps all states", (construct, text, line, distinct) => {
+  const report = check(text);
+  expect(report).toMatchObject({ code: 0, symmetry: [], states: { distinct } });
+  expect(report.warnings).toMatchObject([{ name: "SYMMETRY", location: { file: "M.tla", line } }]);
+  expect(report.warnings[0].message).toContain(`because of ${construct} at M.tla:${line}.`);
+});
+
+test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found", (member) => {
+  const report = check(raw`Init == x = {}
+Next == x = {} /\ \E s \in S : x' = {s}
+Safe == x # {${member}}`);
+  expect(report).toMatchObject({ code: 12, symmetry: [] });
+  expect(report.warnings[0].name).toBe("SYMMETRY");
+});
+
+test("--trust-symmetry applies it, and the report names the assumption", () => {
+  expect(check(TAKING, ["--trust-symmetry"])).toMatchObject({
+    code: 0,
+    symmetry: ["{a, b, c}"],
+    warnings: [],
+    assumed: ["the spec is symmetric (--trust-symmetry)"],
+  });
+});
+
+test("a resumed search continues without symmetry, and repeats the warning", () => {
+  const stopped = check(TAKING, ["--checkpoint", "kept", "--max-states", "2"]);
+  expect(stopped).toMatchObject({ verdict: "stopped", warnings: [{ name: "SYMMETRY" }] });
+  const { code, stdout, stderr } = dscheck(
+    ["resume", "kept", "--max-states", "99", "--format", "json"],
+    scratch.directory,
+  );
+  expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  expect(JSON.parse(stdout)).toMatchObject({ states: { distinct: 4 }, warnings: stopped.warnings });
+});
