@@ -8,7 +8,7 @@ import { shellCommand } from "./shell.ts";
  * output. Limits of states, time and memory decide nothing unless the run stopped at one (`stopped`).
  */
 export function commandFor(file: string, options: CheckedOptions, stopped: boolean): string {
-  return shellCommand([file, ...wordsFor(options, stopped)]);
+  return options.command ?? shellCommand([file, ...wordsFor(options, stopped)]);
 }
 
 /** Returns the same without the file, as words. */

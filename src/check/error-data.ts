@@ -12,6 +12,7 @@ export interface ErrorData {
   readonly code: number;
   readonly message: string;
   readonly place: Place | null;
+  readonly isOfConfig?: boolean;
   /** The stack of an error of dscheck itself, for a report of it; else null. */
   readonly stack: string | null;
 }
@@ -25,6 +26,7 @@ export function errorData(thrown: unknown): ErrorData {
     code,
     message,
     place: error instanceof UserError ? error.place : null,
+    ...(error instanceof UserError && error.isOfConfig && { isOfConfig: true }),
     stack: code === EXIT.internal ? stack : null,
   };
 }
@@ -34,14 +36,15 @@ export function placedError(thrown: unknown): UserError | null {
   const at = ownPlaceOf(thrown instanceof EvaluationError ? thrown.thrown : thrown);
   if (at === null) return null;
   const place = { ...at, file: displayPath(at.file) };
-  return new UserError(
+  const error = new UserError(
     thrown instanceof SpecError ? exitCodeOfError(thrown) : EXIT.actionThrew,
     `${place.file}:${place.line}:${place.column}: ${messageOf(thrown)}`,
     place,
   );
+  return Object.assign(error, { isOfConfig: (thrown as { refusal?: unknown }).refusal === "config" });
 }
 
-export function thrownFrom({ code, message, place, stack }: ErrorData): Error {
-  if (stack === null) return new UserError(code, message, place);
+export function thrownFrom({ code, message, place, isOfConfig = false, stack }: ErrorData): Error {
+  if (stack === null) return Object.assign(new UserError(code, message, place), { isOfConfig });
   return Object.assign(new InternalError(message), { stack });
 }

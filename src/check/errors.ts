@@ -34,6 +34,8 @@ export class UserError extends Error {
   readonly code: number;
   /** The place in a source file that the message names, as a user reads it. */
   readonly place: Place | null;
+  /** Set if the mistake is in the configuration of a spec in TLA+, for which TLC has an exit code of its own. */
+  isOfConfig = false;
 
   constructor(code: number, message: string, place: Place | null = null) {
     super(oneLine(message));

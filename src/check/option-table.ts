@@ -23,6 +23,7 @@ export const COMMANDS = [
   "mutate",
   "spark",
   "conform",
+  "tlc",
 ] as const;
 export type Command = (typeof COMMANDS)[number];
 

@@ -40,6 +40,8 @@ export interface CheckedOptions {
   readonly expect: Expectation | null;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
+  /** The command that repeats the run, if the options do not give it. */
+  readonly command?: string;
 }
 
 type By = GivenParameter["by"];

@@ -153,6 +153,7 @@ const USAGES: Readonly<Record<Command, readonly [usage: string, summary: string]
   explore: ["explore <spec>", "walk through a spec by hand, in the browser"],
   spark: ["spark <spec>", "check a spec on an Apache Spark cluster; SPARK.md says how to begin"],
   repl: ["repl <spec>", "walk through a spec, or on from a trace, by hand in the terminal"],
+  tlc: ["tlc <spec>", "check a spec in TLA+ with TLC's options and exit codes"],
 };
 
 const EXAMPLES: readonly (readonly [Command, string, string])[] = [
@@ -166,6 +167,8 @@ const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["check", "my.ts --format json > report.json", "the report as JSON"],
   ["check", "my.ts --checkpoint kept", "takes days? keep it"],
   ["resume", "resume kept --max-memory 90%", "and go on with it"],
+  ["tlc", "tlc -workers auto -config Small Raft", "in place of TLC"],
+  ["tlc", "tlc -simulate num=1000 -depth 50 Raft", "random walks"],
   ["describe", "describe specs/raft.ts", "what can be set"],
   ["diff", "diff --base main specs/raft.ts", "against a git revision"],
   ["diff", "diff old.ts new.ts --observe messages", "by the messages alone"],
@@ -204,6 +207,7 @@ export interface Arguments {
 /** Splits and checks the words of a command line. Throws a UserError. */
 export function parseArguments(words: readonly string[]): Arguments {
   const names = Object.keys(OPTIONS);
+  refuseSingleDash(words);
   const parsed: Record<string, unknown> & { readonly _: readonly unknown[] } = Parser([...words], {
     boolean: names.filter((name) => OPTIONS[name]!.value === undefined),
     string: names.filter((name) => OPTIONS[name]!.value !== undefined),
@@ -225,6 +229,21 @@ export function parseArguments(words: readonly string[]): Arguments {
     readOption(name, given, command, values, flags);
   }
   return { command, named, spec: specOf(command, rest, flags), specs: rest, values, flags };
+}
+
+/** yargs would take `-deadlock` for eight options of one letter. */
+function refuseSingleDash(words: readonly string[]): void {
+  const word = words.find((one) => /^-[a-z]{2}/i.test(one));
+  if (word === undefined) return;
+  const name = word === "-deadlock" ? "no-deadlock" : word.slice(1);
+  const own = Object.hasOwn(OPTIONS, name) ? `write --${name}, or ` : "";
+  throw wrongOption(
+    `there is no option ${word}; ${own}use dscheck tlc [options] Spec, which takes TLC's options`,
+  );
+}
+
+export function takesValue(name: string): boolean {
+  return OPTIONS[name]?.value !== undefined;
 }
 
 function commandOf(
@@ -343,6 +362,7 @@ export function helpText(command: Command | null): string {
       WIDTH,
     ),
   );
+  if (command === "tlc") lines.push("", ...hang("", `${TLC_OPTIONS} ${documentPath("TLA.md")}`, WIDTH));
   lines.push(
     "",
     "Examples",
@@ -361,6 +381,9 @@ export function helpText(command: Command | null): string {
 
 const WIDTH = 80;
 const EXAMPLE_COLUMNS = 50;
+
+const TLC_OPTIONS =
+  "It takes most options of a check, and these of TLC: -config, -workers, -deadlock, -continue, -coverage, -difftrace, -tool, -dump, -dumpTrace, -checkpoint, -metadir, -recover, -simulate, -depth, -seed, -DTLA-Library, -Dtlc2.TLC.stopAfter. Options of the JVM and of fingerprints have no effect. See";
 
 const PURPOSE =
   "Explores every reachable state of a protocol that is written in TypeScript or TLA+, and prints a shortest " +

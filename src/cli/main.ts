@@ -4,7 +4,7 @@
  * because a small model is checked faster than all of them load.
  */
 
-import { EXIT, InternalError, writeInternalError } from "../check/errors.ts";
+import { EXIT, InternalError, UserError, writeInternalError } from "../check/errors.ts";
 import { exitOnInterrupt } from "../check/interrupt.ts";
 import type { Command } from "../check/option-table.ts";
 import type { CheckReport, ReportedError } from "../report/formats/json.ts";
@@ -31,7 +31,10 @@ export async function main(words: readonly string[]): Promise<void> {
 
 async function run(words: readonly string[]): Promise<number> {
   const { helpText, parseArguments } = await import("./arguments.ts");
-  const given = parseArguments(words);
+  const isTlc = words[0] === "tlc";
+  if (isTlc && !words.some((word) => /^--?h(elp)?$/.test(word)))
+    return (await import("./tlc/tlc-command.ts")).tlcCommand(words.slice(1));
+  const given = parseArguments(isTlc ? ["tlc", "--help"] : words);
   if (given.flags.has("help")) {
     await print(helpText(given.named ? given.command : null));
     return EXIT.ok;
@@ -86,6 +89,8 @@ async function commandOf(command: Command): Promise<RunCommand> {
       return (await import("./check/resume-command.ts")).resumeCommand;
     case "spark":
       return (await import("./spark/spark-command.ts")).sparkCommand;
+    case "tlc":
+      throw new UserError(EXIT.option, "write dscheck tlc [options] Spec, with the options after tlc");
     case "suite":
       return (await import("./suite/suite-command.ts")).suiteCommand;
   }

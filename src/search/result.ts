@@ -69,6 +69,8 @@ export interface CheckpointOptions {
 export interface Sample {
   readonly width: number;
   readonly seed: number;
+  /** Set for random walks, which store no states: how many there were, and their most steps. */
+  readonly walks?: { readonly count: number; readonly depth: number };
 }
 
 export type Verdict = "holds" | "holds-within" | "violated" | "deadlock" | "unreached" | "stopped" | "failed";

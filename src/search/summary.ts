@@ -127,7 +127,11 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
   return { ...counted, levels, actions: Object.fromEntries(coverage) };
 }
 
-function verdictOf(outcomes: Outcomes | null, violations: readonly Violation[], stop: number): Verdict {
+export function verdictOf(
+  outcomes: Outcomes | null,
+  violations: readonly Violation[],
+  stop: number,
+): Verdict {
   const [first] = violations;
   if (first?.kind === "action-error" || first?.kind === "property-error") return "failed";
   if (first !== undefined) return first.kind === "deadlock" ? "deadlock" : "violated";

@@ -4,21 +4,29 @@ import { runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible } from "../../check/interrupt.ts";
+import type { RawOptions } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
 import { progressLine } from "../../report/progress/progress.ts";
-import type { Progress } from "../../search/result.ts";
+import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
 import { reportTargets, type Target, writeFailedReports, writeReports } from "./report-files.ts";
 import { terminalText } from "./terminal-text.ts";
 
+/** Runs a check in another way than `runCheck` does. */
+export type RunCheck = (spec: string, raw: RawOptions, hooks: SearchHooks) => Promise<FinishedRun>;
+
 export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
   if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given, json);
   if (given.flags.has("minimal-faults"))
     return (await import("./minimal-faults-command.ts")).minimalFaultsCommand(given, json);
-  const started = startCheck();
+  return (await checkAndReport(given, json)).report.exitCode;
+}
+
+export async function checkAndReport(given: Arguments, json: boolean, run?: RunCheck): Promise<FinishedRun> {
+  const started = run === undefined ? startCheck() : null;
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
@@ -31,12 +39,9 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
   try {
     const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
-    checked = await runCheck(
-      given.spec!,
-      { ...rawOptions(given), onProgress, signal: interrupted },
-      "command",
-      started,
-    );
+    const [raw, hooks] = [rawOptions(given), { onProgress, signal: interrupted }];
+    checked = await (run?.(given.spec!, raw, hooks) ??
+      runCheck(given.spec!, { ...raw, ...hooks }, "command", started));
   } catch (error) {
     progress.clear();
     if (targets.length > 0) await print(await writeFailedReports(targets, await failedRun(given, error)));
@@ -53,7 +58,7 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
   // Wait for the process, so that tools which measure this command count its time and memory: the system counts a child
   // process only after its parent has waited for it.
   await started?.end();
-  return report.exitCode;
+  return checked;
 }
 
 /** Throws a UserError for an option about output that would change nothing. */

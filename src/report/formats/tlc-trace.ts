@@ -16,27 +16,36 @@ import type { RunInfo } from "../run-info.ts";
 type Json = boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
 
 /** The whole file, with one line for each state and each step. */
-export function tlcTrace(run: RunInfo, { trace, ending }: Violation): string {
-  const names = new Set(
-    run.declared.notation?.modelValues ?? run.declared.idSets.flatMap(({ members }) => members),
-  );
-  const values = new Values(names);
-  const last = trace.length - 1;
-  const isLoop = ending !== undefined && repeats(ending, last);
-  const told = isLoop ? trace.slice(0, -1) : trace;
-  const states = told.map((step): Json => [step.step + 1, values.fields(step.state)]);
-  const actions = trace.slice(1).map((step, at): Json => {
-    return [states[at]!, actionOf(step, run, values), states[at + 1] ?? states[ending!.loopTo]!];
-  });
-  if (ending !== undefined && !isLoop)
-    actions.push([states[last]!, actionOf(trace[last]!, run, values), states[last]!]);
-  const vars = Object.keys(trace[0]?.state ?? {});
-  const lines = (items: readonly Json[]): string =>
-    items.length === 0 ? "[]" : `[\n${items.map((item) => JSON.stringify(item)).join(",\n")}\n]`;
+export function tlcTrace(run: RunInfo, violation: Violation): string {
+  const values = new Values(run);
+  const { actions, states } = counterexample(run, violation);
+  const vars = Object.keys(violation.trace[0]?.state ?? {});
+  const lines = (items: readonly Itf[]): string =>
+    items.length === 0 ? "[]" : `[\n${items.map((item) => JSON.stringify(values.json(item))).join(",\n")}\n]`;
   return `{"counterexample":{"action":${lines(actions)},"state":${lines(states)}},"vars":${JSON.stringify(vars)}}\n`;
 }
 
-function actionOf(step: TraceStep, run: RunInfo, values: Values): Json {
+/** The same as a module, as `-dumpTrace tla FILE` writes it. */
+export function tlcModule(name: string, run: RunInfo, violation: Violation): string {
+  const { actions, states } = counterexample(run, violation);
+  const value = new Values(run).key({ action: { "#set": actions }, state: { "#set": states } });
+  return `---- MODULE ${name} ----\nLOCAL INSTANCE TLC\n\nCounterExample == \n\t${value}\n\n====\n`;
+}
+
+function counterexample(run: RunInfo, { trace, ending }: Violation): { actions: Itf[]; states: Itf[] } {
+  const last = trace.length - 1;
+  const isLoop = ending !== undefined && repeats(ending, last);
+  const told = isLoop ? trace.slice(0, -1) : trace;
+  const states = told.map((step): Itf => [step.step + 1, step.state]);
+  const actions = trace.slice(1).map((step, at): Itf => {
+    return [states[at]!, actionOf(step, run), states[at + 1] ?? states[ending!.loopTo]!];
+  });
+  if (ending !== undefined && !isLoop)
+    actions.push([states[last]!, actionOf(trace[last]!, run), states[last]!]);
+  return { actions, states };
+}
+
+function actionOf(step: TraceStep, run: RunInfo): Itf {
   const { location } = step;
   const [line, column] = location === null ? [0, 0] : [location.line, location.column];
   const module = location === null ? "--unknown--" : (/(\w+)\.tla$/.exec(location.file)?.[1] ?? run.spec);
@@ -44,7 +53,7 @@ function actionOf(step: TraceStep, run: RunInfo, values: Values): Json {
   return {
     name: step.actionName ?? "",
     location: { beginLine: line, beginColumn: column, endLine: line, endColumn: column, module },
-    ...(parameters.length === 0 ? {} : { context: values.fields(step.arguments), parameters }),
+    ...(parameters.length === 0 ? {} : { context: step.arguments, parameters }),
   };
 }
 
@@ -52,8 +61,10 @@ class Values {
   /** Names of ids, which are model values. */
   readonly #names: ReadonlySet<string>;
 
-  constructor(names: ReadonlySet<string>) {
-    this.#names = names;
+  constructor({ declared }: RunInfo) {
+    this.#names = new Set(
+      declared.notation?.modelValues ?? declared.idSets.flatMap(({ members }) => members),
+    );
   }
 
   fields(fields: Readonly<Record<string, Itf>>): Json {

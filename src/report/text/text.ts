@@ -36,9 +36,9 @@ export function textReport(
   const blocks: string[][] = [];
   if (!options.quiet) {
     blocks.push(titleLines(run, result, options));
-    const origin = result.sampled === undefined ? "search" : "simulation";
+    const origin = result.sampled === undefined ? "search" : result.sampled.walks ? "walk" : "simulation";
     for (const violation of result.violations) blocks.push(violationLines(violation, run, options, origin));
-    if (result.properties.length > 0) blocks.push(propertyLines(run, result, options));
+    if (result.properties.length > 0 && origin !== "walk") blocks.push(propertyLines(run, result, options));
     if (options.coverage === true) blocks.push(actionLines(result, options));
   }
   blocks.push(lastLines(run, result, expected, options));
@@ -164,8 +164,11 @@ function lastLines(
   if (result.bounds.length > 0 || isComplete(result)) say("Bounds", [boundsInWords(result)]);
   if (run.faults !== undefined) say("Faults", faultsInWords(run.faults));
   say("Coverage", coverage(run, result));
+  const walks = result.sampled?.walks;
   say("States", [
-    `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${grouped(states.queued)} ${result.sampled === undefined ? "queued" : "not gone on from"}; stored exactly, not as hashes`,
+    walks !== undefined
+      ? `${grouped(states.generated)} generated in ${plural(walks.count, "random walk")} with seed ${result.sampled!.seed}; none stored`
+      : `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${grouped(states.queued)} ${result.sampled === undefined ? "queued" : "not gone on from"}; stored exactly, not as hashes`,
   ]);
   const levels = states.generated === 0 ? 0 : states.depth + 1;
   say("Depth", [`${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`]);
@@ -332,6 +335,8 @@ function stoppedInWords(
     case "memory":
       return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
     case "sample":
+      if (sampled!.walks !== undefined)
+        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}, which prove nothing: no verdict. Liveness was not checked.`;
       return `NOTHING FOUND by simulation, which proves nothing: no verdict. It went on from some ${grouped(sampled!.width)} states of each level, chosen at random with seed ${sampled!.seed}; what only the others lead to was not seen.`;
     case "bounds":
     case "capacity":

@@ -158,11 +158,12 @@ export function thrower({ property, instance, question }: Violation): string {
 }
 
 /** Where a trace is from, which says how long it is. */
-type Origin = "search" | "simulation" | "replay";
+type Origin = "search" | "simulation" | "walk" | "replay";
 
 const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   search: "A shortest trace",
   simulation: "A trace found at random, without steps that it does not need; there may be shorter ones",
+  walk: "A random walk, without steps that change nothing; there may be shorter traces",
   replay: "The trace",
 };
 

@@ -1,0 +1,161 @@
+/** Reads TLC's command line, with the options of its JVM, and translates it to the words of `dscheck check`. */
+import { readdirSync } from "node:fs";
+import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
+import { EXIT, UserError } from "../../check/errors.ts";
+import { statOf } from "../../check/load/stat.ts";
+import { takesValue } from "../arguments.ts";
+
+/** What the options ask for. */
+export interface TlcRun {
+  /** The spec and the options of the check. */
+  readonly words: string[];
+  /** By option as it was written: why it has no effect. */
+  readonly idle: Map<string, string>;
+  /** The values of TLC's options, by their names in lower case. */
+  readonly given: Map<string, string[]>;
+}
+
+/** How many values each of TLC's options takes. `-simulate` and `-dump` may take one more. */
+const VALUE_COUNTS = new Map(
+  [
+    "-deadlock -continue -difftrace -tool -simulate -modelcheck -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin -cleanup -gzip -nowarning -terse",
+    "-config -workers -coverage -checkpoint -recover -metadir -seed -depth -dump -lncheck -fp -fpmem -fpbits -maxSetSize -teSpecOutDir -cp -classpath -jar",
+    "-dumpTrace",
+  ].flatMap((names, count) => names.split(" ").map((name) => [name.toLowerCase(), count] as const)),
+);
+
+const OF_JVM = "that only tunes the JVM or TLC's storage of fingerprints and states";
+
+/** Options that cannot change a verdict, with the reason why they have no effect. */
+const IDLE: readonly (readonly [RegExp, string])[] = [
+  [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
+  [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
+  [/^-Dtlc2\.tool\.queue\./, "dscheck always searches breadth-first"],
+  [/^-cleanup$/, "dscheck removes its own files when a search ends"],
+  [/^-(nowarning|terse)$/, "dscheck always prints its warnings, and whole values"],
+  [/^-maxSetSize$/, "dscheck has its own limit on the size of a set"],
+  [/^-teSpecOutDir$/, "dscheck writes no spec for exploring a trace"],
+];
+
+const REMEDIES: Readonly<Record<string, string>> = {
+  "-dfid": "--max-depth N limits the depth of the search",
+  "-generate": "use -simulate",
+  "-generateSpecTE": "use -dumpTrace tla FILE, or dscheck explore",
+  "-loadTrace": "use dscheck replay FILE",
+  "-debugger": "use dscheck repl or dscheck explore",
+  "-inv": "define the invariant in a module, and name it in the configuration",
+  "-postCondition": "name it under POSTCONDITION in the configuration",
+};
+
+/** TLC ends with 1 if it cannot read its command line. */
+export function wrongFlag(message: string): UserError {
+  return new UserError(EXIT.different, message);
+}
+
+export function translate(line: readonly string[]): TlcRun {
+  const run: TlcRun = { words: [], idle: new Map(), given: new Map() };
+  const specs: string[] = [];
+  const rest = [...line];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word.startsWith("--")) run.words.push(word, ...rest.splice(0, takesValue(word.slice(2)) ? 1 : 0));
+    else if (word.startsWith("-")) readFlag(word, rest, run);
+    else if (word !== "tlc2.TLC") specs.push(word);
+  }
+  if (specs.length !== 1)
+    throw wrongFlag(
+      `write dscheck tlc [options] Spec, with one spec; this names ${specs.join(", ") || "none"}`,
+    );
+  const spec = `${specs[0]!.replace(/\.tla$/, "")}.tla`;
+  run.words.unshift(spec);
+  run.words.push(...fileWords(spec, run), ...searchWords(run), ...checkpointWords(spec, run));
+  return run;
+}
+
+function readFlag(flag: string, rest: string[], { words, idle, given }: TlcRun): void {
+  const [, property, setting = ""] = /^-D([^=]+)=?(.*)$/s.exec(flag) ?? [];
+  const name = flag.toLowerCase();
+  const hasMore =
+    (name === "-simulate" && /(num|file|stats|sched)=/.test(rest[0] ?? "")) ||
+    (name === "-dump" && /^(dot|class)(,|$)/.test(rest[0] ?? ""));
+  const count = (VALUE_COUNTS.get(name) ?? 0) + Number(hasMore);
+  if (rest.length < count)
+    throw wrongFlag(`${flag} needs ${count === 1 ? "a value" : "a format and a file"}`);
+  const values = rest.splice(0, count);
+  const why = IDLE.find(([pattern]) => pattern.test(flag))?.[1];
+  if (property === "TLA-Library") given.set("-dtla-library", [setting]);
+  else if (property === "tlc2.TLC.stopAfter") {
+    if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
+    given.set("-dstopafter", []);
+  } else if (why !== undefined) idle.set([flag, ...values].join(" "), why);
+  // Only -dumpTrace may be repeated; of the others the last one counts.
+  else if (VALUE_COUNTS.has(name))
+    given.set(name, [...((count === 2 && name !== "-dump" && given.get(name)) || []), ...values]);
+  else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
+    throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);
+}
+
+/** Returns the whole number that an option was given, or undefined. */
+export function numberOf({ given }: TlcRun, flag: string): number | undefined {
+  const [text] = given.get(flag) ?? [];
+  if (text !== undefined && !/^\d+$/.test(text))
+    throw wrongFlag(`${flag} ${text}: write a whole number, 0 or more`);
+  return text === undefined ? undefined : Number(text);
+}
+
+/** TLC looks for files in the working directory too, unless the path of the spec is absolute. */
+function fileWords(spec: string, { given, idle }: TlcRun): string[] {
+  const words: string[] = [];
+  for (const name of given.get("-config") ?? []) {
+    const file = /\.(cfg|tla|launch)$/.test(name) ? name : `${name}.cfg`;
+    const beside = resolve(dirname(spec), file);
+    words.push("--config", isAbsolute(spec) && statOf(beside) !== undefined ? beside : file);
+  }
+  const hasModules = (path: string): boolean =>
+    statOf(path)?.isDirectory() === true && readdirSync(path).some((name) => name.endsWith(".tla"));
+  const paths = isAbsolute(spec) || resolve(dirname(spec)) === resolve(".") ? [] : ["."];
+  for (const flag of ["-dtla-library", "-cp", "-classpath"])
+    for (const list of given.get(flag) ?? []) {
+      paths.push(...list.split(delimiter));
+      if (flag !== "-dtla-library" && /\.jar\b/.test(list))
+        idle.set(`the jars of ${flag}`, "dscheck runs no Java");
+    }
+  return [...words, ...[...new Set(paths)].filter(hasModules).flatMap((path) => ["--library", path])];
+}
+
+function searchWords(run: TlcRun): string[] {
+  const { given, idle, words } = run;
+  const [workers = "1"] = given.get("-workers") ?? [];
+  const [strategy = "final"] = given.get("-lncheck") ?? [];
+  if (!/final$/i.test(strategy))
+    idle.set(`-lncheck ${strategy}`, "dscheck decides liveness after the search");
+  if (given.has("-depth") && !given.has("-simulate"))
+    idle.set("-depth", "as in TLC, it limits only -simulate");
+  return [
+    ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
+    ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
+    ...(given.has("-continue") ? ["--continue"] : []),
+    ...(numberOf(run, "-coverage") === undefined ? [] : ["--coverage"]),
+    ...(given.has("-difftrace") || words.includes("--quiet") ? [] : ["--full-states"]),
+  ];
+}
+
+/** As in TLC, each run has a directory that is named by its start, in `-metadir` or in `states`. */
+function checkpointWords(spec: string, run: TlcRun): string[] {
+  const { given, idle } = run;
+  const minutes = numberOf(run, "-checkpoint") ?? 0;
+  const [recovered] = given.get("-recover") ?? [];
+  const [metadir] = given.get("-metadir") ?? [];
+  if (given.has("-simulate") && minutes > 0)
+    idle.set("-checkpoint", "as in TLC, a simulation has no checkpoint");
+  const isKept = minutes > 0 && !given.has("-simulate");
+  if (metadir !== undefined && (!isKept || recovered !== undefined))
+    idle.set(
+      "-metadir",
+      "dscheck writes there only the checkpoints of a new search with -checkpoint MINUTES",
+    );
+  if (!isKept && recovered === undefined) return [];
+  const started = new Date().toISOString().slice(2, -1).replaceAll(/[T:]/g, "-");
+  const directory =
+    recovered ?? join(metadir ?? join(isAbsolute(spec) ? dirname(spec) : ".", "states"), started);
+  return ["--checkpoint", directory, ...(isKept ? ["--checkpoint-minutes", String(minutes)] : [])];
+}
