@@ -1,12 +1,12 @@
 /**
- * One check from options to report, for `dscheck check` and the function `check()`. It runs in a process of its own if
- * that gives it huge pages, else in this one.
+ * One check from options to report, for `dscheck check` and the function `check()`. It runs in a process of its own for
+ * the command, or if that gives it huge pages; else in this one.
  */
 
 import type { CheckpointOptions } from "../search/result.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { withHugePages } from "./huge-pages.ts";
-import type { FinishedRun } from "./in-this-process.ts";
+import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { specPath } from "./load/bundle.ts";
 import { type Caller, checkOptions, type RawOptions } from "./options.ts";
 import { CheckProcess } from "./process.ts";
@@ -16,11 +16,11 @@ const LOOKING = /--(inspect|cpu-prof|heap-prof)/;
 
 /**
  * Starts the process that a check will run in, before all options are known. Returns null if the check is to run in
- * this process.
+ * this process. `isApart` starts one also without huge pages, so that a large trace does not keep this one from its signals.
  */
-export function startCheck(): CheckProcess | null {
+export function startCheck(isApart = false): CheckProcess | null {
   const isLookedInto = LOOKING.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
-  const environment = isLookedInto ? null : withHugePages(process.env);
+  const environment = isLookedInto ? null : (withHugePages(process.env) ?? (isApart ? process.env : null));
   return environment === null ? null : new CheckProcess(environment);
 }
 
@@ -33,11 +33,13 @@ export async function runCheck(
   raw: RawOptions,
   caller: Caller,
   started: CheckProcess | null = null,
+  more: CheckHooks = {},
 ): Promise<FinishedRun> {
   const options = checkOptions(raw, caller);
   const path = specPath(specFileOrUrl);
   const { onProgress, signal } = raw as Pick<CheckOptions, "onProgress" | "signal">;
   const hooks = {
+    ...more,
     ...(onProgress === undefined ? {} : { onProgress }),
     ...(signal === undefined ? {} : { signal }),
   };

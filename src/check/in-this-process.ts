@@ -47,6 +47,8 @@ export interface FinishedRun {
 export interface CheckHooks extends SearchHooks {
   /** Is called at the end, also after an error. */
   readonly onRead?: (read: VariablesRead) => void;
+  /** Is called before a result arrives from another process. If it is given, an interrupt does not wait for a large result. */
+  readonly onEnding?: () => void;
 }
 
 /** Runs the search: with threads of this process, or on a cluster. */

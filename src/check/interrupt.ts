@@ -2,6 +2,8 @@
  * Ctrl-C, a closed terminal, and requests to terminate. Before a command can report anything, they end the process.
  * After that the first one ends the work that is under way, and the command reports what it has.
  */
+import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
+import { Worker } from "node:worker_threads";
 
 /**
  * Signals, and the exit codes of a process that they end: 128 plus the number of the signal. SIGHUP comes when the
@@ -24,6 +26,10 @@ export const interrupted: AbortSignal = INTERRUPT.signal;
  */
 const SAME_MS = 50;
 
+/** After an interrupt, a report is given up when this time has passed and it has had this much processor time. */
+const REPORT_MS = 1500;
+const REPORT_PROCESSOR_MS = 500;
+
 let interruptedAt = 0;
 
 /** Called at the start of the process: an interrupt then ends it. */
@@ -39,6 +45,24 @@ export function interruptible(): void {
     process.off(name, interrupt);
     process.on(name, interrupt);
   }
+}
+
+/**
+ * Call this before work that may block the main thread, such as formatting a report. A handler would not run meanwhile, so the
+ * handlers are removed, and a signal ends the process without its exit handlers. `interruptible` puts them back.
+ */
+export async function stopHandlingInterrupts(): Promise<void> {
+  // A signal that has arrived would be lost with its handler. The event loop polls between two immediates.
+  await immediate();
+  await immediate();
+  if (interrupted.aborted) await timeout(Math.max(0, interruptedAt + SAME_MS - performance.now()));
+  for (const name of NAMES) process.off(name, exit).off(name, interrupt);
+  if (!interrupted.aborted) return;
+  const watchdog = `const begun = process.cpuUsage();
+    setTimeout(() => setInterval(() => {
+      if (process.cpuUsage(begun).user > ${REPORT_PROCESSOR_MS * 1000}) process.kill(process.pid, "SIGINT");
+    }, 50), ${Math.max(0, interruptedAt + REPORT_MS - performance.now())});`;
+  new Worker(watchdog, { eval: true, execArgv: [] }).unref();
 }
 
 function interrupt(signal: Signal): void {

@@ -39,6 +39,7 @@ async function answer({ path, options, scratch }: Extract<ToProcess, { type: "ch
     (checked): FromProcess => ({ type: "done", checked }),
     (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),
   );
+  await tell({ type: "ending" });
   await tell(told);
 }
 

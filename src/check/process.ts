@@ -29,8 +29,12 @@ export type ToProcess =
 export type FromProcess =
   | { readonly type: "progress"; readonly progress: Progress }
   | { readonly type: "read"; readonly read: VariablesRead }
+  | { readonly type: "ending" }
   | { readonly type: "done"; readonly checked: FinishedRun }
   | { readonly type: "error"; readonly error: ErrorData };
+
+/** After an interrupt, a process that reports no progress for so long is busy with a large result, and is given up. */
+const SILENT_MS = 1500;
 
 const running = new Set<ChildProcess>();
 process.once("exit", () => {
@@ -63,18 +67,26 @@ export class CheckProcess {
   async check(
     path: string,
     options: CheckedOptions,
-    { onProgress, onRead, signal }: CheckHooks,
+    { onProgress, onRead, onEnding, signal }: CheckHooks,
   ): Promise<FinishedRun> {
     const child = this.#child;
     const scratch = temporaryDirectory("dscheck");
-    const stop = (): void => this.#send({ type: "stop" });
     let seen: Progress | null = null;
+    let silence: NodeJS.Timeout | undefined;
+    let giveUp = (): void => {};
+    const stop = (): void => {
+      this.#send({ type: "stop" });
+      if (seen !== null && options.search.checkpoint === undefined) silence = setTimeout(giveUp, SILENT_MS);
+    };
     try {
       return await new Promise<FinishedRun>((resolve, reject) => {
+        if (onEnding !== undefined) giveUp = () => reject(new UserError(EXIT.interrupted, "interrupted"));
         child.on("message", (message: FromProcess) => {
+          silence?.refresh();
           if (message.type === "done") resolve(message.checked);
           else if (message.type === "error") reject(thrownFrom(message.error));
           else if (message.type === "read") onRead?.(message.read);
+          else if (message.type === "ending") onEnding?.();
           else {
             seen = message.progress;
             onProgress?.(seen);
@@ -95,6 +107,7 @@ export class CheckProcess {
       });
     } finally {
       signal?.removeEventListener("abort", stop);
+      clearTimeout(silence);
       // The process may have much memory, and this does not wait until all of it has been given back.
       child.kill("SIGKILL");
       removeDirectory(scratch);

@@ -188,7 +188,7 @@ class Search {
       // A thread that waits for the system, as in execSync(), ends when that answers.
       await Promise.race([
         Promise.all(this.#workers.map((worker) => worker.terminate())),
-        timeout(END_MS, null, { ref: false }),
+        timeout(this.#watch.isHurried ? END_MS / 10 : END_MS, null, { ref: false }),
       ]);
     }
   }

@@ -36,6 +36,9 @@ const CALL_GRACE_MS = 1000;
 /** The same for the engine, as where a state has very many orders of its names. */
 const ENGINE_GRACE_MS = 2000;
 
+/** The same after an interrupt, which must end the process within two seconds unless a checkpoint is written. */
+const INTERRUPT_GRACE_MS = 1250;
+
 /** The same while all states are encoded or indexed anew: so long, or this share of the time until then. */
 const ROOM_GRACE_MS = 10_000;
 const ROOM_GRACE_SHARE = 0.25;
@@ -97,6 +100,11 @@ export class Watch {
 
   get seconds(): number {
     return this.secondsBefore + (performance.now() - this.#started) / 1000;
+  }
+
+  /** Whether the user has interrupted, and no checkpoint needs the workers to end in order. */
+  get isHurried(): boolean {
+    return this.#hooks.signal?.aborted === true && this.#options.checkpoint === undefined;
   }
 
   end(): void {
@@ -189,6 +197,10 @@ export class Watch {
       // The result names the limit as the reason.
       if (this.explaining === null) control[CONTROL.interrupt] ||= this.#limit;
       return giveUp(unended);
+    }
+    if (this.isHurried && now - askedAt > INTERRUPT_GRACE_MS) {
+      this.#onAbort();
+      return giveUp(null);
     }
     if (this.#isAuditing) {
       const asked = this.#auditedFor(now);

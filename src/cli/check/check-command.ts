@@ -3,7 +3,7 @@
 import { runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import type { RawOptions } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
@@ -26,7 +26,7 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
 }
 
 export async function checkAndReport(given: Arguments, json: boolean, run?: RunCheck): Promise<FinishedRun> {
-  const started = run === undefined ? startCheck() : null;
+  const started = run === undefined ? startCheck(true) : null;
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
@@ -39,15 +39,16 @@ export async function checkAndReport(given: Arguments, json: boolean, run?: RunC
   try {
     const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
-    const [raw, hooks] = [rawOptions(given), { onProgress, signal: interrupted }];
-    checked = await (run?.(given.spec!, raw, hooks) ??
-      runCheck(given.spec!, { ...raw, ...hooks }, "command", started));
+    const hooks = { onProgress, signal: interrupted, onEnding: () => void stopHandlingInterrupts() };
+    const raw = rawOptions(given);
+    checked = await (run?.(given.spec!, raw, hooks) ?? runCheck(given.spec!, raw, "command", started, hooks));
   } catch (error) {
     progress.clear();
     if (targets.length > 0) await print(await writeFailedReports(targets, await failedRun(given, error)));
     throw error;
   }
   progress.clear();
+  await stopHandlingInterrupts();
   const { report, internalError } = checked;
   if (internalError !== null) writeInternalError(internalError);
   const told = { ...checked, coverage: given.flags.has("coverage") };

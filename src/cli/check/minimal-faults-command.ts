@@ -2,7 +2,7 @@
 
 import { commandFor } from "../../check/check-words.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
@@ -112,6 +112,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     properties,
     command,
   };
+  await stopHandlingInterrupts();
   await print(
     json
       ? jsonText({ dscheck: packageVersion(), schemaVersion: 1, ...report, exitCode })

@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options.ts";
 import { realPath } from "../../check/paths.ts";
@@ -73,6 +73,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     },
   });
   base?.dispose();
+  await stopHandlingInterrupts();
   const rows = found.map((row) => ({
     ...row,
     input: row.input === null ? null : { ...row.input, sourceRoot },

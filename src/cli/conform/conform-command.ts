@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interruptible } from "../../check/interrupt.ts";
+import { interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { type BundleFile, bundle, displayPath, specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
@@ -47,6 +47,7 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
   const { info, judged } = await judgeAll(setup, setup.isMerged ? [files] : files.map((file) => [file]));
+  await stopHandlingInterrupts();
   const logs = judged.map(({ result }) => result);
   const report = conformReport(info, setup.map.file, logs, Math.round(performance.now() - began) / 1000);
   const errors = logs.flatMap(({ verdict, error }) => (verdict === "failed" ? [error!] : []));

@@ -1,7 +1,7 @@
 /** `dscheck describe`. */
 
 import { EXIT } from "../../check/errors.ts";
-import { interruptible } from "../../check/interrupt.ts";
+import { interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
@@ -12,6 +12,7 @@ export async function describeCommand(given: Arguments, json: boolean): Promise<
   interruptible();
   const thread = new SpecThread<typeof import("./describe.ts")>(new URL("./describe.js", import.meta.url));
   const described = await thread.callOnce("describe", given.spec!, rawOptions(given));
+  await stopHandlingInterrupts();
   await print(json ? jsonText(described) : describeText(described, paint(), width()));
   return EXIT.ok;
 }

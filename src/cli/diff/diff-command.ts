@@ -2,11 +2,11 @@
 
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options.ts";
-import { temporaryDirectory } from "../../check/temporary-directory.ts";
+import { removeDirectory, temporaryDirectory } from "../../check/temporary-directory.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
 import { TEMPORAL_KINDS } from "../../spec/definitions.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
@@ -43,6 +43,8 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   const sources = versionSources(given, scratch);
   interruptible();
   const input = await compare(given, observation, limits, sources);
+  removeDirectory(scratch);
+  await stopHandlingInterrupts();
   const report = diffReport(input);
   let printed = json ? jsonText(report) : await textOf(input, report, paint(), width());
   for (const { kind, file } of targets) {

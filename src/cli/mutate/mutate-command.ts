@@ -2,7 +2,7 @@
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options.ts";
@@ -51,6 +51,7 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
     seconds: Math.round(performance.now() - started) / 1000,
     exitCode: interrupted.aborted ? EXIT.interrupted : EXIT.ok,
   };
+  await stopHandlingInterrupts();
   await print(json ? jsonText(document) : mutationText(document, paint(), width()));
   return document.exitCode;
 }

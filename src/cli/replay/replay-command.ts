@@ -1,7 +1,7 @@
 /** `dscheck replay`: replays a scenario or a recorded trace, step by step, with the spec as it is now. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interruptible } from "../../check/interrupt.ts";
+import { interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { Arguments } from "../arguments.ts";
 import { reportTargets, type Target, writeReports } from "../check/report-files.ts";
@@ -27,6 +27,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
     stepsOnly: given.flags.has("steps-only"),
     overrides: Object.fromEntries(overrides),
   });
+  await stopHandlingInterrupts();
   const printed = await writeReports(targets, input);
   await print(
     json

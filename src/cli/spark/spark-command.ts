@@ -2,7 +2,7 @@
 
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
 import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
@@ -59,6 +59,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   progress.clear();
   if (run.internalError !== null) writeInternalError(run.internalError);
   const told = { ...run, coverage: given.flags.has("coverage") };
+  await stopHandlingInterrupts();
   const printed = await writeReports(targets, told);
   await print((json ? jsonText(run.report) : await terminalText(told, quiet)) + printed);
   return run.report.exitCode;

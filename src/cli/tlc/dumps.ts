@@ -3,6 +3,7 @@ import { mkdirSync } from "node:fs";
 import { dirname, parse } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
+import { interruptible } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
@@ -64,6 +65,7 @@ export async function writeDumps(
     writeReport(`-dumpTrace ${format}`, { file, text: text ?? null });
   }
   if (states === null || result.failure !== null) return;
+  interruptible();
   const thread = new SpecThread<typeof import("./state-dump.ts")>(
     new URL("./state-dump.js", import.meta.url),
   );

@@ -11,7 +11,7 @@ import { dataFiles, type VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { bundledFiles, displayPath, specPath } from "../../check/load/bundle.ts";
 import { OPTION_ROWS } from "../../check/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options.ts";
@@ -150,13 +150,13 @@ class Watch {
     this.#last = checked;
     if (checked.internalError !== null) writeInternalError(checked.internalError);
     const options = { paint: paint(), width: width(), fullStates: this.#fullStates, quiet: this.#quiet };
-    if (before === null) {
-      const { textReport } = await import("../../report/text/text.ts");
-      await printOn(textReport(checked.run, checked.result, null, options));
-    } else {
-      const { differenceText } = await import("./watch-text.ts");
-      await printOn(differenceText(before.report, checked, options));
-    }
+    await stopHandlingInterrupts();
+    const text =
+      before === null
+        ? (await import("../../report/text/text.ts")).textReport(checked.run, checked.result, null, options)
+        : (await import("./watch-text.ts")).differenceText(before.report, checked, options);
+    interruptible();
+    await printOn(text);
     await this.#tellFiles();
   }
 
