@@ -23,6 +23,7 @@ export const COMMANDS = [
   "mutate",
   "spark",
   "conform",
+  "tlc",
 ] as const;
 export type Command = (typeof COMMANDS)[number];
 
@@ -122,6 +123,15 @@ export const OPTION_TABLE = {
       name: "trust-view",
       of: ["check"],
       help: "TLA+: apply the VIEW even if it may hide a violation",
+    },
+    decides: "search",
+    inConfig: true,
+  },
+  trustSymmetry: {
+    on: {
+      name: "trust-symmetry",
+      of: ["check"],
+      help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
     },
     decides: "search",
     inConfig: true,

@@ -126,8 +126,8 @@ export class Program {
       variables: this.variables,
       run: this.run,
       print: (value) => (this.run.isLive ? input.print?.(textOf(value)) : this.run.onLostPrint()),
-      readsOrder: (values) => {
-        if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead();
+      readsOrder: (values, site) => {
+        if (this.symmetry && values.length > 1 && values.some(hasSymmetric)) noteOrderRead(site);
       },
     };
     this.run.writesRegisters = useOf(searchedIn(this), ["set"]) !== null;

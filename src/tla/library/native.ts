@@ -1,6 +1,7 @@
 /** Operators of standard and community modules that are computed in TypeScript. */
 import type { Run } from "../run/run.ts";
 import type { Variable } from "../terms/term.ts";
+import type { OrderSite } from "../../spec/errors.ts";
 import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";
@@ -35,7 +36,7 @@ export interface Host {
   readonly run: Run;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
-  readsOrder(values: readonly Value[]): void;
+  readsOrder(values: readonly Value[], site?: OrderSite): void;
 }
 
 /**
