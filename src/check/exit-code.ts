@@ -33,8 +33,9 @@ export function codeOfKind(kind: ViolationKind): number {
 }
 
 /** Returns the exit code of a violation. An error in a temporal property has a code of its own; one in a formula of TLA+ has not. */
-function codeOf({ kind, property, isInitial }: Violation, { properties }: SearchResult): number {
+function codeOf({ kind, property, isInitial, isSafety }: Violation, { properties }: SearchResult): number {
   if (isInitial === true) return EXIT.step;
+  if (isSafety === true) return EXIT.invariant;
   const declared = properties.find(({ name }) => name === property);
   return kind === "property-error" &&
     declared !== undefined &&
@@ -179,7 +180,8 @@ export function expectedExitCode(
   warningCount = 0,
 ): number {
   const code = exitCodeOf(result);
-  if (expectation === null || code === EXIT.interrupted || result.failure !== null) return code;
+  const hasFailed = result.failure !== null && result.failure.kind !== "condition";
+  if (expectation === null || code === EXIT.interrupted || hasFailed) return code;
   if (HAS_NO_VERDICT.has(code)) return code;
   if (isMet(expectation, result, warningCount)) return EXIT.ok;
   return code === EXIT.stopped ? code : EXIT.different;

@@ -96,7 +96,7 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
       dialect.modeAskedAt,
     );
   const order = dialect?.run.order;
-  if (order && search.checkpoint !== undefined)
+  if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)
     throw new UnsupportedError(
       `${order.name} depends on the order of the search, which a checkpoint does not keep; leave out ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
       order.location,

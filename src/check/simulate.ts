@@ -3,7 +3,7 @@
  * every level as the one before. So a deep violation that can be reached in many ways is found soon, and a small model
  * is searched completely in the end.
  */
-import type { SearchHooks, SearchResult } from "../search/result.ts";
+import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../search/result.ts";
 import type { CheckedOptions } from "./options.ts";
 
 const WIDTH_MIN = 1_000;
@@ -43,9 +43,9 @@ export async function simulate<Found extends Searched>(
         ...(onProgress && { onProgress: (now) => onProgress({ ...now, seconds: before + now.seconds }) }),
       },
     );
-    const { stopped, violations } = round.found;
+    const { stopped, violations, bounds } = round.found;
     const isTimeUp = secondsMax !== null && secondsSoFar() >= secondsMax;
-    if (stopped?.by === "sample" && !isTimeUp) {
+    if (stopped?.by === "sample" && !isTimeUp && !bounds.some(({ name }) => name === EXIT_BOUND)) {
       last = round;
       continue;
     }

@@ -64,6 +64,8 @@ export interface CheckpointOptions {
   readonly staysWhole?: true;
   /** Why SYMMETRY is not applied. The checkpoints record it. */
   readonly symmetryOff?: Remark;
+  /** Set if the user has not asked for it, so that a search which cannot write one is not refused. */
+  readonly isOptional?: true;
   /** Whether states go there for which memory has no room. */
   readonly isDisk: boolean;
   /** Then at most so many are in memory, if less than there is room for. */
@@ -100,6 +102,9 @@ export interface PropertyResult {
   /** Set for a POSTCONDITION or a _POSSIBLE of TLA+. */
   readonly role?: "postcondition" | "possible";
 }
+
+/** The name of the bound by which a spec in TLA+ has ended its own search. */
+export const EXIT_BOUND = 'TLCSet("exit")';
 
 export interface BoundResult {
   readonly name: string;

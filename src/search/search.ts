@@ -256,7 +256,7 @@ class Search {
         if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
         this.#hooks.onLoaded?.(loaded.told);
         this.#watch.begin(memory);
-        this.#checkpoints?.begin(memory);
+        if (!loaded.isOrdered) this.#checkpoints?.begin(memory);
         if ((this.#options.others ?? "needed") !== "needed") this.#startUntil(this.#options.workers);
         return;
       }

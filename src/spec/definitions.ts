@@ -144,6 +144,8 @@ export interface PropertyDefinition {
   readonly role?: "postcondition" | "possible";
   /** Decides a property of the kind `temporal`. */
   readonly decide?: Decide;
+  /** Set if it has no `<>` and the spec has no fairness, so that a finite run violates it. */
+  readonly isSafety?: true;
   /** Why the property cannot be decided. A check that selects it is refused. */
   readonly refusal?: UnsupportedError;
   readonly meaning: string;

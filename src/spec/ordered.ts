@@ -2,6 +2,7 @@
 import type { SourceLocation } from "./call-site.ts";
 import type { PropertyDefinition } from "./definitions.ts";
 import type { Call, EndlessPath, Shown } from "./dialect.ts";
+import type { OrderSite } from "./errors.ts";
 
 export type ShownState = Readonly<Record<string, Shown>>;
 
@@ -53,7 +54,9 @@ export interface OrderedResult {
   readonly decisions: Map<string, "holds" | "vacuous">;
   /** The constraints that have rejected a state or a step. */
   readonly cutting: Set<string>;
-  isSymmetric: boolean;
+  readonly isSymmetric: boolean;
+  /** The construct that may tell the members of a symmetry set apart, if the search started again for it. */
+  readonly asymmetry: OrderSite | null;
   /** Why the search ended early, unless a finding ended it. `exit`: by TLCSet; `periodic`: _PERIODIC was false. */
   end: "stopped" | "exit" | "periodic" | null;
 }
@@ -69,6 +72,7 @@ export interface OrderedFinding {
     | "temporal";
   readonly property: string;
   readonly isInitial?: true;
+  readonly isSafety?: true;
   readonly question?: "constraint";
   readonly instance: string;
   readonly message: string;

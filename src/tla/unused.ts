@@ -6,12 +6,15 @@ import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
 import { KEYWORDS } from "./syntax/symbols.ts";
 import { variablesOf } from "./temporal/closed.ts";
+import { refusalOf } from "./terms/supported.ts";
 
 export function unusedIn(program: Program, config: SourceText): Remark[] {
-  const { subscript, variables } = program;
+  const { alias, subscript, variables } = program;
   const remarks: Remark[] = [];
   const say = (name: string, location: Place, message: string): void =>
     void remarks.push({ name, message, location });
+  const refusal = alias && refusalOf(alias.term);
+  if (refusal !== null) say("ALIAS", refusal.at, `ALIAS ${alias!.name} is not applied: ${refusal.message}`);
   const named = subscript && variablesOf(subscript);
   const free = variables.find((variable) => named?.includes(variable) === false);
   if (free !== undefined)

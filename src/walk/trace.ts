@@ -140,6 +140,8 @@ export interface Violation {
   readonly location: Place | null;
   /** Set where an initial state violates a formula of TLA+ that says nothing of later ones. The kind is `invariant`. */
   readonly isInitial?: true;
+  /** Set by the ordered search for a temporal formula of TLA+ to which TLC gives the exit code of an invariant. */
+  readonly isSafety?: true;
   /** Of a temporal property: how the run goes on for ever. */
   readonly ending?: Ending;
   /** By what earlier steps changed; left out where that is not known, as of a deadlock. */

@@ -35,9 +35,8 @@ test.each([
   ],
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
   [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
-  [raw`Next == Up /\ y' = TLCGet("level")`, "TLCGet"],
-  [raw`Next == Up /\ TLCSet(1, x) /\ y' = TLCGet(1)`, "TLCGet"],
-  [raw`Next == Up /\ TLCSet("exit", TRUE) /\ y' = y`, "TLCSet"],
+  [raw`Next == Up /\ y' = TLCGet("action")`, "TLCGet"],
+  [raw`Next == Up /\ TLCSet("pause", TRUE) /\ y' = y`, "TLCSet"],
   [raw`INSTANCE IOUtils Next == Up /\ y' \in DOMAIN IOEnv`, "IOEnv"],
 ])("refused by name: %s", (text, construct) => {
   expect(() => resultOf(modelOf(counters(text)))).toThrow(`${construct} is not supported`);

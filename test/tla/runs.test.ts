@@ -3,9 +3,11 @@ import { expect, test, vi } from "vitest";
 import { exitCodeOf } from "../../src/check/exit-code.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { resultOf } from "../../src/search/summary.ts";
+import { specOfTla } from "../../src/tla/spec.ts";
+import type { Violation } from "../../src/walk/trace.ts";
 import { DEFAULTS, explore } from "../support/engine.ts";
-import type { TlaCase } from "./models.ts";
-import { RUNS, ring, summaryOf } from "./runs.ts";
+import { filesOf, type TlaCase } from "./models.ts";
+import { QUEUED, RUNS, ring, summaryOf } from "./runs.ts";
 import { modelOf, recorded } from "./support.ts";
 
 const { raw } = String;
@@ -34,4 +36,129 @@ test.each(Object.keys(RUNS))("as in TLC: %s", (name) => {
   expect(summaryOf(code, `${states.generated} generated, ${states.distinct} distinct`, lines)).toBe(
     TLC[name],
   );
+});
+
+const COUNTED = "ASSUME TLCSet(1, 0) Count == TLCSet(1, TLCGet(1) + 1)";
+
+test.each([
+  ["a bound on the level", undefined],
+  ["a bound on the level under SYMMETRY", undefined],
+  ["a register that only an assumption writes", undefined],
+  ["a postcondition on the counts", undefined],
+  ["Print in an action", undefined],
+  ["an invariant on the level is violated", 'TLCGet("level")'],
+  ["a register counts the evaluations of a constraint", "TLCGet of a register"],
+  ["a step that is not possible", "_POSSIBLE"],
+])("only a formula that depends on the order gets the ordered search: %s", (name, construct) => {
+  expect(checked(RUNS[name]!).inOrder).toBe(construct);
+});
+
+test("a search that the spec ends holds only within that bound", () => {
+  const { verdict, bounds, states } = checked(RUNS.exit!);
+  expect([verdict, bounds.filter(({ hit }) => hit).map(({ name }) => name), states.queued]).toEqual([
+    "holds-within",
+    ['TLCSet("exit")'],
+    3,
+  ]);
+});
+
+test.each([
+  [
+    "after the last state that it follows",
+    raw`${QUEUED}${"\n"}Next == x < 3 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`,
+    3,
+  ],
+  [
+    "when a state is found",
+    raw`Followed == [](x = 0 => [](x = 1 => TLCGet("queue") = 0))${"\n"}Next == x = 0 /\ Right`,
+    1,
+  ],
+])("a temporal property sees the queue %s, and has the exit code of TLC", (_, text, steps) => {
+  const { code, violations } = checked(ring(text, "PROPERTY Followed"));
+  expect([code, violations[0]!.trace.length - 1, violations[0]!.ending]).toEqual([
+    12,
+    steps,
+    { loopTo: steps, fair: [] },
+  ]);
+});
+
+test("the ordered search decides liveness under fairness", () => {
+  const fair = (fairness: string): TlaCase => {
+    const { text } = ring(
+      raw`${COUNTED} Spec == Init /\ [][Right \/ Down]_<<x, y>> /\ ${fairness} Back == []<>(x = 2)`,
+    );
+    return { text, config: "SPECIFICATION Spec CONSTRAINT Count PROPERTY Back" };
+  };
+  const run = (fairness: string) => {
+    const { text, config } = fair(fairness);
+    const spec = specOfTla({
+      modules: [{ file: "M.tla", text: filesOf({ text })["M.tla"]! }],
+      config: { file: "M.cfg", text: config! },
+    });
+    return explore(spec.instantiate(spec.resolve({})));
+  };
+  expect(run("WF_x(Right)").properties).toEqual([{ name: "Back", kind: "temporal", verdict: "holds" }]);
+  const [{ trace, ending }] = run("WF_y(Down)").violations as [Violation];
+  expect([trace.map(({ action }) => action), ending]).toEqual([
+    [null, "Down", "Down", "Down"],
+    { loopTo: 0, fair: [{ name: "Down", strength: "weak", takenAt: 1, impossibleAt: null }] },
+  ]);
+});
+
+test("the ordered search starts again without SYMMETRY at a CHOOSE, and finds what the symmetry would hide", () => {
+  const tied = ring(
+    raw`${COUNTED} CONSTANT Peer Alike == Permutations(Peer) Start == x = {} /\ y = 0
+Fine == Cardinality(x) = 1 => (CHOOSE p \in Peer : TRUE) \in x
+Next == \E p \in Peer : x' = x \cup {p} /\ y' = y`,
+    "CONSTANTS Peer = {a, b} Init <- Start SYMMETRY Alike CONSTRAINT Count INVARIANT Fine",
+  );
+  const { code, symmetry, specWarnings } = checked(tied);
+  expect([code, symmetry, specWarnings.map(({ name, location }) => [name, location!.line])]).toEqual([
+    12,
+    [],
+    [["SYMMETRY", 9]],
+  ]);
+  expect(checked(tied, { trustsSymmetry: true }).code).toBe(0);
+});
+
+test("a postcondition is not decided by a search that stops at a limit", () => {
+  for (const name of ["a false postcondition", "a step that is not possible"]) {
+    const { code, properties } = checked(RUNS[name]!, { depthMax: 2 });
+    expect([code, properties.map(({ verdict }) => verdict)]).toEqual([152, ["undecided"]]);
+  }
+});
+
+test("_PERIODIC is evaluated when three seconds have passed, and ends the search if it is false", () => {
+  let now = 0;
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => (now += 1000));
+  const { code, failure, lines } = checked(
+    ring(raw`Never == Out(TLCGet("distinct")) /\ FALSE`, "_PERIODIC Never"),
+  );
+  clock.mockRestore();
+  expect([code, failure!.message, lines]).toEqual([10, "_PERIODIC is false", ['<<"out", 5>>']]);
+});
+
+test.each(["", "CONSTRAINT Count"])(
+  "an ALIAS sees the next state, the level and its own registers: %s",
+  (config) => {
+    const shown = raw`Shown == [next |-> x', level |-> TLCGet("level"), sum |-> TLCGetAndSet(2, +, x, 10)]`;
+    const { violations } = checked(
+      ring(`${COUNTED} Low == x < 2 ${shown}`, `INVARIANT Low ALIAS Shown ${config}`),
+    );
+    expect(violations[0]!.trace.map(({ state, alias }) => [state.x, alias])).toEqual([
+      [0, { next: 1, level: 1, sum: 10 }],
+      [1, { next: 2, level: 2, sum: 10 }],
+      [2, { next: 2, level: 3, sum: 11 }],
+    ]);
+  },
+);
+
+test("an ALIAS without a value shows the variables and the error", () => {
+  const { violations } = checked(
+    ring("Low == x < 1 Shown == [first |-> <<7>>[x]]", "INVARIANT Low ALIAS Shown"),
+  );
+  expect(violations[0]!.trace.map(({ alias }) => Object.keys(alias!))).toEqual([
+    ["x", "y", "_ALIASEvalError"],
+    ["first"],
+  ]);
 });

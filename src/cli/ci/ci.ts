@@ -255,7 +255,11 @@ async function runCheck(
 ): Promise<ReportInput | null> {
   try {
     const checkpoint = kept === null ? {} : { checkpoint: kept.directory, resume: kept.statesBefore > 0 };
-    const options = checkOptions({ ...optionsOf(check), ...resources, ...checkpoint }, "program");
+    const given = checkOptions({ ...optionsOf(check), ...resources, ...checkpoint }, "program");
+    const optional = given.search.checkpoint && {
+      checkpoint: { ...given.search.checkpoint, isOptional: true as const },
+    };
+    const options = { ...given, search: { ...given.search, ...optional } };
     const checked = await new CheckProcess().check(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),

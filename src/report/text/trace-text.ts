@@ -179,7 +179,7 @@ function legend({ trace, property, causes, ending }: Violation, origin: Origin):
   const marked = trace.some((step) => step.relevant && step.step > 0);
   return [
     notation() !== undefined
-      ? `${what}; only what changed is shown.`
+      ? `${what}; ${trace[0]?.alias === undefined ? "only what changed is shown" : "states are shown by the ALIAS"}.`
       : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
     ...(marked
       ? [

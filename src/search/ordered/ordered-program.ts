@@ -7,7 +7,7 @@ import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Counts, OrderedOptions } from "../../spec/ordered.ts";
 import type { Violation } from "../../walk/trace.ts";
-import type { PropertyResult, SearchOptions } from "../result.ts";
+import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { type Outcomes, ResultData } from "../result-data.ts";
 import { violationOf } from "./ordered-trace.ts";
 
@@ -20,7 +20,7 @@ export function orderedOptions(model: Model, options: SearchOptions): Omit<Order
     deadlock: options.deadlock && model.dialect!.checksDeadlock,
     keepGoing: options.keepGoing,
     usesView: appliedView(model.dialect, options.trustsView) !== null,
-    symmetry: options.symmetry,
+    symmetry: options.trustsSymmetry ? "trusted" : options.symmetry,
     sample: options.sample ?? null,
   };
 }
@@ -52,10 +52,7 @@ export function searchInOrder(
   const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
   const limit = end === "stopped" ? control[CONTROL.interrupt]! : STOP.none;
-  const stop =
-    isSampled && isOpen && end !== "exit" && (limit === STOP.none || limit === STOP.depth)
-      ? STOP.sample
-      : limit;
+  const stop = isSampled && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
   // From here on a limit leaves the time for traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
@@ -72,7 +69,10 @@ export function searchInOrder(
     return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
   };
   const cut = (name: string) => ({ name, kind: "constraint" as const, limit: null, hit: true });
-  const message = `SYMMETRY is not applied, so the search may count more than TLC: with ${order!.name} it applies only without liveness and output, and if no formula tells its members apart`;
+  const cause = found.asymmetry
+    ? `${found.asymmetry.construct} may tell its members apart; --trust-symmetry applies it`
+    : `with ${order!.name} it needs a spec without temporal properties, and --trust-symmetry if formulas print or write`;
+  const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
   const lacksSymmetry = base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
     ...base,
@@ -93,13 +93,20 @@ export function searchInOrder(
     properties: base.properties.map(({ why, ...one }) => ({ ...one, verdict: verdictOf(one) })),
     bounds: [
       ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? cut(bound.name) : bound)),
-      ...(end === "exit" ? [cut('TLCSet("exit")')] : []),
+      ...(end === "exit" ? [cut(EXIT_BOUND)] : []),
     ],
     symmetry: found.isSymmetric ? base.symmetry : [],
     specWarnings: [
       ...base.specWarnings,
       ...(lacksSymmetry
-        ? [{ kind: "field" as const, name: "SYMMETRY", message, location: order!.location }]
+        ? [
+            {
+              kind: "field" as const,
+              name: "SYMMETRY",
+              message,
+              location: found.asymmetry?.place ?? order!.location,
+            },
+          ]
         : []),
     ],
     ...(end === "periodic" && {

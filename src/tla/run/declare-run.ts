@@ -20,7 +20,7 @@ export function declareRun(tla: TlaModel): OfRun {
   const print = useOf(searchedIn(program), ["print"], true);
   if (print !== null && order === null) {
     const message =
-      "Print and PrintT have written nothing, as they would have to be evaluated without the cache: they write after a search of up to 100,000 states";
+      "Print and PrintT wrote nothing, because the cache skips most evaluations; they write if the search ends within 100,000 states, as with --max-depth";
     const slip = slips.add({ name: "Print", message, location: print.location });
     const others = run.onLostPrint;
     run.onLostPrint = () => {

@@ -33,15 +33,15 @@ export function searchedIn(program: Program): (Term | Named | null)[] {
 
 /** Returns the first construct that needs the ordered search. */
 export function orderIn(program: Program, hasLiveness: boolean): Use {
-  const { invariants, properties, view, alias, periodic, possible, postconditions, assumptions } = program;
+  const { invariants, properties, view, periodic, possible, postconditions, assumptions } = program;
   const searched = searchedIn(program);
-  const all = [...searched, alias, ...postconditions];
+  const all = [...searched, ...postconditions];
   if (program.next === null) return null;
   if (periodic !== null) return { name: "_PERIODIC", location: periodic.place };
   if (possible.length > 0) return { name: "_POSSIBLE", location: possible[0]!.place };
   return (
+    useOf(searched, ["count"]) ??
     useOf([...all, ...assumptions], ["ordered"]) ??
-    useOf([...searched, alias], ["count"]) ??
     (useOf(searched, ["set"]) && useOf(all, ["get"])) ??
     // The engine checks a known state again when it has a new level, and its lassos are no shortest paths.
     useOf(hasLiveness ? searched : [...invariants, ...properties, view], ["level"])

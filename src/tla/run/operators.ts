@@ -13,7 +13,9 @@ class OutsideSearch extends BeyondLimits {}
 
 function expectKnown({ run }: Host, what: string): void {
   if (!run.isKnown)
-    throw new OutsideSearch(`${what} has a value only in the order of a check; run one, with --full-states`);
+    throw new OutsideSearch(
+      `${what} has a value only while a check searches in the order of TLC; run a check with --full-states`,
+    );
 }
 
 function recordOf({ names }: Host, fields: Readonly<Record<string, Value>>): Value {
@@ -145,9 +147,9 @@ export const EXTENDED: Readonly<Record<string, Entry>> = {
     arities: [],
     effects: ["level", "count"],
     run(state: Frame) {
-      expectKnown(this, "Trace");
+      if (this.run.trace === null) expectKnown(this, "Trace");
       const last = this.variables.map((variable) => force(state.get(variable)));
-      const before = this.run.trace().slice(0, Math.max(0, state.level - 1));
+      const before = this.run.trace?.().slice(0, Math.max(0, state.level - 1)) ?? [];
       return tupleOf([...before, last].map((values) => stateOf(this, values)));
     },
   },

@@ -2,8 +2,8 @@
  * The ordered search: breadth-first as TLC with one worker. It evaluates each formula when TLC does and as often, with effects on,
  * and caches nothing. It keeps states as values, so a trace needs no second evaluation.
  */
-import { UnsupportedError } from "../../spec/errors.ts";
-import { takeOrderRead } from "../../spec/order-reads.ts";
+import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
+import { collectingOrderSites, takeOrderRead } from "../../spec/order-reads.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/ordered.ts";
 import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
 import type { Frame } from "../compile/frame.ts";
@@ -30,9 +30,9 @@ type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>
 /** `met` gets the names under _POSSIBLE that were true. */
 export function searchInOrder(tla: TlaModel, options: OrderedOptions, met: Set<string>): OrderedResult {
   const { run, symmetry } = tla.program;
-  const { registers } = run;
+  const { registers, mustExit } = run;
   const searched = (isSymmetric: boolean): OrderedResult | null => {
-    Object.assign(run, { registers, mustExit: false, now: Date.now() });
+    Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
     met.clear();
     return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric, met).search());
   };
@@ -40,7 +40,9 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions, met: Set<s
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
   const isSymmetric =
     symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
-  return (isSymmetric && mayTry ? searched(true) : null) ?? searched(false)!;
+  const sites = new Set<OrderSite>();
+  const reduced = isSymmetric && mayTry ? collectingOrderSites(sites, () => searched(true)) : null;
+  return reduced ?? { ...searched(false)!, asymmetry: [...sites][0] ?? null };
 }
 
 class OrderedSearch {
@@ -55,6 +57,7 @@ class OrderedSearch {
   >;
   /** The states of the level that is being found. */
   #found: Node[] = [];
+  #hasReadOrder = false;
 
   constructor(tla: TlaModel, options: OrderedOptions, isSymmetric: boolean, met: Set<string>) {
     const { program } = tla;
@@ -67,7 +70,7 @@ class OrderedSearch {
       : null;
     program.run.counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
     this.#result = {
-      ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, end: null },
+      ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, asymmetry: null, end: null },
       ...{ decisions: new Map(), cutting: new Set() },
       actions: Object.fromEntries(tla.actions.map(({ name }) => [name, { enabled: 0, generated: 0 }])),
     };
@@ -102,11 +105,9 @@ class OrderedSearch {
     if (this.#isAsymmetric) return null;
     const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
     if (hasGraph && (result.end === null || result.end === "exit")) this.#decide();
-    run.trace = () => [];
+    run.trace = null;
     return result;
   }
-
-  #hasReadOrder = false;
 
   get #isAsymmetric(): boolean {
     this.#hasReadOrder ||= takeOrderRead();
@@ -250,12 +251,16 @@ class OrderedSearch {
     const { properties, mustStop, sample } = this.#options;
     const result = this.#result;
     if (result.levels.some((width) => width > (sample?.width ?? width))) return;
-    for (const { name, decide, location } of properties) {
+    for (const { name, decide, location, isSafety } of properties) {
       if (decide === undefined) continue;
       const found = this.#graph!.decide(name, decide, () => mustStop(result.counts, null));
       if (found === null) result.end = "stopped";
       else if (typeof found === "string") result.decisions.set(name, found);
-      else this.#note({ kind: "temporal", property: name, location, ...found.about }, found.path);
+      else
+        this.#note(
+          { kind: "temporal", property: name, location, ...(isSafety && { isSafety }), ...found.about },
+          found.path,
+        );
     }
   }
 

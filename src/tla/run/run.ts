@@ -25,8 +25,8 @@ export class Run {
   /** In milliseconds. The ordered search sets the clock before it expands a state. */
   now = Date.now();
   startedAt = this.now;
-  /** Returns the states up to the one that is being expanded. */
-  trace: () => readonly (readonly Value[])[] = () => [];
+  /** Returns the states up to the one that is being expanded, or those for which an ALIAS is evaluated. */
+  trace: (() => readonly (readonly Value[])[]) | null = null;
   /** The first trace that the ordered search has reported. */
   counterexample: readonly { readonly values: readonly Value[]; readonly action: string }[] = [];
   /** Called for a Print that has no effect. */

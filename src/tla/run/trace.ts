@@ -2,13 +2,14 @@
 import type { Call } from "../../spec/dialect.ts";
 import type { OrderedFinding, ShownState } from "../../spec/ordered.ts";
 import { NoValue } from "../errors.ts";
+import { asMessage } from "../library/to-string.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { shownState, shownValue } from "../notation.ts";
 import type { Program } from "../program.ts";
+import { refusalOf } from "../terms/supported.ts";
 import { entriesOf } from "../values/functions.ts";
 import { isString, Mapping, type Value } from "../values/value.ts";
 import type { Move } from "./moves.ts";
-import { LIVE } from "./run.ts";
 import { frameOf, type Node } from "./seen.ts";
 
 function declaredAs({ model }: TlaModel, { action }: Move) {
@@ -38,11 +39,12 @@ export function stepsOf(tla: TlaModel, path: readonly Node[]): OrderedFinding["s
 /** As in TLC, the last state is its own successor, a value that is no record is ignored, and an error becomes a field. */
 export function aliasesOf(program: Program, states: readonly (readonly Value[])[]): ShownState[] {
   const { alias, run, compiler, modelValues } = program;
-  if (alias === null) return [];
+  if (alias === null || refusalOf(alias.term) !== null) return [];
+  const valueIn = compiler.value(asMessage(alias.term));
   const nodes = states.map((values, at): Node => ({ values, level: at + 1, parent: null, move: null }));
   const aliasOf = (node: Node, at: number): ShownState => {
     try {
-      const value = compiler.value(alias.term)(frameOf(node, nodes[at + 1] ?? node), []);
+      const value = valueIn(frameOf(node, nodes[at + 1] ?? node), []);
       const fields = value instanceof Mapping ? entriesOf(value) : [];
       if (fields.length === 0 || !fields.every(([key]) => isString(key)))
         return shownState(program, node.values);
@@ -54,5 +56,7 @@ export function aliasesOf(program: Program, states: readonly (readonly Value[])[
       return { ...shownState(program, node.values), _ALIASEvalError: error.message };
     }
   };
-  return run.during({ ...LIVE, registers: run.registers, trace: () => states }, () => nodes.map(aliasOf));
+  return run.during({ isLive: true, registers: run.registers, trace: () => states }, () =>
+    nodes.map(aliasOf),
+  );
 }

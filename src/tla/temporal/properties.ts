@@ -10,7 +10,7 @@ import { type Place, TlaError } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
 import type { Named } from "../program.ts";
-import { expectSupported } from "../terms/supported.ts";
+import { refusalOf } from "../terms/supported.ts";
 import { type Assumed, decider } from "./decide.ts";
 import { and, type Fairness, type Formula, fair } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
@@ -81,6 +81,7 @@ class Declaring {
     const lacksFairness = tla.program.temporal.length === 0 && hasEventually(whole);
     this.#add(property, {
       kind: "temporal",
+      ...(tla.program.temporal.length === 0 && !lacksFairness && { isSafety: true }),
       decide: lacksFairness ? this.#warningOfStuttering(property, decide) : decide,
     });
   }
@@ -118,13 +119,9 @@ class Declaring {
 
   /** Declares a formula that is decided when the search is over; see OfRun. */
   declareLast(property: Named, role: "postcondition" | "possible"): void {
-    try {
-      expectSupported(property.term);
-      this.#add(property, { kind: "temporal", role });
-    } catch (error) {
-      if (!(error instanceof TlaError) || error.refusal !== "unsupported") throw error;
-      this.refuse(property, error);
-    }
+    const refusal = refusalOf(property.term);
+    if (refusal === null) this.#add(property, { kind: "temporal", role });
+    else this.refuse(property, refusal);
   }
 
   refuse(property: Named, { message, at }: TlaError): void {

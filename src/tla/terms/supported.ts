@@ -1,11 +1,22 @@
 /** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
-import { type Place, unsupported } from "../errors.ts";
+import { type Place, TlaError, unsupported } from "../errors.ts";
 import { bindsElsewhere } from "./givers.ts";
 import { isRecursive, LEVEL, levelOf } from "./level.ts";
 import { wrong } from "./scope.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn } from "./term.ts";
 
 const accepted = new WeakSet<Term>();
+
+/** Returns the error for a construct that is not supported, or null. */
+export function refusalOf(formula: Term): TlaError | null {
+  try {
+    expectSupported(formula);
+    return null;
+  } catch (error) {
+    if (error instanceof TlaError && error.refusal === "unsupported") return error;
+    throw error;
+  }
+}
 
 export function expectSupported(formula: Term): void {
   const seen = new Set<Term>();

@@ -47,10 +47,13 @@ test.each([
 });
 
 test("what has no effect is named", () => {
-  const { unused } = model("0", "PrintT(x) /\\ UNCHANGED x", "b = b Ghost = 1 Go = TRUE ALIAS Init").dialect!;
+  const { unused } = model(
+    "0",
+    'UNCHANGED x Shown == TLCGet("action")',
+    "b = b Ghost = 1 Go = TRUE ALIAS Shown",
+  ).dialect!;
   expect(unused.map(({ name, location }) => [name, location!.line])).toEqual([
-    ["ALIAS", 6],
+    ["ALIAS", 7],
     ["Ghost", 1],
-    ["Print", 7],
   ]);
 });
