@@ -21,8 +21,8 @@ export const TLC: LibraryModule = {
   isStandard: true,
   refused: {
     [RANDOM]: "RandomElement/0",
-    'call it with a register or with "exit"': "TLCSet/00",
-    [`call it with a register or one of "${[...GETTERS.keys()].join('", "')}"; of "config", use .mode or .worker`]:
+    'its first argument must be a register or "exit"': "TLCSet/00",
+    [`its argument must be a register or one of "${[...GETTERS.keys()].join('", "')}"; of "config", use .mode or .worker`]:
       "TLCGet/0",
   },
   operators: {
