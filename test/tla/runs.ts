@@ -125,7 +125,10 @@ Last == Out(TLCGet("all")[2]) /\ Out(TLCGet("all:named")["s:last"]) /\ Out(TLCGe
     raw`Stop == TLCSet("exit", x = 2) Last == Out(TLCGet("queue"))`,
     "CONSTRAINT Stop POSTCONDITION Last",
   ),
-  "states and steps that are possible": ring(raw`Far == x + y = 4 Wraps == x' < x`, "_POSSIBLE Far Wraps"),
+  "states and steps that are possible": ring(
+    raw`Far == x + y = 4 Wraps == x' < x Last == LET met == TLCGet("s:_possible") IN Out(<<met.Far, met.Wraps>>)`,
+    "_POSSIBLE Far Wraps POSTCONDITION Last",
+  ),
   "a state that is possible only outside the constraint": ring(
     "Far == x = 2 Low == x < 2",
     "CONSTRAINT Low _POSSIBLE Far",

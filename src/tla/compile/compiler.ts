@@ -183,7 +183,8 @@ export class Compiler implements Linker {
     // Its effects happen when it is computed, even if that is for a sample.
     const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
-      this.#constants.get(term) ?? new Constant(() => this.lastingMisses.watch(compute), this.#symmetry, term.place);
+      this.#constants.get(term) ??
+      new Constant(() => this.lastingMisses.watch(compute), this.#symmetry, term.place);
     this.#constants.set(term, constant);
     return constant;
   }

@@ -1,7 +1,8 @@
 /** Operators of standard and community modules that are computed in TypeScript. */
+
+import type { OrderSite } from "../../spec/errors.ts";
 import type { Run } from "../run/run.ts";
 import type { Variable } from "../terms/term.ts";
-import type { OrderSite } from "../../spec/errors.ts";
 import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";

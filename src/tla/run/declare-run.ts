@@ -7,6 +7,7 @@ import type { TlaModel } from "../model/tla-model.ts";
 import { expectSupported } from "../terms/supported.ts";
 import { orderIn, searchedIn, useOf } from "./effects.ts";
 import { searchInOrder } from "./ordered-search.ts";
+import { timesMet } from "./possible.ts";
 import { LIVE } from "./run.ts";
 import { aliasesOf } from "./trace.ts";
 
@@ -29,13 +30,12 @@ export function declareRun(tla: TlaModel): OfRun {
     };
   }
   if (periodic !== null) expectSupported(periodic.term);
-  const met = new Set<string>();
   return {
     order,
     level: tla.level,
     search(options) {
       try {
-        return searchInOrder(tla, options, met);
+        return searchInOrder(tla, options);
       } catch (error) {
         if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
         if (!(error instanceof NoValue)) throw error;
@@ -52,7 +52,7 @@ export function declareRun(tla: TlaModel): OfRun {
     },
     conclude({ name, role }, counts) {
       if (role === "possible")
-        return met.has(name) ? null : `_POSSIBLE ${name} is true in no reachable state or step`;
+        return timesMet(program, name) > 0 ? null : `_POSSIBLE ${name} is true in no reachable state or step`;
       const holds = program.compiler.predicate(program.postconditions.find((one) => one.name === name)!.term);
       run.now = Date.now();
       try {

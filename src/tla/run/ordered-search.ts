@@ -16,6 +16,7 @@ import { LEVEL, levelOf } from "../terms/level.ts";
 import { searchedIn, useOf } from "./effects.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
+import { noteMet } from "./possible.ts";
 import { LIVE } from "./run.ts";
 import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
 import { callOf, stepsOf } from "./trace.ts";
@@ -27,14 +28,12 @@ const PERIOD_MS = 60_000;
 type Test = Named & { readonly holds: Compiled<boolean> };
 type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
 
-/** `met` gets the names under _POSSIBLE that were true. */
-export function searchInOrder(tla: TlaModel, options: OrderedOptions, met: Set<string>): OrderedResult {
+export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedResult {
   const { run, symmetry } = tla.program;
   const { registers, mustExit } = run;
   const searched = (isSymmetric: boolean): OrderedResult | null => {
     Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
-    met.clear();
-    return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric, met).search());
+    return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric).search());
   };
   // A search that has to start again would repeat what it has printed or written.
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
@@ -48,7 +47,6 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions, met: Set<s
 class OrderedSearch {
   readonly #tla: TlaModel;
   readonly #options: OrderedOptions;
-  readonly #met: Set<string>;
   readonly #result: OrderedResult;
   readonly #seen: Seen;
   readonly #graph: OrderedGraph | null;
@@ -59,11 +57,10 @@ class OrderedSearch {
   #found: Node[] = [];
   #hasReadOrder = false;
 
-  constructor(tla: TlaModel, options: OrderedOptions, isSymmetric: boolean, met: Set<string>) {
+  constructor(tla: TlaModel, options: OrderedOptions, isSymmetric: boolean) {
     const { program } = tla;
     this.#tla = tla;
     this.#options = options;
-    this.#met = met;
     this.#seen = new Seen(program, options.usesView, isSymmetric);
     this.#graph = options.properties.some(({ decide }) => decide)
       ? new OrderedGraph(program, options.usesView)
@@ -226,8 +223,8 @@ class OrderedSearch {
     );
     if (rejecting !== undefined) this.#result.cutting.add(rejecting.name);
     for (const test of rejecting === undefined ? this.#tests.possible : [])
-      if (Math.max(LEVEL.state, levelOf(test.term)) === level && this.#answer(test, frame, node))
-        this.#met.add(test.name);
+      if (Math.max(LEVEL.state, levelOf(test.term)) === level)
+        noteMet(this.#tla.program, test.name, this.#answer(test, frame, node) === true);
     return rejecting === undefined;
   }
 

@@ -1,5 +1,6 @@
 /** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
 import { type Place, TlaError, unsupported } from "../errors.ts";
+import { useOf } from "../run/effects.ts";
 import { bindsElsewhere } from "./givers.ts";
 import { isRecursive, LEVEL, levelOf } from "./level.ts";
 import { wrong } from "./scope.ts";
@@ -35,6 +36,13 @@ export function expectSupported(formula: Term): void {
         "an action as the argument of a RECURSIVE operator that uses the ENABLED or \\cdot of an instance",
         "define the operator without recursion",
       );
+    if (
+      term.kind === "call" &&
+      term.definition.name === "TLCCache" &&
+      term.definition.body.kind === "native" &&
+      useOf(term.args, ["count", "get", "set", "write", "ordered"], true)
+    )
+      throw unsupported(term.place, "TLCCache of an expression with effects", "keep the value in a register");
     if (term.kind === "call") enter(term.definition.body, term.place);
     if (term.kind === "local" && term.local.meaning !== null) enter(term.local.meaning, term.place);
     for (const child of term.kind === "let" ? [term.body] : childrenOf(term)) visit(child);

@@ -1,0 +1,23 @@
+/** How often each formula under _POSSIBLE was true. As in TLC, a register has these counts, so a postcondition can read them. */
+import type { Program } from "../program.ts";
+import { lookUp, put } from "../values/functions.ts";
+import { force } from "../values/lazy.ts";
+import { EMPTY_TUPLE } from "../values/value.ts";
+
+const REGISTER = "s:_possible";
+
+export function timesMet({ run, names }: Program, name: string): number {
+  const counts = run.registers.get(names.string(REGISTER)) ?? EMPTY_TUPLE;
+  return (lookUp(counts, names.string(name)) ?? 0) as number;
+}
+
+export function noteMet(program: Program, name: string, isMet: boolean): void {
+  const { run, names } = program;
+  const key = names.string(REGISTER);
+  const counts = put(
+    run.registers.get(key) ?? EMPTY_TUPLE,
+    names.string(name),
+    timesMet(program, name) + Number(isMet),
+  );
+  run.registers = new Map(run.registers).set(key, force(counts));
+}
