@@ -138,6 +138,19 @@ describe("the cache of results", () => {
     expect(cached()).toEqual([true, true]);
   });
 
+  test.each([
+    'process.loadEnvFile("limit.env");\nexport const LIMIT = Number(process.env.FILE_LIMIT);',
+    'export const LIMIT = Number(process.getBuiltinModule("fs").readFileSync("limit.env", "utf8").at(-1));',
+  ])("does not answer for a spec that reads a file through process: %s", (code) => {
+    repository.write("specs/limits.ts", code);
+    const verdicts = [2, 1].map((limit) => {
+      repository.write("limit.env", `FILE_LIMIT=${limit}`);
+      return JSON.parse(repository.ci(["--format", "json"]).stdout).checks[1].verdict;
+    });
+    expect(verdicts).toEqual(["holds", "violated"]);
+    repository.write("specs/limits.ts", "export const LIMIT = 3;\n");
+  });
+
   const READS = [
     'export const LIMIT = Number(process.env["MY_" + NAME] ?? 2);',
     'const { ["MY_" + NAME]: limit = 2 } = globalThis.process.env;\nexport const LIMIT = Number(limit);',

@@ -17,6 +17,9 @@ const REFUSED = [
   ["literal", "dd74878", "write the literal as value({ ... })"],
   ["spread", "dd74878", "write me.merge({ ... })"],
   ["keys", "dd74878", "call toObject() or toArray() first"],
+  ["for-in", "dd74878", "uses for...in on a collection"],
+  ["value-of-record", "dd74878", "leave value() out"],
+  ["changed-record", "dd74878", "write old.merge({ ... })"],
   ["discarded", "dd74878", "throws the result away"],
 ] as const;
 
