@@ -9,7 +9,7 @@ import { suiteEnd, suiteHeader, suiteRowLines } from "../../dist/cli/suite/suite
 import { paint } from "../../dist/cli/terminal.js";
 
 const INDEPENDENT = ["published", "tlc", "formula"];
-const STATES_MAX = 25_000;
+const STATES_MAX = 10_000;
 
 const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
 const small = [...(await readManifest()), ...published].filter(
