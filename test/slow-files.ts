@@ -84,6 +84,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/tla/product/commands.test.ts",
   "test/tla/product/data-files.test.ts",
   "test/tla/product/model-files.test.ts",
+  "test/tla/product/seed.test.ts",
   "test/tla/product/settings.test.ts",
   "test/tla/product/symmetry.test.ts",
 ];

@@ -42,7 +42,7 @@ export interface CheckOptions {
   readonly split?: boolean;
   /** Go on from some states of each level only, chosen at random, for models that are too large; proves nothing. */
   readonly simulate?: boolean;
-  /** Chooses the states: another seed, other states. */
+  /** Chooses the states of a simulation, and the random values of a spec in TLA+. */
   readonly seed?: number;
   /**
    * A directory in which the search is kept while it runs, so that another process can resume it: with `resume`, or

@@ -5,7 +5,7 @@
 import { capital } from "../report/layout.ts";
 import { type Declared, onIt, type RunInfo } from "../report/run-info.ts";
 import type { PropertyDefinition } from "../spec/definitions.ts";
-import { appliedView, type Remark, type View } from "../spec/dialect.ts";
+import { appliedView, type Remark, SEED, type View } from "../spec/dialect.ts";
 import { membersOf, nameOfId } from "../spec/ids.ts";
 import type { Model } from "../spec/model.ts";
 import { commandFor } from "./check-words.ts";
@@ -57,7 +57,11 @@ export function dialectInfo(
   return {
     files: storedFiles(file, files),
     // A model value that stands for itself tells a reader nothing.
-    parameters: Object.fromEntries(Object.entries(parameters).filter(([name, value]) => name !== value)),
+    parameters: Object.fromEntries(
+      Object.entries(parameters).filter(
+        ([name, value]) => name !== value && (name !== SEED || dialect.seed !== null),
+      ),
+    ),
     ...(search.trustsSymmetry && {
       trustsSymmetry: true,
       assumed: ["the spec is symmetric (--trust-symmetry)"],
@@ -70,6 +74,7 @@ export function dialectInfo(
       ...remark,
       location: sourcePlace(remark.location, { locate: (location) => location }),
     })),
+    ...(dialect.uncovered.length === 0 ? {} : { uncovered: dialect.uncovered }),
     ...(applied === null ? {} : { view: applied.name }),
     ...(dialect.run.level && { hasLevel: true }),
   };

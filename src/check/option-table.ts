@@ -185,10 +185,9 @@ export const OPTION_TABLE = {
       name: "seed",
       of: ["check"],
       value: "N",
-      help: "with --simulate: another number chooses other states (default: 1)",
+      help: "another number chooses other states for --simulate, and other random values in TLA+ (default: 1)",
     },
     decides: "search",
-    isOfOneSearch: true,
   },
   continue: {
     on: {

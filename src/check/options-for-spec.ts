@@ -1,7 +1,7 @@
 /** Checks options against the spec that they are given for. */
 import type { Spec } from "../spec/define-spec.ts";
 import { isTemporal } from "../spec/definitions.ts";
-import { searchedView } from "../spec/dialect.ts";
+import { SEED, searchedView } from "../spec/dialect.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { UnsupportedError } from "../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
@@ -14,7 +14,7 @@ import { type CheckedOptions, labelOf, wrongOption } from "./options.ts";
 /** Returns the parameter values that were given, for `Spec.resolve`. */
 export function givenParameters(
   spec: Spec,
-  options: Pick<CheckedOptions, "parameters" | "caller">,
+  options: Pick<CheckedOptions, "parameters" | "caller"> & Partial<Pick<CheckedOptions, "given">>,
 ): Record<string, ParameterValue> {
   const given: Record<string, ParameterValue> = Object.create(null);
   const from = new Map<string, GivenParameter["by"]>();
@@ -43,6 +43,8 @@ export function givenParameters(
     from.set(name, by);
     given[name] = value;
   }
+  if (Object.hasOwn(spec.parameters, SEED) && options.given?.seed !== undefined)
+    given[SEED] ??= Number(options.given.seed);
   return given;
 }
 
@@ -67,6 +69,14 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
     );
+  const seed = model.dialect?.seed ?? null;
+  const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
+  if (options.seed === null && options.given.seed !== undefined && Number(options.given.seed) !== seed)
+    throw wrongOption(
+      `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
+    );
+  if (seed === null && model.dialect !== null && options.parameters.some(({ name }) => name === SEED))
+    throw wrongOption(`${SEED} has no effect${drawsNothing}`);
   checkDialect(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
 }

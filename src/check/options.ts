@@ -60,8 +60,6 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   const properties = reader.names("properties");
   const isSimulated = reader.flag("simulate", false);
   const seed = reader.count("seed", 0, SEED_MAX);
-  if (seed !== null && !isSimulated)
-    throw wrongOption(`${reader.label("seed")} has no effect without ${reader.label("simulate")}`);
   const checkpoint = reader.checkpoint();
   if (checkpoint !== null && isSimulated)
     throw wrongOption(

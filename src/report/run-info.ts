@@ -85,6 +85,8 @@ export interface RunInfo {
     readonly message: string;
     readonly location: Place | null;
   }[];
+  /** The operators of a spec in TLA+ that give only some of the possible values, in words; left out if there are none. */
+  readonly uncovered?: readonly string[];
   /** The name of the VIEW, if one was applied. */
   readonly view?: string;
   /** Set if a formula uses the level of a state. */

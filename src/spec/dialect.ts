@@ -6,6 +6,9 @@ import type { SourceLocation } from "./call-site.ts";
 import type { OfRun } from "./ordered.ts";
 import type { StateView } from "./state.ts";
 
+/** The parameter that `--seed` sets in a spec that draws at random. No constant can have this name. */
+export const SEED = "random-seed";
+
 /** A value in ITF's encoding. */
 export type Shown = null | boolean | number | string | readonly Shown[] | { readonly [field: string]: Shown };
 
@@ -36,6 +39,10 @@ export interface Dialect {
   readonly partialSymmetry: SourceLocation | null;
   /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */
   readonly modeAskedAt: SourceLocation | null;
+  /** Null if no formula draws at random. */
+  readonly seed: number | null;
+  /** For each kind of operator that gives only some of the possible values: a clause that says so. */
+  readonly uncovered: readonly string[];
   readonly view: View | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
   readonly unused: readonly Remark[];

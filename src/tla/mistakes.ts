@@ -37,6 +37,10 @@ export function mistakesIn(program: Program, modules: readonly SourceText[]): Re
 function smallSymmetrySets(program: Program): Remark[] {
   if (program.permutations === null) return [];
   const { name, term } = program.permutations;
+  if (program.drawsInSearch) {
+    const message = `SYMMETRY ${name} is not applied, because random draws differ between symmetric states. The search may count more states than TLC`;
+    return [{ name, message, location: term.place }];
+  }
   return operandsOf(term).flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
     const set = program.constant(operand.args[0]!);

@@ -9,7 +9,7 @@ import { NO_STATE } from "./compile/compiler.ts";
 import { attempt } from "./compile/runtime.ts";
 import type { Place } from "./errors.ts";
 import type { TlaAction, TlaModel } from "./model/tla-model.ts";
-import { LEVEL, levelOf } from "./terms/level.ts";
+import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { childrenOf, localsOf, type Term } from "./terms/term.ts";
 import { textOf } from "./values/text.ts";
 import type { Value } from "./values/value.ts";
@@ -58,7 +58,8 @@ function callOf(
   return (bound) => {
     const row = parameters.map(({ name }) => tla.fromStored(bound[name]));
     const given = args.map(({ name, term }, n) => {
-      if (term.kind === "lambda" || levelOf(term) > LEVEL.constant) return { name, value: null };
+      if (term.kind === "lambda" || levelOf(term) > LEVEL.constant || factsOf(term).draws)
+        return { name, value: null };
       compiled[n] ??= tla.program.compiler.value(term, locals);
       return { name, value: attempt(() => compiled[n]!(NO_STATE, row), null) };
     });

@@ -1,6 +1,7 @@
 /** The constants of a spec in TLA+ as parameters, which `--set` replaces. */
+import { SEED } from "../spec/dialect.ts";
 import { ParameterError } from "../spec/errors.ts";
-import { type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
+import { integer, type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
 import { TlaError } from "./errors.ts";
 import { parseConfig, parseConfigValue } from "./syntax/config.ts";
 import type { SourceText } from "./syntax/lexer.ts";
@@ -25,6 +26,11 @@ export function parametersOf(modules: readonly SourceText[], config: SourceText)
   }
   for (const constant of declaredIn(modules))
     if (!parameters.has(constant.name)) add(constant, constant.name);
+  if (modules.some(({ text }) => /Random(Element|Subset|SetOfSubsets)/.test(text)))
+    parameters.set(
+      SEED,
+      integer({ default: 1, max: 2 ** 31 - 1, meaning: "decides the random draws; also --seed" }),
+    );
   // Values of parameters travel in plain objects.
   return Object.fromEntries([...parameters].filter(([name]) => !(name in Object.prototype)));
 }

@@ -25,6 +25,7 @@ import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
 import { isOperation, type Local, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
+import { drawsIn } from "./uncovered.ts";
 import { Names } from "./values/names.ts";
 import { Symmetry } from "./values/symmetry.ts";
 import { textOf } from "./values/text.ts";
@@ -40,6 +41,7 @@ export interface ProgramInput {
   readonly constants?: Readonly<Record<string, string>>;
   readonly environment?: Environment;
   readonly files?: DataFiles;
+  readonly seed?: number | undefined;
   /** Is given what Print and PrintT write. */
   readonly print?: (line: string) => void;
 }
@@ -78,6 +80,8 @@ export class Program {
   readonly permutations: Named | null;
   /** The place of a SYMMETRY that has only some permutations of its sets, and is therefore not applied. */
   readonly partialSymmetry: Place | null;
+  /** Whether more than the initial states depends on random draws. They differ between symmetric states, so there is no symmetry. */
+  readonly drawsInSearch: boolean;
   readonly compiler: Compiler;
   readonly run = new Run();
   readonly #modules: Modules;
@@ -122,6 +126,7 @@ export class Program {
     } = this.#behaviour());
     const host: Host = {
       names: this.names,
+      seed: input.seed ?? null,
       files: input.files ?? NO_FILES,
       variables: this.variables,
       run: this.run,
@@ -131,8 +136,10 @@ export class Program {
       },
     };
     this.run.writesRegisters = useOf(searchedIn(this), ["set"]) !== null;
-    const [symmetry] = this.#section("SYMMETRY", LEVEL.constant);
-    this.permutations = symmetry ?? null;
+    this.permutations = this.#section("SYMMETRY", LEVEL.constant)[0] ?? null;
+    const asked = new Set([this.init, ...this.#modules.assumptions.map(({ term }) => term)]);
+    this.drawsInSearch = drawsIn(this.formulas.filter((term) => !asked.has(term))).length > 0;
+    const symmetry = this.drawsInSearch ? null : this.permutations;
     const plain = new Compiler(host, this.variables, null);
     this.symmetry = symmetry ? Symmetry.of(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
     this.partialSymmetry = symmetry && this.symmetry === null ? symmetry.place : null;

@@ -1,6 +1,7 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 
 import { Spec } from "../spec/define-spec.ts";
+import { SEED } from "../spec/dialect.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import type { Model } from "../spec/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
@@ -20,6 +21,7 @@ import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
 import type { Environment } from "./terms/answers.ts";
+import { drawsIn, uncoveredBy } from "./uncovered.ts";
 import { isDeclared, unusedIn } from "./unused.ts";
 
 export interface TlaSources {
@@ -28,6 +30,7 @@ export interface TlaSources {
   readonly config: SourceText;
   readonly environment?: Environment;
   readonly files?: DataFiles;
+  readonly seed?: number | undefined;
 }
 
 /** For tests. */
@@ -42,10 +45,17 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
   const { file } = sources.modules[0]!;
   const parameters = parametersOf(sources.modules, sources.config);
   const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
-    const changed = Object.keys(parameters).filter((name) => values[name] !== parameters[name]!.default);
+    const changed = Object.keys(parameters).filter(
+      (name) => name !== SEED && values[name] !== parameters[name]!.default,
+    );
     const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
     try {
-      declare(declared, programOf(sources, constants), sources, options);
+      declare(
+        declared,
+        programOf({ ...sources, seed: SEED in values ? Number(values[SEED]) : undefined }, constants),
+        sources,
+        options,
+      );
     } catch (error) {
       if (isStackOverflow(error)) throw tooDeep(sources.modules);
       if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
@@ -106,6 +116,8 @@ function declare(
     hasBehaviour: program.next !== null,
     partialSymmetry: program.partialSymmetry,
     modeAskedAt: program.modeAskedAt,
+    seed: drawsIn(program.formulas).length === 0 ? null : program.compiler.host.seed,
+    uncovered: uncoveredBy(program.formulas, program.compiler.host.seed),
     view: viewOf(tla),
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,

@@ -53,8 +53,8 @@ describe("an error names the innermost expression", () => {
     ]),
     ["1 + 0.5", "1:5 the real number 0.5 is not supported"],
     [
-      "IF TRUE THEN 1 ELSE RandomElement({1})",
-      raw`1:21 RandomElement is not supported; a search must give the same result each time: choose with \E`,
+      'IF TRUE THEN 1 ELSE TLCSet("pause", TRUE)',
+      '1:21 TLCSet is not supported; its first argument must be a register or "exit"',
     ],
   ])("%s", (text, error) => expect(errorOf(() => valueIn(program, text))).toBe(error));
 });

@@ -120,6 +120,8 @@ export interface CheckReport extends TlaFiles {
   readonly ignoreOff?: SearchResult["ignoreOff"];
   /** The claims of the spec on which the verdict rests, and which were not checked; left out if none. */
   readonly assumed?: readonly string[];
+  /** The operators of a spec in TLA+ that give only some of the possible values, in words; left out if none. */
+  readonly uncovered?: readonly string[];
   readonly bounds: readonly BoundResult[];
   /** What each fault was applied to; left out where there are none. */
   readonly faults?: readonly FaultScope[];
@@ -179,6 +181,7 @@ export function checkReport(
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
     ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
     ...(run.assumed === undefined ? {} : { assumed: run.assumed }),
+    ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
     violations: result.violations.map((violation) =>

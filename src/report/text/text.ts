@@ -218,7 +218,9 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = outcomeInWords(run, result);
   const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
-  return run.assumed === undefined || !isAbsent ? outcome : `${outcome} ${assumedInWords(run.assumed)}`;
+  if (!isAbsent) return outcome;
+  const uncovered = run.uncovered && `NOT ALL VALUES are covered: ${run.uncovered.join("; ")}.`;
+  return [outcome, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
 }
 
 /** One sentence. A run that was cut off by a limit has no verdict and says so. */

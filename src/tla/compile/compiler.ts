@@ -7,15 +7,17 @@ import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/o
 import { fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
-import { capturedBy, factsOf, isRecursive } from "../terms/level.ts";
+import { capturedBy, factsOf, isDrawnOnce, isRecursive } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
-import type { Definition, Local, Term, Variable } from "../terms/term.ts";
+import { type Definition, type Local, type Term, termsIn, type Variable } from "../terms/term.ts";
+import { drawing, fraction } from "../values/chance.ts";
+import { codeOf } from "../values/code.ts";
 import { DefinedFunction } from "../values/functions.ts";
-import { Lazy, LazySet, type Result } from "../values/lazy.ts";
+import { force, Lazy, LazySet, type Result } from "../values/lazy.ts";
 import { LastingMisses } from "../values/misses.ts";
 import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
-import type { Value } from "../values/value.ts";
+import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
 import { Frame, LEVEL_INDEX } from "./frame.ts";
 import { attempt, type Continuation } from "./runtime.ts";
@@ -82,12 +84,12 @@ export class Compiler implements Linker {
         "s,n,values,then",
         `${prologue(unit, term, free)}{${body}}`,
       );
-      return (state, values, found) => {
+      return this.#seeded<Parameters<Solver>, void>(term, (state, values, found) => {
         const built = state?.open(count) ?? new Frame(null, count);
         run(state ?? built, built, values, () =>
           built.missing > 0 ? this.#incomplete(built) : found(built),
         );
-      };
+      });
     });
   }
 
@@ -100,11 +102,30 @@ export class Compiler implements Linker {
   #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): Compiled<T> {
     return this.#placing(term, [as, ...free], (compiler) => {
       const unit = new Unit(compiler);
-      return unit.finish<Compiled<T>>(
-        "s,values",
-        `${prologue(unit, term, free)}return ${expressionWriter(unit)[as](term)}`,
-      );
+      const code = `${prologue(unit, term, free)}return ${expressionWriter(unit)[as](term)}`;
+      return this.#seeded(term, unit.finish<Compiled<T>>("s,values", code));
     });
+  }
+
+  /** Gives each evaluation its stream of random numbers. A formula is known by the places of its parts. */
+  #seeded<Args extends [Frame | null, readonly Value[], ...unknown[]], T>(
+    term: Term,
+    run: (...args: Args) => T,
+  ): (...args: Args) => T {
+    if (!factsOf(term).draws) return run;
+    const places = termsIn(term).map(({ place }) => `${place.line}:${place.column}`);
+    const formula = drawing(() => `${this.host.seed} ${places}`, fraction);
+    return (...args) => {
+      const [state, values] = args;
+      // A next state that is being built has no `load`.
+      const frames = state === NO_STATE ? [] : [state, state?.next].filter((frame) => frame?.load);
+      const parts = (): Value[] =>
+        frames.flatMap((frame) => this.variables.map((one) => force(frame!.get(one))));
+      return drawing(
+        () => formula + codeOf(tupleOf([...values, ...parts()])),
+        () => run(...args),
+      );
+    };
   }
 
   /** `key` tells the ways apart in which a term is compiled. */
@@ -179,11 +200,14 @@ export class Compiler implements Linker {
     return code;
   }
 
-  constant(term: Term): Constant {
+  constant(written: Term): Constant {
+    const term =
+      written.kind === "call" && isDrawnOnce(written.definition) ? written.definition.body : written;
     // Its effects happen when it is computed, even if that is for a sample.
     const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
-      this.#constants.get(term) ?? new Constant(() => this.lastingMisses.watch(compute), this.#symmetry, term.place);
+      this.#constants.get(term) ??
+      new Constant(() => this.lastingMisses.watch(compute), this.#symmetry, term.place);
     this.#constants.set(term, constant);
     return constant;
   }
@@ -192,7 +216,7 @@ export class Compiler implements Linker {
     const unit = new Unit(this);
     const writer = expressionWriter(unit);
     const code = isFunctionTerm(term) ? writer.function(term, true) : writer.computed(term);
-    const result = unit.finish<(state: Frame) => Result>("s", `return ${code}`)(NO_STATE);
+    const result = this.#seeded(term, unit.finish<Compiled<Result>>("s", `return ${code}`))(NO_STATE, []);
     if (result instanceof LazySet) result.isLasting = true;
     if (!(result instanceof DefinedFunction) || !isFunctionTerm(term) || appliesItself(term)) return result;
     const keys = result.domain();

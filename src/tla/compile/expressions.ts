@@ -108,7 +108,7 @@ export class ExpressionWriter {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
     const isRepeated = isOfAction && local.role === "let" && factsOf(meaning).hasEffect;
-    return `const ${this.#unit.name(local)}=${thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
+    return `const ${this.#unit.name(local)}=${this.#thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
   }
 
   /** The captured locals and the arguments of a call. */
@@ -152,7 +152,7 @@ export class ExpressionWriter {
       rows.push(...functionsGivenBy(row.body));
     }
     const rule = this.result(term.body);
-    const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${rule}}`;
+    const given = `${this.domain(term)},${this.#byKey(term, rule)}`;
     const plain = `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
     const removal = removalIn(term);
     if (removal !== null) return `(removed(${removal.map((one) => this.result(one))})??${plain})`;
@@ -167,6 +167,23 @@ export class ExpressionWriter {
     if (isOperation(term, "tuple"))
       return `(${["true", ...term.args.map((one) => this.unchanged(one))].join("&&")})`;
     return `(of=>equals(of(s),of(s.after())))(s=>${this.result(written)})`;
+  }
+
+  #thunk(term: Term, code: string): string {
+    const { level, carried } = factsOf(term);
+    const compute = this.#mayDraw(term) ? `settled(s=>${code})` : `s=>${code}`;
+    return `new Thunk(${compute},${level <= LEVEL.state && carried.size === 0})`;
+  }
+
+  /** The code gives a function from the bound value to `code`. A lazy set or function calls it on demand. */
+  #byKey(term: TermOf<"binder">, code: string): string {
+    const compute = `key=>{${this.bindings(term)}return ${code}}`;
+    return this.#mayDraw(term.body) ? `settled(${compute},codeOf)` : compute;
+  }
+
+  #mayDraw(term: Term): boolean {
+    const { draws, free } = factsOf(term);
+    return draws || (this.#unit.linker.host.seed !== null && [...free].some(({ arity }) => arity > 0));
   }
 
   #binding({ locals, isTuple }: Bound, value: string): string {
@@ -213,7 +230,7 @@ export class ExpressionWriter {
       return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
     }
     if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
-    return meant(term).kind === "value" ? this.result(term) : thunk(term, this.#given(term));
+    return meant(term).kind === "value" ? this.result(term) : this.#thunk(term, this.#given(term));
   }
 
   #code(term: Term): string {
@@ -308,7 +325,7 @@ export class ExpressionWriter {
       case "filter":
       case "CHOOSE": {
         const { isSymmetric } = this.#unit.linker;
-        const test = `key=>{${this.bindings(term)}return ${this.truth(body)}}`;
+        const test = this.#byKey(term, this.truth(body));
         const sieve = binder === "filter" ? this.#sieve(term, bounds[0]!) : null;
         if (sieve !== null) return `select(${this.result(bounds[0]!.set!)},${sieve},${test})`;
         const given = `${this.#set(term, bounds[0]!)},${test}`;
@@ -402,11 +419,6 @@ export class ExpressionWriter {
 }
 
 export const NO_ARM = "no condition of the CASE is true";
-
-function thunk(term: Term, code: string): string {
-  const { level, carried } = factsOf(term);
-  return `new Thunk(s=>${code},${level <= LEVEL.state && carried.size === 0})`;
-}
 
 function block(statements: string): string {
   return `(()=>{${statements}})()`;

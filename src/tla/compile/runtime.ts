@@ -3,6 +3,8 @@
 import { BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
+import { settled } from "../values/chance.ts";
+import { codeOf } from "../values/code.ts";
 import {
   apply,
   DefinedFunction,
@@ -193,6 +195,8 @@ export const RUNTIME = {
     forAll,
     trial,
     missed,
+    settled,
+    codeOf,
   },
   ...{
     members,

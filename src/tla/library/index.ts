@@ -12,8 +12,9 @@ import { Graphs, Relation, UndirectedGraphs } from "./graphs.ts";
 import { Json } from "./json.ts";
 import type { Native } from "./native.ts";
 import { Bitwise, Combinatorics, DyadicRationals, Integers, Naturals, Reals } from "./numbers.ts";
+import { Randomization } from "./random.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
-import { RANDOM, TLC, TLCExt, Toolbox } from "./tlc.ts";
+import { TLC, TLCExt, Toolbox } from "./tlc.ts";
 
 const OUTPUT = "dscheck writes traces itself: remove it from the formulas that are checked";
 
@@ -21,11 +22,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
   Object.entries<ModuleWithForms>({
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
-    ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils },
-    Randomization: {
-      overridden: "*",
-      refused: { [RANDOM]: "RandomSubset/00 RandomSetOfSubsets/000 TestRandomSetOfSubsets/000" },
-    },
+    ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils, Randomization },
     SVG: {
       refused: {
         [OUTPUT]: `SVGElem/0000 Line/00000 Circle/0000 Rect/00000 Text/0000 Image/000000 Group/00 Svg/00 SVGDoc/000000

@@ -34,6 +34,8 @@ export interface Host {
   readonly files: DataFiles;
   readonly variables: readonly Variable[];
   readonly run: Run;
+  /** Null if the specification names no operator that draws at random. */
+  readonly seed: number | null;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
   readsOrder(values: readonly Value[], site?: OrderSite): void;
@@ -41,10 +43,11 @@ export interface Host {
 
 /**
  * How an operator is more than a function of its arguments. It reads the `level` of the state, which it is given as its last argument,
- * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, or `write`s a file. With `ordered` the spec
- * always gets the ordered search (run/ordered-search.ts). A call is never cached, except within a constant without parameters.
+ * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, `read`s or `write`s a file, or `draw`s at
+ * random (values/chance.ts). With `ordered` the spec always gets the ordered search (run/ordered-search.ts).
+ * A call is never cached, except within a constant without parameters.
  */
-export type Effect = "level" | "count" | "get" | "set" | "print" | "write" | "ordered";
+export type Effect = "level" | "count" | "get" | "set" | "print" | "read" | "write" | "draw" | "ordered";
 
 export interface Native {
   readonly name: string;

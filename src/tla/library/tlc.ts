@@ -9,10 +9,10 @@ import { ordersOf } from "../values/spaces.ts";
 import { textOf } from "../values/text.ts";
 import { FiniteSet, isString, mappingOf } from "../values/value.ts";
 import { type LibraryModule, printing, taking } from "./native.ts";
+import { RandomElement } from "./random.ts";
 import { sorted } from "./sequences.ts";
 import { exactText } from "./to-string.ts";
 
-export const RANDOM = "a search must give the same result each time: choose with \\E";
 const OF_THE_RUN = "it depends on the internals of TLC: remove it, or replace it in the configuration";
 
 const ANY = new DescribedSet(() => true, "Any");
@@ -20,7 +20,6 @@ const ANY = new DescribedSet(() => true, "Any");
 export const TLC: LibraryModule = {
   isStandard: true,
   refused: {
-    [RANDOM]: "RandomElement/0",
     'its first argument must be a register or "exit"': "TLCSet/00",
     [`its argument must be a register or one of "${[...GETTERS.keys()].join('", "')}"; of "config", use .mode or .worker`]:
       "TLCGet/0",
@@ -29,6 +28,7 @@ export const TLC: LibraryModule = {
     ":>": (key, value) => mappingOf([force(key)], [force(value)]),
     "@@": merge,
     JavaTime,
+    RandomElement,
     Any: () => ANY,
     TLCEval: (value) => (value instanceof Lazy && !value.isView && isListable(value) ? force(value) : value),
     Permutations: (set) =>

@@ -9,7 +9,7 @@ import type { Buckets } from "../cut/buckets.ts";
 import { type Cut, slice } from "../cut/views.ts";
 import type { Program } from "../program.ts";
 import { fieldsOf } from "../terms/forms.ts";
-import { LEVEL, levelOf } from "../terms/level.ts";
+import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, operation, type Term, type TermOf, use } from "../terms/term.ts";
 import type { Result } from "../values/lazy.ts";
@@ -46,7 +46,7 @@ export class Divider {
 
   /** `kept`: at most so many variables are assigned before the term. */
   action(term: Term, table: Table, around: Context = (inner) => inner, kept = 0): Piece[] {
-    if (++this.#visits > VISITS_MAX) return [{ ...table, term: around(term) }];
+    if (++this.#visits > VISITS_MAX || factsOf(term).draws) return [{ ...table, term: around(term) }];
     const inner = opened(term);
     if (inner !== null) return this.action(inner, table, around, kept);
     const whole = { ...table, term: around(term) };
@@ -89,7 +89,8 @@ export class Divider {
 
   predicate(written: Term, table: Table, around: Context = (inner) => inner): Piece[] {
     const whole = { ...table, term: around(written) };
-    if (++this.#visits > VISITS_MAX || levelOf(written) === LEVEL.constant) return [whole];
+    if (++this.#visits > VISITS_MAX || levelOf(written) === LEVEL.constant || factsOf(written).draws)
+      return [whole];
     const inner = opened(written) ?? this.#rewritten(written);
     if (inner !== null) {
       const pieces = this.predicate(inner, table, around);

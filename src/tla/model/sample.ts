@@ -6,6 +6,7 @@
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import type { Program } from "../program.ts";
+import { drawCount } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
 import { force } from "../values/lazy.ts";
 import { listingAtMost } from "../values/sets.ts";
@@ -17,6 +18,8 @@ export type Values = readonly Value[];
 
 const STEPS_MAX = 400;
 const RUNS_MAX = 40_000;
+/** An action that draws many values is slow, as it tries their combinations. */
+const DRAWS_MAX = 50_000;
 const DEPTH_MAX = 80;
 /** The sample ends after so many walks in a row that found no new state. */
 const FUTILE_MAX = 3;
@@ -49,6 +52,7 @@ class Walker {
   readonly #moves: { taken: number; readonly from: (state: Values) => Values[] }[];
   readonly #isAllowed: (from: Values, to: Values) => boolean;
   readonly #violates: (state: Values) => boolean;
+  readonly #drawnBefore = drawCount;
   #steps = 0;
   #runs = 0;
   #seed = 1;
@@ -78,7 +82,7 @@ class Walker {
   }
 
   get isTired(): boolean {
-    return this.#steps >= STEPS_MAX || this.#runs >= RUNS_MAX;
+    return this.#steps >= STEPS_MAX || this.#runs >= RUNS_MAX || drawCount - this.#drawnBefore >= DRAWS_MAX;
   }
 
   walk(starts: readonly Values[]): void {

@@ -3,7 +3,7 @@ import { NO_STATE } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
 import { distinct } from "../cut/shape.ts";
 import type { Program } from "../program.ts";
-import { isRecursive, LEVEL, levelOf } from "../terms/level.ts";
+import { factsOf, isDrawnOnce, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Term } from "../terms/term.ts";
 import { itemsOf } from "../values/functions.ts";
@@ -69,7 +69,7 @@ export function opened(term: Term): Term | null {
   if (term.kind === "let") return term.body;
   if (term.kind === "local") return term.local.meaning;
   if (term.kind !== "call" || term.definition.body.kind === "native") return null;
-  return isRecursive(term.definition) ? null : expand(term);
+  return isRecursive(term.definition) || isDrawnOnce(term.definition) ? null : expand(term);
 }
 
 /** Adds names that range over constant sets to a table. Returns null if they do not, or give no row or too many. */
@@ -81,7 +81,7 @@ export function extended(
 ): Table | null {
   let { locals, rows } = table;
   for (const bound of bounds) {
-    if (bound.set === null || levelOf(bound.set) > LEVEL.constant) return null;
+    if (bound.set === null || levelOf(bound.set) > LEVEL.constant || factsOf(bound.set).draws) return null;
     const setFor = program.compiler.value(bound.set, locals);
     const wider: Value[][] = [];
     const add = (row: readonly Value[]): boolean =>

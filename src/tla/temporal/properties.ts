@@ -6,11 +6,14 @@ import { placing } from "../../spec/call-site.ts";
 import type { PropertyDefinition } from "../../spec/definitions.ts";
 import type { Decide, Remark } from "../../spec/dialect.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
-import { type Place, TlaError } from "../errors.ts";
+import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
 import type { Named } from "../program.ts";
+import { factsOf } from "../terms/level.ts";
 import { refusalOf } from "../terms/supported.ts";
+import type { Term } from "../terms/term.ts";
+import { drawsIn } from "../uncovered.ts";
 import { type Assumed, decider } from "./decide.ts";
 import { and, type Fairness, type Formula, fair } from "./formula.ts";
 import { FormulaReader } from "./read-formula.ts";
@@ -54,6 +57,7 @@ class Declaring {
   declare(property: Named): void {
     const { place } = property;
     const tla = this.#tla;
+    expectNoDraw(property.term);
     const conjuncts = this.#reader.conjunctsOf(property.term);
     const others = conjuncts.filter(({ term }) => safetyOf(term) === null);
     const initial = safetyTest(property.term, "initial");
@@ -141,6 +145,7 @@ class Declaring {
   }
 
   #readAssumed(): Assumed {
+    this.#tla.program.temporal.forEach(expectNoDraw);
     const [fairness, others]: [Fairness[], Formula[]] = [[], []];
     for (const conjunct of this.#tla.program.temporal.flatMap((term) => this.#reader.conjunctsOf(term))) {
       const fair = this.#reader.fairnessOf(conjunct);
@@ -149,6 +154,13 @@ class Declaring {
     }
     return { fairness, others };
   }
+}
+
+/** Such a formula would draw anew, and so fail to recognize the steps that the search took. */
+function expectNoDraw(term: Term): void {
+  if (!factsOf(term).draws) return;
+  const { definition, place } = drawsIn([term])[0]!;
+  throw unsupported(place, `${definition.name} within a PROPERTY or fairness`, "choose with \\E there");
 }
 
 function conjunctText({ file, line, column }: Place, given: readonly string[]): string {

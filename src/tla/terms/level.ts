@@ -14,6 +14,8 @@ export interface Facts {
   readonly hasEnabled: boolean;
   /** Whether it must be evaluated each time; see Effect. */
   readonly hasEffect: boolean;
+  /** Whether one of these effects is a random draw. */
+  readonly draws: boolean;
 }
 
 const NONE: ReadonlySet<Local> = new Set();
@@ -23,6 +25,7 @@ const CONSTANT: Facts = {
   carried: NONE,
   hasEnabled: false,
   hasEffect: false,
+  draws: false,
 };
 const OF_ACTIONS: readonly Operator[] = ["'", "UNCHANGED", "[A]_v", "<<A>>_v", "\\cdot"];
 const OF_STATES: readonly string[] = ["level", "count", "get", "set"];
@@ -40,6 +43,12 @@ export function levelOf(term: Term): number {
 export function isFixed(term: Term): boolean {
   const { level, free, hasEffect } = factsOf(term);
   return level === LEVEL.constant && free.size === 0 && !hasEffect;
+}
+
+/** Whether a definition is a constant that is drawn once for the whole search. Its body must not replace its name. */
+export function isDrawnOnce(definition: Definition): boolean {
+  const { level, free, draws } = ofBody(definition);
+  return draws && level === LEVEL.constant && free.size + definition.parameters.length === 0;
 }
 
 export function factsOf(term: Term, cache = known): Facts {
@@ -89,7 +98,12 @@ function ofBody(definition: Definition): Facts {
 /** Finds the least facts that fit definitions which call each other. */
 function settle(definitions: readonly Definition[]): void {
   const amountOf = (facts: Facts): number =>
-    facts.level + facts.free.size + facts.carried.size + Number(facts.hasEnabled) + Number(facts.hasEffect);
+    facts.level +
+    facts.free.size +
+    facts.carried.size +
+    Number(facts.hasEnabled) +
+    Number(facts.hasEffect) +
+    Number(facts.draws);
   for (const one of definitions) ofBodies.set(one, CONSTANT);
   for (let hasGrown = true; hasGrown; ) {
     hasGrown = false;
@@ -129,7 +143,9 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
     case "native": {
       const { effects = [] } = term.native;
       const level = effects.some((one) => OF_STATES.includes(one)) ? LEVEL.state : LEVEL.constant;
-      return effects.length === 0 ? facts : { ...atLeast(level), hasEffect: true };
+      return effects.length === 0
+        ? facts
+        : { ...atLeast(level), hasEffect: true, draws: facts.draws || effects.includes("draw") };
     }
     case "binder":
       return TEMPORAL.includes(term.binder) ? atLeast(LEVEL.temporal) : facts;
@@ -161,6 +177,7 @@ function joined(a: Facts, b: Facts): Facts {
     carried: both(a.carried, b.carried),
     hasEnabled: a.hasEnabled || b.hasEnabled,
     hasEffect: a.hasEffect || b.hasEffect,
+    draws: a.draws || b.draws,
   };
 }
 

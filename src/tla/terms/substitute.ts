@@ -1,6 +1,6 @@
 /** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
 import { bindsElsewhere, marked } from "./givers.ts";
-import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "./level.ts";
+import { capturedBy, factsOf, isDrawnOnce, isFixed, isRecursive, LEVEL } from "./level.ts";
 import { type Definition, type Local, type Term, type TermOf, use } from "./term.ts";
 import { unmapped } from "./unmapped.ts";
 
@@ -9,11 +9,13 @@ export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): 
   return new Substitution(replacements).of(term);
 }
 
-/** Returns what a call, a LET or a name stands for, with all arguments put in; null for other terms, and for recursion. */
+/** Returns what a call, a LET or a name stands for, with all arguments put in; null for other terms, for recursion, and for a drawn constant. */
 export function unfold(term: Term): Term | null {
   switch (term.kind) {
     case "call":
-      return isRecursive(term.definition) ? null : applied(term.definition, argumentsOf(term));
+      return isRecursive(term.definition) || isDrawnOnce(term.definition)
+        ? null
+        : applied(term.definition, argumentsOf(term));
     case "let":
       return substitute(term.body, new Map([[term.local, term.local.meaning!]]));
     case "local":

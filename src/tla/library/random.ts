@@ -1,0 +1,75 @@
+/** RandomElement and the module Randomization. Intervals, and sets of subsets, functions, records and tuples are not listed. */
+import { fail } from "../errors.ts";
+import { fraction } from "../values/chance.ts";
+import { codeOf } from "../values/code.ts";
+import { expected, force, integer, type Result } from "../values/lazy.ts";
+import { setOf } from "../values/order.ts";
+import { asSet, expectListable, Interval, isListable, members, sizeOf } from "../values/sets.ts";
+import { PowerSet, Product } from "../values/spaces.ts";
+import { FiniteSet, Mapping, tupleOf, type Value } from "../values/value.ts";
+import type { Entry, LibraryModule } from "./native.ts";
+
+const below = (count: number): number => Math.floor(fraction() * count);
+
+function finite(set: Result): Result {
+  return isListable(asSet(set)) ? set : expected("a finite set", set);
+}
+
+function natural(count: Result): number {
+  return integer(count) >= 0 ? integer(count) : expected("a number from 0", count);
+}
+
+function element(set: Result): Value {
+  if (sizeOf(set) === 0) fail("RandomElement is given an empty set");
+  if (set instanceof Product) return new Mapping(set.keys, set.sets.map(element));
+  if (set instanceof PowerSet) return new FiniteSet(members(set.base).filter(() => below(2) === 1));
+  return set instanceof Interval ? set.low + below(set.size) : members(set)[below(sizeOf(set))]!;
+}
+
+function subset(count: number, set: Result): Value {
+  if (count >= sizeOf(set)) return force(set);
+  expectListable(count);
+  const drawn = new Map<string, Value>();
+  // Of the members that stay and those that go, the fewer are drawn, so that at most every second draw is in vain.
+  const wanted = Math.min(count, sizeOf(set) - count);
+  while (drawn.size < wanted) {
+    const one = element(set);
+    drawn.set(codeOf(one), one);
+  }
+  return setOf(
+    wanted === count ? [...drawn.values()] : members(set).filter((one) => !drawn.has(codeOf(one))),
+  );
+}
+
+/** Draws `count` subsets, which may be equal. Each member is in each of them with the probability `average / size`. */
+function subsets(count: Result, average: Result, set: Result): Value {
+  const size = Math.min(sizeOf(finite(set)), Number.MAX_SAFE_INTEGER);
+  if (natural(count) > 2 ** size) expected(`a number of subsets up to 2^${size}`, count);
+  if (natural(average) > size) expected(`an average size up to ${size}`, average);
+  expectListable(integer(count));
+  // The gaps between the members of a subset have a geometric distribution.
+  const gap = (): number => 1 + Math.floor(Math.log(1 - fraction()) / Math.log1p(-integer(average) / size));
+  const one = (): Value => {
+    let taken = 0;
+    if (average !== 0) for (let at = gap(); at <= size; at += gap()) expectListable(++taken);
+    return subset(taken, set);
+  };
+  return setOf(Array.from({ length: integer(count) }, one));
+}
+
+function random(run: (...args: Result[]) => Result): Entry {
+  return { arities: Array<number>(run.length).fill(0), run, effects: ["draw"] };
+}
+
+export const RandomElement = random((set) => element(finite(set)));
+
+export const Randomization: LibraryModule = {
+  overridden: "*",
+  operators: {
+    RandomSubset: random((count, set) => subset(natural(count), finite(set))),
+    RandomSetOfSubsets: random(subsets),
+    TestRandomSetOfSubsets: random((count, average, set) =>
+      tupleOf(Array.from({ length: 5 }, () => sizeOf(subsets(count, average, set)))),
+    ),
+  },
+};

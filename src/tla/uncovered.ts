@@ -1,0 +1,42 @@
+/** Finds the operators that give some of the possible values, so that a verdict does not cover the others. */
+import { fileName } from "./parameters.ts";
+import { type Term, type TermOf, termsIn } from "./terms/term.ts";
+
+type Call = TermOf<"call">;
+
+const OF_APALACHE: Readonly<Record<string, string>> = {
+  Gen: "gives only {}",
+  Guess: "gives only one member",
+};
+
+/** Returns the calls of operators that draw at random. */
+export function drawsIn(terms: readonly Term[]): Call[] {
+  return callsIn(terms).filter(
+    ({ definition: { body } }) => body.kind === "native" && body.native.effects?.includes("draw"),
+  );
+}
+
+function callsIn(terms: readonly Term[]): Call[] {
+  return termsIn(...terms).filter((term) => term.kind === "call");
+}
+
+/** Returns one clause for the draws, and one for each of Apalache's operators. */
+export function uncoveredBy(terms: readonly Term[], seed: number | null): string[] {
+  const named = (calls: readonly Call[]): string => {
+    const [{ definition, place }] = calls as [Call];
+    const others = new Set(calls.map((call) => call.place)).size - 1;
+    return `${definition.name} (${fileName(place.file)}:${place.line}${others === 0 ? "" : `, and ${others} more`})`;
+  };
+  const draws = drawsIn(terms);
+  const ofApalache = callsIn(terms).filter(
+    ({ definition }) =>
+      definition.body.kind === "native" || fileName(definition.place.file) === "Apalache.tla",
+  );
+  return [
+    ...(draws.length === 0 ? [] : [`${named(draws)} gives only what was drawn with --seed ${seed}`]),
+    ...Object.entries(OF_APALACHE).flatMap(([name, effect]) => {
+      const calls = ofApalache.filter(({ definition }) => definition.name === name);
+      return calls.length === 0 ? [] : `${named(calls)} ${effect}, as in TLC`;
+    }),
+  ];
+}
