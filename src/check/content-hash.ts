@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
 import { readPrinted } from "../guard/printed.ts";
 import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
-import { contentOf, filesRead, pathOfRead } from "./load/data-files.ts";
+import { filesRead, pathOfRead } from "./load/data-files.ts";
 import { packageVersion } from "./version.ts";
 
 export function hashOf(content: string | Uint8Array): string {
@@ -51,18 +51,6 @@ export type VariablesRead = readonly (readonly [name: string, hash: string])[];
 /** Returns the environment variables and files that the workers have read since a spec was bundled. */
 export function variablesRead({ file }: Pick<BundleFile, "file">): VariablesRead {
   return [...environmentReads(file).map((name) => [name, variableHash(name)] as const), ...filesRead(file)];
-}
-
-/** Returns the paths of the files that were read, and of those among them that have changed since. */
-export function dataFiles(read: VariablesRead, spec: string): { all: string[]; changed: string[] } {
-  const files = read.flatMap(([name, hash]) => {
-    const path = pathOfRead(name, spec);
-    return path === null ? [] : [{ path, isChanged: contentOf(path).hash !== hash }];
-  });
-  return {
-    all: files.map(({ path }) => path),
-    changed: files.filter(({ isChanged }) => isChanged).map(({ path }) => path),
-  };
 }
 
 /** Returns "the environment variable X" for the variable that has another value now; null if none has. */

@@ -6,6 +6,7 @@ import { watchEnvironment } from "../guard/environment-reads.ts";
 import type { Prepared } from "../search/worker-thread.ts";
 import { errorData } from "./error-data.ts";
 import { type BundleFile, openBundle } from "./load/bundle.ts";
+import { allowWrites } from "./load/data-files.ts";
 import { openSpec } from "./load/load-spec.ts";
 import { runInfo } from "./model-info.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -22,6 +23,7 @@ export interface CheckAsk {
 export async function prepare({ file, bundle, options }: CheckAsk): Promise<Prepared> {
   try {
     watchEnvironment(bundle.file);
+    allowWrites();
     const bundled = openBundle(bundle, () => {});
     const loaded = await openSpec(file, bundled);
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));

@@ -11,7 +11,6 @@ import { wordsFor } from "./check-words.ts";
 import {
   changedVariable,
   codeHash,
-  dataFiles,
   environmentHashes,
   hashOf,
   toolHash,
@@ -19,6 +18,7 @@ import {
   variablesRead,
 } from "./content-hash.ts";
 import { type BundleFile, displayPath } from "./load/bundle.ts";
+import { dataFiles } from "./load/data-files.ts";
 import { isTla, storedFiles } from "./load/tla-files.ts";
 import type { CheckedOptions } from "./options.ts";
 import { shellCommand } from "./shell.ts";

@@ -46,7 +46,13 @@ export interface ProgramInput {
   readonly print?: (line: string) => void;
 }
 
-const NO_FILES: DataFiles = { id: "", read: () => "ENOENT", warn() {}, jsonMistake: () => null };
+const NO_FILES: DataFiles = {
+  id: "",
+  read: () => "ENOENT",
+  write: () => "EROFS",
+  warn() {},
+  jsonMistake: () => null,
+};
 
 const LEVEL_NAMES = ["a constant", "a formula about one state", "an action", "a temporal formula"];
 

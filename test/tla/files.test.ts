@@ -1,7 +1,9 @@
 /** Json, CSV and IOUtils. The expected values are TLC's, except where a file is damaged. */
+import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { FilesOfBundle, filesRead, fileWarnings } from "../../src/check/load/data-files.ts";
+import { allowWrites, FilesOfBundle, filesRead, fileWarnings } from "../../src/check/load/data-files.ts";
 import { loadProgram } from "../../src/tla/program.ts";
+import { LIVE } from "../../src/tla/run/run.ts";
 import { textOf } from "../../src/tla/values/text.ts";
 import { Scratch } from "../cli/binary.ts";
 
@@ -29,7 +31,8 @@ function evaluated(expression: string, content?: string | Uint8Array): string {
   });
   const lines: string[] = [];
   try {
-    lines.push(textOf(program.constant(program.expression({ file: "e", text: expression }))));
+    const term = program.expression({ file: "e", text: expression });
+    lines.push(textOf(program.run.during(LIVE, () => program.constant(term))));
   } catch (error) {
     lines.push((error as Error).message);
   }
@@ -109,6 +112,47 @@ describe("reading CSV and text", () => {
     ["<<zeroPadN(42, 5), zeroPadN(123, 2)>>", "", '<<"00042", "123">>'],
   ])("%s of %j", (expression, content, value) => {
     expect(evaluated(expression, content)).toBe(value);
+  });
+});
+
+describe("writing", () => {
+  const text = (options: string): string =>
+    `[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<${options}>>]`;
+  const VALUE = raw`<<1, "a\"", {3, 1}, [k |-> TRUE], 2 :> <<>>>>`;
+  const JSON_TEXT = raw`[1,"a\"",[1,3],{"k":true},{"2":[]}]`;
+
+  test.each([
+    [`JsonSerialize(F, ${VALUE})`, JSON_TEXT],
+    ['ndJsonSerialize(F, <<[a |-> 1, b |-> 2], "c">>)', '{"a":1,"b":2}\n"c"\n'],
+    ['CSVWrite("%2$s#%1$5s#%s%%", <<"s", {2, 4}>>, F)', 'old\n{2, 4}#  "s"#"s"%\n'],
+    ['CSVWriteRecord([b |-> 1, a |-> "s"], ";", TRUE, F) /\\ CSVRecords(F) = 3', 'old\na;b\n"s";1\n'],
+    [`Serialize(ToJson([b |-> 1, a |-> 2]), F, ${text("")}).exitValue = 0`, '{"a":2,"b":1}'],
+    [`Serialize(ToString(1..3), F, ${text('"APPEND"')}).exitValue = 0`, "old\n1..3"],
+    [`Serialize("n", F, ${text('"WRITE"')}).exitValue = 0`, "nld\n"],
+    [`Serialize("n", F, ${text('"CREATE_NEW"')}).exitValue = 1`, "old\n"],
+    [`Serialize(<<1, 2>>, F, ${text('"APPEND"').replace("TXT", "NDJSON")})`, "old\n1\n2\n"],
+  ])("%s", (expression, content) => {
+    allowWrites();
+    expect(evaluated(expression, "old\n")).toBe("TRUE");
+    expect(readFileSync(DATA, "utf8")).toBe(content);
+  });
+
+  test.each([
+    [
+      `<<ToJson(${VALUE}), ToJsonArray({1}), ToJsonObject(<<5>>)>>`,
+      raw`<<${JSON.stringify(JSON_TEXT)}, "[1]", "{\"0\":5}">>`,
+    ],
+    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported here; in TLC the order of its keys/],
+    ['CSVWrite("%d", <<1>>, F)', /^%d in a template is not supported/],
+    ['CSVWrite("%2$s", <<1>>, F)', "the template has %2$s, and no value for it"],
+    [
+      'CSVWrite("", <<>>, "absent/a")',
+      "absent/a cannot be written (ENOENT); check its directory and permissions",
+    ],
+    ["JsonSerialize(F, {1})", "expected a function, found {1}"],
+  ])("%s", (expression, result) => {
+    allowWrites();
+    expect(evaluated(expression)).toMatch(result);
   });
 });
 

@@ -19,16 +19,10 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import {
-  changedVariable,
-  codeHash,
-  dataFiles,
-  environmentHashes,
-  hashOf,
-  toolHash,
-} from "../../check/content-hash.ts";
+import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
+import { dataFiles } from "../../check/load/data-files.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";

@@ -7,12 +7,13 @@
  */
 
 import { existsSync } from "node:fs";
-import { dataFiles, type VariablesRead } from "../../check/content-hash.ts";
+import type { VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { bundledFiles, displayPath, specPath } from "../../check/load/bundle.ts";
+import { dataFiles } from "../../check/load/data-files.ts";
 import { OPTION_ROWS } from "../../check/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options.ts";
 import { CheckProcess } from "../../check/process.ts";

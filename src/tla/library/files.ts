@@ -1,11 +1,10 @@
-/** The modules CSV and IOUtils, and what they and Json need of the file system. As in TLC, names are relative to the working directory. */
+/** The module CSV, and what it, Json and IOUtils need of the file system. As in TLC, names are relative to the working directory. */
 import { BeyondLimits, fail } from "../errors.ts";
-import { apply, fromEntries, itemsOf } from "../values/functions.ts";
-import { expected, integer, type Result } from "../values/lazy.ts";
-import { brief } from "../values/text.ts";
+import { asMapping, entriesOf, fromEntries, itemsOf } from "../values/functions.ts";
+import { expected, type Result, truth } from "../values/lazy.ts";
+import { brief, textOf } from "../values/text.ts";
 import { isString, tupleOf, type Value } from "../values/value.ts";
-import type { Content, Host, LibraryModule } from "./native.ts";
-import { atoi } from "./numbers.ts";
+import { type Content, type Entry, type Host, type LibraryModule, printing } from "./native.ts";
 
 export const MISSING = "ENOENT";
 
@@ -17,6 +16,34 @@ export function unreadable(file: string, code: string): never {
   const cause =
     code === "EISDIR" ? "is a directory; name a file" : `cannot be read (${code}); check its permissions`;
   return fail(`${file} ${cause}`);
+}
+
+export function reading(run: (this: Host, ...args: Result[]) => Result): Entry {
+  return { arities: Array<number>(run.length).fill(0), run, effects: ["read"] };
+}
+
+/** `dataAt`: the position of the argument that is written. */
+export function writing(dataAt: number, run: (this: Host, ...args: Result[]) => Result): Entry {
+  return printing(dataAt, run, ["write", "ordered"]);
+}
+
+/** Returns the code of an error, or null. An evaluation that is no part of the search writes nothing. */
+export function tryToWrite(
+  { run, files }: Host,
+  name: Result,
+  text: string,
+  options: readonly string[],
+): string | null {
+  const file = stringOf(name);
+  return run.isLive ? files.write(file, text, options) : null;
+}
+
+export function write(host: Host, name: Result, text: string, options: readonly string[]): true {
+  const code = tryToWrite(host, name, text, options);
+  return (
+    code === null ||
+    fail(`${stringOf(name)} cannot be written (${code}); check its directory and permissions`)
+  );
 }
 
 /** Keeps the value of a file, which a formula may ask for in every state. */
@@ -70,70 +97,43 @@ function patternOf(delimiter: string): RegExp {
   );
 }
 
+function countLines(this: Host, name: Result): Result {
+  const file = stringOf(name);
+  const count = (lines: string[]): number => {
+    const at = lines.indexOf("");
+    if (at >= 0) this.files.warn(`${file}:${at + 1}: CSVRecords counts this empty line, as in TLC`);
+    return lines.length;
+  };
+  return csvOf(this, file, "count", count) ?? 0;
+}
+
+/** Java's `String.format`, for arguments that are texts. */
+function formatted(template: string, texts: readonly string[]): string {
+  let next = 0;
+  return template.replace(/%(?:(\d+)\$)?(-?)(\d*)(.?)/g, (written, position, left, width, kind) => {
+    if (kind === "%" || kind === "n") return kind === "%" ? "%" : "\n";
+    if (kind !== "s") throw new BeyondLimits(`${written} in a template is not supported; use %s or %1$s`);
+    const text =
+      texts[position ? position - 1 : next++] ?? fail(`the template has ${written}, and no value for it`);
+    return left ? text.padEnd(Number(width)) : text.padStart(Number(width));
+  });
+}
+
+const APPENDING = ["CREATE", "APPEND"];
+
 export const CSV: LibraryModule = {
   hastened: "CSVRead CSVRecords CSVWrite CSVWriteRecord",
-  refused: { "a specification cannot write files": "CSVWrite/000 CSVWriteRecord/0000" },
   operators: {
-    CSVRead: readCsv,
-    CSVRecords(name) {
-      const file = stringOf(name);
-      const count = (lines: string[]): number => {
-        const at = lines.indexOf("");
-        if (at >= 0) this.files.warn(`${file}:${at + 1}: CSVRecords counts this empty line, as in TLC`);
-        return lines.length;
-      };
-      return csvOf(this, file, "count", count) ?? 0;
-    },
-  },
-};
-
-function option(host: Host, options: Result, name: string, known: readonly string[]): string {
-  const text = stringOf(apply(options, host.names.string(name)));
-  if (known.includes(name === "charset" ? text.toUpperCase() : text)) return text;
-  throw new BeyondLimits(`the ${name} "${text}" is not supported; use "${known.join('" or "')}"`);
-}
-
-function outcome({ names }: Host, stdout: string, stderr = ""): Value {
-  return fromEntries([
-    [names.string("exitValue"), stderr === "" ? 0 : 1],
-    [names.string("stdout"), names.string(stdout)],
-    [names.string("stderr"), names.string(stderr)],
-  ]);
-}
-
-function javaError(file: string, code: string): string {
-  const name = { [MISSING]: "NoSuchFile", EEXIST: "FileAlreadyExists", EACCES: "AccessDenied" }[code];
-  return `java.nio.file.${name ?? "FileSystem"}Exception: ${file}`;
-}
-
-function deserialize(this: Host, name: Result, options: Result): Result {
-  option(this, options, "format", ["TXT"]);
-  option(this, options, "charset", ["UTF-8"]);
-  const content = this.files.read(stringOf(name), false);
-  const failure = (cause: string): Value =>
-    outcome(this, "", `Deserialize error reading from the file: ${cause}`);
-  if (typeof content === "string") return failure(javaError(stringOf(name), content));
-  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(content.bytes);
-  return new TextEncoder().encode(text).length === content.bytes.length
-    ? outcome(this, text)
-    : failure("java.nio.charset.MalformedInputException: Input length = 1");
-}
-
-export const IOUtils: LibraryModule = {
-  hastened:
-    "atoi Serialize Deserialize IOSerialize IODeserialize IOEnv IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate",
-  refused: {
-    "a specification cannot write files": "Serialize/000",
-    "its format is TLC's own: use JsonSerialize and JsonDeserialize": "IOSerialize/000 IODeserialize/00",
-    "a specification cannot run a program: run it before, and read its output from a file":
-      "IOExec/0 IOEnvExec/00 IOExecTemplate/00 IOEnvExecTemplate/000",
-    "of the environment a specification can use only IOEnv.NAME": "IOEnv/",
-  },
-  operators: {
-    atoi,
-    Deserialize: deserialize,
-    zeroPadN(number, width) {
-      return this.names.string(String(integer(number)).padStart(integer(width), "0"));
-    },
+    CSVRead: reading(readCsv),
+    CSVRecords: reading(countLines),
+    CSVWrite: writing(1, function (template, values, name) {
+      return write(this, name, `${formatted(stringOf(template), itemsOf(values).map(textOf))}\n`, APPENDING);
+    }),
+    CSVWriteRecord: writing(0, function (record, delimiter, hasHeader, name) {
+      const entries = entriesOf(asMapping(record));
+      const rows = [entries.map(([key]) => stringOf(key)), entries.map(([, value]) => textOf(value))];
+      const lines = rows.slice(truth(hasHeader) ? 0 : 1).map((row) => `${row.join(stringOf(delimiter))}\n`);
+      return write(this, name, lines.join(""), APPENDING);
+    }),
   },
 };

@@ -1,10 +1,12 @@
 /** The module Json. Arrays are sequences, and objects are records. */
-import { fail } from "../errors.ts";
-import { fromEntries } from "../values/functions.ts";
-import type { Result } from "../values/lazy.ts";
-import { Mapping, tupleOf, type Value } from "../values/value.ts";
-import { MISSING, parsed, stringOf, unreadable } from "./files.ts";
-import type { Host, LibraryModule } from "./native.ts";
+import { BeyondLimits, fail } from "../errors.ts";
+import { asMapping, fromEntries, itemsOf } from "../values/functions.ts";
+import { expected, force, type Result } from "../values/lazy.ts";
+import { expectOrder } from "../values/open-order.ts";
+import { brief, textOf } from "../values/text.ts";
+import { Atom, FiniteSet, isString, Mapping, tupleOf, type Value } from "../values/value.ts";
+import { MISSING, parsed, reading, stringOf, unreadable, write, writing } from "./files.ts";
+import type { Entry, Host, LibraryModule } from "./native.ts";
 
 /** In a text that is JSON: strings, numbers and null. */
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
@@ -80,18 +82,75 @@ function lowBits(digits: bigint, exponent: number): number {
   return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
 }
 
+/** Sets are arrays and model values strings. A key that is no string is written as in TLA+. */
+function jsonOf(value: Value): string {
+  if (value instanceof Atom) return JSON.stringify(value.text);
+  if (typeof value !== "object") return String(value);
+  if (value instanceof FiniteSet) return `[${value.members.map(jsonOf)}]`;
+  return value.keys === null ? `[${value.values.map(jsonOf)}]` : objectOf(value.keys, value.values);
+}
+
+function objectOf(keys: readonly Value[], values: readonly Value[]): string {
+  return `{${keys.map((key, at) => `${JSON.stringify(isString(key) ? key.text : textOf(key))}:${jsonOf(values[at]!)}`)}}`;
+}
+
+export function jsonLines(sequence: Result): string {
+  return itemsOf(sequence)
+    .map((item) => `${jsonOf(item)}\n`)
+    .join("");
+}
+
+/** As for ToString, a text whose order depends on how TLC made the value is refused, except in a message or a file. */
+function converting(convert: (value: Value) => string): Entry {
+  const expectOneOrder = (host: Host, value: Value): void => {
+    if (value instanceof FiniteSet) expectOrder("a ToJson", host.names, value);
+    else if (!(value instanceof Mapping)) return;
+    else if ((value.keys?.length ?? 0) > 1)
+      throw new BeyondLimits(
+        `ToJson of ${brief(value)} is not supported here; in TLC the order of its keys depends on how the value was made: only print the text, or write it to a file`,
+      );
+    for (const one of value instanceof Mapping ? value.values : value.members) expectOneOrder(host, one);
+  };
+  function inMessage(this: Host, value: Result): Result {
+    this.readsOrder([force(value), force(value)]);
+    return this.names.string(convert(force(value)));
+  }
+  return {
+    arities: [0],
+    inMessage,
+    run(value: Result) {
+      expectOneOrder(this, force(value));
+      return inMessage.call(this, value);
+    },
+  };
+}
+
+const REPLACING = ["DIRECTORIES", "CREATE", "TRUNCATE_EXISTING"];
+
 export const Json: LibraryModule = {
   hastened: "ToJson ToJsonArray ToJsonObject JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
-  refused: {
-    "a specification cannot write files":
-      "ToJson/0 ToJsonArray/0 ToJsonObject/0 JsonSerialize/00 ndJsonSerialize/00",
-  },
   operators: {
-    JsonDeserialize(name) {
+    ToJson: converting(jsonOf),
+    ToJsonArray: converting((value) =>
+      jsonOf(
+        typeof value === "object" && !(value instanceof Atom) ? value : expected("a sequence or set", value),
+      ),
+    ),
+    ToJsonObject: converting((value) => {
+      const { keys, values } = asMapping(value);
+      return objectOf(keys ?? [...values.keys()], values);
+    }),
+    JsonSerialize: writing(1, function (name, value) {
+      return write(this, name, jsonOf(asMapping(value)), REPLACING);
+    }),
+    ndJsonSerialize: writing(1, function (name, value) {
+      return write(this, name, jsonLines(value), REPLACING);
+    }),
+    JsonDeserialize: reading(function (name) {
       return read(this, name, false);
-    },
-    ndJsonDeserialize(name) {
+    }),
+    ndJsonDeserialize: reading(function (name) {
       return read(this, name, true);
-    },
+    }),
   },
 };

@@ -22,6 +22,8 @@ export interface DataFiles {
   readonly id: string;
   /** Returns the same in all threads: the content, or the code of the error, such as `ENOENT`. */
   read(file: string, isBesideSpec: boolean): Content | string;
+  /** `options`: those of Java's StandardOpenOption, and `DIRECTORIES` to make missing ones. Returns the code of an error, or null. */
+  write(file: string, text: string, options: readonly string[]): string | null;
   /** Adds a warning to the report. */
   warn(message: string): void;
   /** Returns the first mistake in a text, with its place; null if it is JSON. */
@@ -55,6 +57,8 @@ export interface Native {
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
   readonly effects?: readonly Effect[];
+  /** Stands for `run` where the result is only a part of a message. */
+  readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
   /**

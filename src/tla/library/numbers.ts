@@ -31,7 +31,7 @@ export const Naturals: LibraryModule = {
     ">": (a, b) => integer(a) > integer(b),
     "<=": (a, b) => integer(a) <= integer(b),
     ">=": (a, b) => integer(a) >= integer(b),
-    "..": (a, b) => new Interval(integer(a), integer(b)),
+    "..": (a, b) => new Interval(integer(a), integer(b), true),
     "\\div": (a, b) => (b === 0 ? fail("division by 0") : fitting(Math.floor(integer(a) / integer(b)))),
     "%"(a, b) {
       const divisor = integer(b);

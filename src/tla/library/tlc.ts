@@ -11,7 +11,7 @@ import { FiniteSet, isString, mappingOf } from "../values/value.ts";
 import { type LibraryModule, printing, taking } from "./native.ts";
 import { RandomElement } from "./random.ts";
 import { sorted } from "./sequences.ts";
-import { exactText } from "./to-string.ts";
+import { ToString } from "./to-string.ts";
 
 const OF_THE_RUN = "it depends on the internals of TLC: remove it, or replace it in the configuration";
 
@@ -54,7 +54,7 @@ export const TLC: LibraryModule = {
       },
       ["print"],
     ),
-    ToString: exactText,
+    ToString,
   },
 };
 

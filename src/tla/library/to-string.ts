@@ -8,23 +8,30 @@ import { isOperation, type Term } from "../terms/term.ts";
 import { force, type Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import { expectOrder } from "../values/open-order.ts";
+import { Interval } from "../values/sets.ts";
 import { brief, textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
-import type { Host, Native } from "./native.ts";
+import type { Entry, Host } from "./native.ts";
 
 /** TLC may write a larger set as `SUBSET S`. */
 const WRITTEN_MAX = 127;
 
 function anyText(this: Host, value: Result): Result {
+  if (value instanceof Interval && value.isWritten && value.size > 0)
+    return this.names.string(`${value.low}..${value.high}`);
   // The text of a symmetric value tells it from the others.
   this.readsOrder([force(value), force(value)]);
   return this.names.string(textOf(force(value)));
 }
 
-export function exactText(this: Host, value: Result): Result {
-  expectOneText(this.names, force(value));
-  return anyText.call(this, value);
-}
+export const ToString: Entry = {
+  arities: [0],
+  inMessage: anyText,
+  run(value: Result) {
+    if (!(value instanceof Interval && value.isWritten)) expectOneText(this.names, force(value));
+    return anyText.call(this, value);
+  },
+};
 
 function expectOneText(names: Names, value: Value): void {
   if (value instanceof Mapping) {
@@ -46,13 +53,12 @@ function refuse(value: Value): never {
   );
 }
 
-const IN_MESSAGE: Native = { name: "ToString", arities: [0], run: anyText };
-
-/** Returns a term that is only printed, with a ToString that takes every value wherever its result is just a part of the message. */
+/** Returns a term that is only printed, with a ToString or ToJson that takes every value wherever its result is just a part of the message. */
 export function asMessage(written: Term): Term {
   const term = unfolded(written);
   if (term.kind !== "native" && term.kind !== "operator") return written;
-  if (term.kind === "native" && term.native.run === exactText) return { ...term, native: IN_MESSAGE };
+  if (term.kind === "native" && term.native.inMessage)
+    return { ...term, native: { ...term.native, run: term.native.inMessage } };
   const isJoining =
     term.kind === "native"
       ? term.native.name === "\\o"

@@ -56,9 +56,12 @@ export class DescribedSet extends LazySet {
 export class Interval extends LazySet {
   declare readonly low: number;
   declare readonly high: number;
+  /** Whether it comes from `..`, so that TLC prints it in that form. */
+  declare readonly isWritten: boolean;
 
-  constructor(low: number, high: number) {
+  constructor(low: number, high: number, isWritten = false) {
     super();
+    this.isWritten = isWritten;
     this.low = low;
     this.high = high;
   }

@@ -1,5 +1,6 @@
-/** Results of a spec that reads a file belong to the content of that file. */
+/** Results of a spec that reads a file belong to the content of that file, and only a check writes files. */
 import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
 import { counters, filesOf } from "../models.ts";
@@ -34,4 +35,15 @@ test("a checkpoint does not continue with another content", () => {
   run("specs/M.tla", "--workers", "1", "--checkpoint", "kept", "--max-states", "2");
   scratch.write("specs/log.ndjson", "9\n2\n3\n");
   expect(run("resume", "kept").stderr).toMatch(/was written before specs\/log.ndjson was changed/);
+});
+
+test("each step of a check writes once, describe does not, and ci does not cache", () => {
+  const writing = counters(String.raw`INSTANCE CSV
+ASSUME CSVWrite("x", <<>>, "out.csv") /\ CSVRecords("out.csv") > 0
+Next == Up /\ y' = y /\ CSVWrite("%s", <<x'>>, "out.csv")`);
+  for (const [name, text] of Object.entries(filesOf(writing))) scratch.write(`specs/${name}`, text);
+  const out = `${scratch.directory}/out.csv`;
+  expect([run("describe", "specs/M.tla").code, run("init").code, existsSync(out)]).toEqual([0, 0, false]);
+  expect([run("ci").code, run("ci").code]).toEqual([0, 0]);
+  expect(readFileSync(out, "utf8")).toBe("x\n1\n2\n0\n".repeat(2));
 });

@@ -1,0 +1,80 @@
+/** The module IOUtils. Text files report an error in their result, with the words of TLC. */
+import { BeyondLimits } from "../errors.ts";
+import { apply, fromEntries, itemsOf } from "../values/functions.ts";
+import { integer, type Result } from "../values/lazy.ts";
+import type { Value } from "../values/value.ts";
+import { MISSING, reading, stringOf, tryToWrite, write, writing } from "./files.ts";
+import { jsonLines } from "./json.ts";
+import type { Host, LibraryModule } from "./native.ts";
+import { atoi } from "./numbers.ts";
+
+const OPEN_OPTIONS = ["WRITE", "CREATE", "CREATE_NEW", "APPEND", "TRUNCATE_EXISTING", "SYNC", "DSYNC"];
+
+function option(host: Host, options: Result, name: string, known: readonly string[]): string {
+  return among(known, name, stringOf(apply(options, host.names.string(name))));
+}
+
+function among(known: readonly string[], name: string, text: string): string {
+  if (known.includes(name === "charset" ? text.toUpperCase() : text)) return text;
+  throw new BeyondLimits(`the ${name} "${text}" is not supported; use "${known.join('" or "')}"`);
+}
+
+function outcome({ names }: Host, stdout: string, stderr = ""): Value {
+  return fromEntries([
+    [names.string("exitValue"), stderr === "" ? 0 : 1],
+    [names.string("stdout"), names.string(stdout)],
+    [names.string("stderr"), names.string(stderr)],
+  ]);
+}
+
+function javaError(file: string, code: string): string {
+  const name = { [MISSING]: "NoSuchFile", EEXIST: "FileAlreadyExists", EACCES: "AccessDenied" }[code];
+  return `java.nio.file.${name ?? "FileSystem"}Exception: ${file}`;
+}
+
+function deserialize(this: Host, name: Result, options: Result): Result {
+  option(this, options, "format", ["TXT"]);
+  option(this, options, "charset", ["UTF-8"]);
+  const content = this.files.read(stringOf(name), false);
+  const failure = (cause: string): Value =>
+    outcome(this, "", `Deserialize error reading from the file: ${cause}`);
+  if (typeof content === "string") return failure(javaError(stringOf(name), content));
+  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(content.bytes);
+  return new TextEncoder().encode(text).length === content.bytes.length
+    ? outcome(this, text)
+    : failure("java.nio.charset.MalformedInputException: Input length = 1");
+}
+
+function serialize(this: Host, value: Result, name: Result, options: Result): Result {
+  const format = option(this, options, "format", ["TXT", "NDJSON"]);
+  option(this, options, "charset", ["UTF-8"]);
+  const given = itemsOf(apply(options, this.names.string("openOptions"))).map(stringOf);
+  const opening =
+    given.length === 0
+      ? ["CREATE", "TRUNCATE_EXISTING"]
+      : given.map((one) => among(OPEN_OPTIONS, "option", one));
+  if (format === "NDJSON") return write(this, name, jsonLines(value), opening);
+  const code = tryToWrite(this, name, stringOf(value), opening);
+  return code === null
+    ? outcome(this, "Finish writing to the file with success!")
+    : outcome(this, "", `Serialize error writing to the file: ${javaError(stringOf(name), code)}`);
+}
+
+export const IOUtils: LibraryModule = {
+  hastened:
+    "atoi Serialize Deserialize IOSerialize IODeserialize IOEnv IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate",
+  refused: {
+    "its format is TLC's own: use JsonSerialize and JsonDeserialize": "IOSerialize/000 IODeserialize/00",
+    "a specification cannot run a program: run it before, and read its output from a file":
+      "IOExec/0 IOEnvExec/00 IOExecTemplate/00 IOEnvExecTemplate/000",
+    "of the environment a specification can use only IOEnv.NAME": "IOEnv/",
+  },
+  operators: {
+    atoi,
+    Serialize: writing(0, serialize),
+    Deserialize: reading(deserialize),
+    zeroPadN(number, width) {
+      return this.names.string(String(integer(number)).padStart(integer(width), "0"));
+    },
+  },
+};
