@@ -188,6 +188,10 @@ Alike == Permutations(Node)`,
     `v' = v (+) SetToBag({${TAGGED}})`,
     raw`v' = (${TAGGED} :> 0) @@ v \/ v' = v (-) SetToBag({${TAGGED}})`,
   ),
+  "a composed action that leaves a variable open, which the step has assigned before": counters(
+    raw`Step == x' = (x + y) % 6 Next == y' = (y + 1) % 3 /\ (Step \cdot Step) Even == x % 2 = 0`,
+    "INVARIANT Even",
+  ),
   "a composed action": counters(raw`Step == x' = (x + 1) % 6 /\ y' = y Next == Step \cdot Step`),
   "a constraint guards the next one": counters(
     raw`Next == x' = x + 1 /\ y' = y Low == x < 2 Listed == <<1, 2>>[x + 1] > 0`,

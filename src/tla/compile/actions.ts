@@ -27,7 +27,7 @@ import type { Mode, Unit } from "./unit.ts";
 
 /** The arguments of a recursive action are evaluated and never solved. */
 const BY_ARGUMENT = "an assignment by an argument of a RECURSIVE operator";
-const OPEN_STEP = "an operand of \\cdot that leaves a variable open";
+const OPEN_STEP = "an operand of \\cdot that uses a variable which is left open";
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
@@ -58,7 +58,10 @@ function solved(unit: Unit, term: TermOf<"operator">): string {
   const found =
     term.operator === "ENABLED"
       ? writer.write(term.args[0]!, "return true;")
-      : writer.write(term, `if(${variables}.every(v=>equals(n.get(v),outer.after().get(v))))return true;`);
+      : writer.write(
+          term,
+          `if(${variables}.every(v=>n.values[v.index]===undefined||equals(n.get(v),outer.after().get(v))))return true;`,
+        );
   return `((s,outer)=>{const n=s.next;${found}return false})(trial(s,${variables},${unit.refer(own)}),s)`;
 }
 
@@ -329,14 +332,14 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const [first, second] = composition.args as [Term, Term];
     const { variables } = this.#unit.linker;
     const all = this.#unit.refer(variables);
-    const [found, last, given] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
+    const [found, last, given, whole] = Array.from({ length: 4 }, () => this.#unit.fresh());
     const writer = new ActionWriter(this.#unit, { kind: "next", own: [] });
     const step = (from: string, term: Term, rest: string): string =>
-      `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from}.copy(${all}));`;
+      `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from});`;
     // TLC counts the state between the steps as generated. A successor that is found twice stands for it.
-    const both = `${step("n", second, `${found}.push(${all}.map(v=>n.get(v)));`)}${found}.push(...${found}.slice(-1));`;
-    const run = `assigning(${this.#unit.refer(OPEN_STEP)},()=>{${step("s", first, both)}})`;
-    return `{const ${found}=[];${this.#of.traced(first, run)};
+    const both = `${step(`n.between(${all},${whole})`, second, `${found}.push(n.assigned(${all}));`)}${found}.push(...${found}.slice(-1));`;
+    const run = `assigning(${this.#unit.refer(OPEN_STEP)},()=>{${step(`s.copy(${all})`, first, both)}})`;
+    return `{const ${found}=[],${whole}=n;${this.#of.traced(first, run)};
 for(const ${last} of ${found}){const ${given}=[];if(n.takeAll(${all},${last},${given})){${then}}n.retractAll(${given});}}`;
   }
 }

@@ -63,6 +63,22 @@ export class Frame {
     return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index]!)));
   }
 
+  /**
+   * Returns this state, which is being built, as the one between the steps of `\cdot`. As in TLC, a variable that the first step leaves
+   * open keeps its value if the `whole` step has assigned it before.
+   */
+  between(variables: readonly Variable[], whole: Frame): Frame {
+    const [open, kept] = [this.copy(variables), this.before!.copy(variables)];
+    return new Frame((index) =>
+      (this.values[index] === undefined && whole.values[index] !== undefined ? kept : open).load!(index),
+    );
+  }
+
+  /** Returns the values of variables; undefined for one that has none yet. */
+  assigned(variables: readonly Variable[]): (Result | undefined)[] {
+    return variables.map((one) => (this.values[one.index] === undefined ? undefined : this.get(one)));
+  }
+
   get(variable: Variable): Result {
     const value = this.values[variable.index];
     if (value !== undefined) return value === KEPT ? this.before!.get(variable) : value;
@@ -108,8 +124,13 @@ export class Frame {
   }
 
   /** The same for given values. */
-  takeAll(variables: readonly Variable[], values: readonly Result[], assigned: number[]): boolean {
+  takeAll(
+    variables: readonly Variable[],
+    values: readonly (Result | undefined)[],
+    assigned: number[],
+  ): boolean {
     return variables.every((variable, at) => {
+      if (values[at] === undefined) return true;
       if (this.values[variable.index] !== undefined) return equals(this.get(variable), values[at]!);
       this.assign(variable.index, values[at]!);
       return assigned.push(variable.index) > 0;
