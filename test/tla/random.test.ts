@@ -81,6 +81,14 @@ Lazily(F(_)) == [i \in 1..10^6 |-> F(10^9)]  Passed == Lazily(Die)`;
   });
 });
 
+test("a draw does not depend on whether a constant is computed already", () => {
+  const definitions = raw`Twice(F(_)) == [i \in 1..2 |-> F(i)]  Pair == Twice(LAMBDA i : i)`;
+  const [one, other] = [evaluator(definitions), evaluator(definitions)];
+  other("Pair");
+  const asked = raw`<<Pair, [i \in 1..2 |-> RandomElement(1..10^9)]>>`;
+  expect(one(asked)).toBe(other(asked));
+});
+
 describe("in a search", () => {
   const drawing = (text: string, config = ""): TlaCase =>
     counters(`INSTANCE TLC INSTANCE Randomization Die(n) == RandomElement(1..n)\n${text}`, config);

@@ -171,19 +171,23 @@ export class ExpressionWriter {
 
   #thunk(term: Term, code: string): string {
     const { level, carried } = factsOf(term);
-    const compute = this.#mayDraw(term) ? `settled(s=>${code})` : `s=>${code}`;
+    const draws = this.#draws(term);
+    const compute = draws ? `settled(${draws},s=>${code})` : `s=>${code}`;
     return `new Thunk(${compute},${level <= LEVEL.state && carried.size === 0})`;
   }
 
   /** The code gives a function from the bound value to `code`. A lazy set or function calls it on demand. */
   #byKey(term: TermOf<"binder">, code: string): string {
     const compute = `key=>{${this.bindings(term)}return ${code}}`;
-    return this.#mayDraw(term.body) ? `settled(${compute},codeOf)` : compute;
+    const draws = this.#draws(term.body);
+    return draws ? `settled(${draws},${compute},codeOf)` : compute;
   }
 
-  #mayDraw(term: Term): boolean {
+  /** The code says whether a term draws at random, itself or by an operator that is a parameter. It is empty if that cannot be. */
+  #draws(term: Term): string {
     const { draws, free } = factsOf(term);
-    return draws || (this.#unit.linker.host.seed !== null && [...free].some(({ arity }) => arity > 0));
+    if (draws || this.#unit.linker.host.seed === null) return draws ? "true" : "";
+    return [...free].flatMap((one) => (one.arity > 0 ? `${this.#unit.name(one)}.draws` : [])).join("||");
   }
 
   #binding({ locals, isTuple }: Bound, value: string): string {
@@ -227,7 +231,9 @@ export class ExpressionWriter {
       // Otherwise a recursion would wrap an operator that it passes on once more at each level.
       const passed = operatorNamedBy(term);
       if (passed !== null) return this.#unit.name(passed);
-      return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+      const code = `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+      const draws = this.#draws(term);
+      return draws ? `Object.assign(${code},{draws:${draws}})` : code;
     }
     if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
     return meant(term).kind === "value" ? this.result(term) : this.#thunk(term, this.#given(term));

@@ -68,12 +68,16 @@ export function drawing<T>(key: () => string, run: () => T): T {
   return within(new Stream(key), run);
 }
 
-/** Makes a function that is called on demand give one result for each argument, whenever and however often it is called. */
+/**
+ * Makes a function that is called on demand give one result for each argument, whenever and however often it is called. One that
+ * `draws` nothing must not use the stream: it may be part of a constant, which only the first evaluation in a thread computes.
+ */
 export function settled<A, T>(
+  draws: boolean | undefined,
   compute: (argument: A) => T,
   nameOf = (_: A): string => "",
 ): (argument: A) => T {
-  const streamOf = current?.fork();
+  const streamOf = draws && current?.fork();
   return streamOf
     ? (argument) =>
         within(
