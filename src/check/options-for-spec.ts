@@ -57,7 +57,9 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
-  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !model.dialect?.partialSymmetry)
+  const isUnapplied =
+    model.dialect?.partialSymmetry || model.dialect?.unused.some(({ name }) => name === "SYMMETRY");
+  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !isUnapplied)
     throw wrongOption(
       `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
     );

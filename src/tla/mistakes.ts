@@ -39,7 +39,7 @@ function smallSymmetrySets(program: Program): Remark[] {
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {
     const message = `SYMMETRY ${name} is not applied, because random draws differ between symmetric states. The search may count more states than TLC`;
-    return [{ name, message, location: term.place }];
+    return [{ name: "SYMMETRY", message, location: term.place }];
   }
   return operandsOf(term).flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];

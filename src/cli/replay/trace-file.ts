@@ -229,7 +229,7 @@ class Reader {
 
 /** Reads `nodes=3 bug=none`, as ITF traces have it. A value may have spaces. */
 function parametersOf(text: string): Record<string, string> {
-  const parts = text.split(/ (?=\w+=)/).filter((part) => part !== "");
+  const parts = text.split(/ (?=\w[\w-]*=)/).filter((part) => part !== "");
   return Object.fromEntries(
     parts.map((part) => [part.slice(0, part.indexOf("=")), part.slice(part.indexOf("=") + 1)]),
   );

@@ -7,8 +7,8 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const DRAWING = counters(
-  String.raw`INSTANCE TLC Next == x < 9 /\ x' = x + 1 /\ \E i \in 1..2 : y' = RandomElement(1..500) Short == x < 9`,
-  "INVARIANT Short",
+  String.raw`INSTANCE TLC CONSTANT Top Next == x < 9 /\ x' = x + 1 /\ \E i \in 1..2 : y' = RandomElement(1..500) Short == x < Top`,
+  "CONSTANT Top = 9 INVARIANT Short",
 );
 for (const [name, text] of Object.entries(filesOf(DRAWING))) scratch.write(name, text);
 for (const [name, text] of Object.entries(filesOf(counters(String.raw`Next == Up /\ y' = y`))))
@@ -18,7 +18,9 @@ const run = (...words: string[]): Ran => dscheck(words, scratch.directory);
 const reportOf = (...words: string[]) => JSON.parse(run("M.tla", "--format", "json", ...words).stdout);
 
 test("the seed decides the states for any number of workers, and the trace replays", () => {
-  const [one, two] = ["1", "2"].map((workers) => reportOf("--seed", "5", "--workers", workers));
+  const [one, two] = ["1", "2"].map((workers) =>
+    reportOf("--seed", "5", "--workers", workers, "--report", "itf=trace.itf.json"),
+  );
   expect(one).toMatchObject({
     parameters: { "random-seed": 5 },
     uncovered: [expect.stringContaining("--seed 5")],
@@ -26,10 +28,11 @@ test("the seed decides the states for any number of workers, and the trace repla
   expect([two.levels, two.violations]).toEqual([one.levels, one.violations]);
   expect(reportOf("--workers", "1").violations).not.toEqual(one.violations);
   scratch.write("report.json", JSON.stringify(one));
-  expect(run("replay", "report.json")).toMatchObject({
-    stdout: expect.stringContaining("Short"),
-    stderr: "",
-  });
+  for (const file of ["report.json", "trace.itf.json"])
+    expect(run("replay", file)).toMatchObject({
+      stdout: expect.stringContaining("Short"),
+      stderr: "",
+    });
 });
 
 test("a checkpoint keeps its seed", () => {
