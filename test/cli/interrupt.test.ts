@@ -1,9 +1,11 @@
 /** Ctrl-C: the first ends the search with its summary, the second ends the process. */
-import { spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { NO_SIGNALS } from "../support/platform.ts";
 import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -126,4 +128,45 @@ test("who is asked to terminate ends as by Ctrl-C, with the summary", async () =
   expect(stdout).toMatch(/\nVerdict +INTERRUPTED: no verdict\.(\n| Still growing: )/);
   expect(code).toBe(130);
   expect(readdirSync(temporary)).toEqual([".keep"]);
+});
+
+describe.skipIf(NO_SIGNALS)("once the search has ended", () => {
+  const spec = (): string => {
+    scratch.write("Large.cfg", "INIT Init NEXT Next");
+    return scratch.write(
+      "Large.tla",
+      "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLE s\nInit == s = {}\nNext == s = {} /\\ s' = SUBSET (1..12)\n====\n",
+    );
+  };
+
+  test("a signal ends a process that prints a large trace which is not read", async () => {
+    const child = spawn(process.execPath, [BINARY, spec(), "--format", "json"], { env: cleanEnvironment() });
+    await once(child.stdout, "readable");
+    child.kill("SIGINT");
+    expect(await once(child, "exit")).toEqual([null, "SIGINT"]);
+  });
+
+  test("a signal ends a process whose main thread is blocked", async () => {
+    // Writing to a named pipe blocks until the pipe has a reader.
+    const [first, pipe] = [join(scratch.directory, "first.json"), join(scratch.directory, "pipe")];
+    execFileSync("mkfifo", [pipe]);
+    const words = [BINARY, spec(), "--report", `json=${first}`, "--report", `text=${pipe}`];
+    const child = spawn(process.execPath, words, { env: { ...cleanEnvironment(), TMPDIR: temporary } });
+    while (!existsSync(first)) await new Promise((resolve) => setTimeout(resolve, 20));
+    child.kill("SIGTERM");
+    expect(await once(child, "exit")).toEqual([null, "SIGTERM"]);
+    expect(readdirSync(temporary)).toEqual([".keep"]);
+  });
+
+  test("an earlier interrupt ends a report that never ends", () => {
+    const program = scratch.write(
+      "endless-report.mjs",
+      `import { interrupted, interruptible, stopHandlingInterrupts } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/check/interrupt.js")))};
+      interruptible();
+      process.kill(process.pid, "SIGTERM");
+      await stopHandlingInterrupts();
+      while (interrupted.aborted);`,
+    );
+    expect(spawnSync(process.execPath, [program]).signal).toBe("SIGINT");
+  });
 });
