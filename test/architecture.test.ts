@@ -205,6 +205,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/checkpoint-writer.ts",
   "src/search/disk/directory-storage.ts",
   "src/search/disk/directory-watch.ts",
+  "src/search/ordered/dump-file.ts",
   "src/search/replace-file.ts",
   "src/search/spec-console.ts",
   "src/search/search.ts",

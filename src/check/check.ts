@@ -8,7 +8,7 @@ import type { CheckOptions } from "./check-options.ts";
 import { withHugePages } from "./huge-pages.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { specPath } from "./load/bundle.ts";
-import { type Caller, checkOptions, type RawOptions } from "./options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "./options.ts";
 import { CheckProcess } from "./process.ts";
 
 /** Options of Node.js with which a developer debugs or profiles this process, and so expects the search in it. */
@@ -24,6 +24,11 @@ export function startCheck(isApart = false): CheckProcess | null {
   return environment === null ? null : new CheckProcess(environment);
 }
 
+export interface OfCommand extends Pick<CheckHooks, "onEnding"> {
+  /** Adds what no option of a check gives. */
+  readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
+}
+
 /**
  * Runs a check. Throws a UserError for wrong inputs; whatever the search found is in the result. `started`: the process
  * for it, if there is one already.
@@ -33,13 +38,14 @@ export async function runCheck(
   raw: RawOptions,
   caller: Caller,
   started: CheckProcess | null = null,
-  more: CheckHooks = {},
+  { adjust, onEnding }: OfCommand = {},
 ): Promise<FinishedRun> {
-  const options = checkOptions(raw, caller);
+  const checked = checkOptions(raw, caller);
+  const options = adjust?.(checked) ?? checked;
   const path = specPath(specFileOrUrl);
   const { onProgress, signal } = raw as Pick<CheckOptions, "onProgress" | "signal">;
   const hooks = {
-    ...more,
+    ...(onEnding && { onEnding }),
     ...(onProgress === undefined ? {} : { onProgress }),
     ...(signal === undefined ? {} : { signal }),
   };

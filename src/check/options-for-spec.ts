@@ -73,7 +73,13 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   const seed = model.dialect?.seed ?? null;
   const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
-  if (options.seed === null && options.given.seed !== undefined && Number(options.given.seed) !== seed)
+  // TLC takes a seed for any spec.
+  if (
+    options.command === undefined &&
+    options.seed === null &&
+    options.given.seed !== undefined &&
+    Number(options.given.seed) !== seed
+  )
     throw wrongOption(
       `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
     );
@@ -102,10 +108,14 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
     throw wrongOption(
       `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
     );
-  if (seed !== null && dialect?.modeAskedAt)
+  if ((seed !== null || search.walks) && dialect?.modeAskedAt)
     throw new UnsupportedError(
-      `TLCGet("config").mode is not supported with ${label("simulate")}; remove one`,
+      `TLCGet("config").mode is not supported with ${search.walks ? "-simulate" : label("simulate")}; remove one`,
       dialect.modeAskedAt,
+    );
+  if ((search.walks || search.dump) && dialect?.hasBehaviour === false)
+    throw wrongOption(
+      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} has no behaviour; remove it`,
     );
   const order = dialect?.run.order;
   if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)

@@ -67,6 +67,7 @@ export interface Outcomes {
   readonly isSampled: boolean;
   /** Networks whose ignored messages were not shown to be ignored, because the search had to end. */
   readonly unshown: readonly string[];
+  readonly walkCount?: number;
   readonly hasFindings: boolean;
   /** See SearchResult. */
   readonly inOrder?: string;

@@ -7,6 +7,7 @@ import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { PropertyKind } from "../spec/definitions.ts";
 import type { Remark } from "../spec/dialect.ts";
 import type { IgnoreOff } from "../spec/ignoring.ts";
+import type { Dump, Walks } from "../spec/ordered.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
 export interface SearchOptions {
@@ -45,6 +46,9 @@ export interface SearchOptions {
   readonly plans?: Plans;
   /** The search rejects with a SplitWanted if Sets and Maps have so many values in a level; absent for never. */
   readonly splitFrom?: number;
+  /** For a spec in TLA+. Either makes the search an ordered one. */
+  readonly walks?: Walks | undefined;
+  readonly dump?: Dump | undefined;
   /** Absent where none is written. */
   readonly checkpoint?: CheckpointOptions;
 }

@@ -83,6 +83,7 @@ function reasonOf(stop: number, full: Full, options: SearchOptions): [why: strin
         "Raise --max-states or lower the bounds",
       ];
     case STOP.sample:
+      if (options.walks) return ["random walks found nothing", ""];
       return [`at most some ${options.sample!.width} states of each level were gone on from`, ""];
     case STOP.disk:
       return [

@@ -36,6 +36,7 @@ export function resultOf(
       ? control[CONTROL.stoppedBy]! || control[CONTROL.interrupt]!
       : outcomes.stop;
   const { generated, distinct, queued, boundTerminal } = counted;
+  const { walks } = options;
   const [first] = violations;
   const isCutShort = first !== undefined && first.kind !== "temporal" && !options.keepGoing;
   const depth = isCutShort ? first.trace.length - 1 : counted.depth;
@@ -85,6 +86,9 @@ export function resultOf(
     ),
     failure,
     ...(outcomes?.isSampled === true ? { sampled: options.sample! } : {}),
+    ...(walks && {
+      sampled: { width: 1, seed: walks.seed, walks: { count: outcomes?.walkCount ?? 0, depth: walks.depth } },
+    }),
   };
 }
 
@@ -129,11 +133,7 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
   return { ...counted, levels, actions: Object.fromEntries(coverage) };
 }
 
-export function verdictOf(
-  outcomes: Outcomes | null,
-  violations: readonly Violation[],
-  stop: number,
-): Verdict {
+function verdictOf(outcomes: Outcomes | null, violations: readonly Violation[], stop: number): Verdict {
   const [first] = violations;
   if (first?.kind === "action-error" || first?.kind === "property-error") return "failed";
   if (first !== undefined) return first.kind === "deadlock" ? "deadlock" : "violated";

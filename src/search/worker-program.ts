@@ -61,7 +61,7 @@ import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeLevel, takeRange } from "./levels.ts";
 import { Marking } from "./marking.ts";
 import { concluded } from "./ordered/conclusion.ts";
-import { searchInOrder } from "./ordered/ordered-program.ts";
+import { orderOf, searchInOrder } from "./ordered/ordered-program.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
@@ -300,7 +300,7 @@ export class WorkerProgram {
 
   run(): void {
     const { control } = this.#memory;
-    if (this.#model.dialect?.run.order) return this.#runInOrder();
+    if (orderOf(this.#model, this.#options)) return this.#runInOrder();
     if (this.#joins) this.#barrier.join();
     else this.#barrier.meet(() => (this.#kept === null ? this.#begin() : this.#resume(this.#kept())));
     for (;;) {

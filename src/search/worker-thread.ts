@@ -24,6 +24,7 @@ import type { Outline } from "./checkpoint.ts";
 import { openCheckpoint } from "./checkpoint-file.ts";
 import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
+import { orderOf } from "./ordered/ordered-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import { whileTold } from "./spec-calls.ts";
@@ -139,7 +140,7 @@ async function begin(): Promise<SharedMemory | null> {
   const reserved = reserve(memoryBytesMax, workers, needs);
   const memory = { ...reserved, control: new Int32Array(setup.control) };
   const { spec, told } = prepared;
-  const isOrdered = model.dialect?.run.order != null;
+  const isOrdered = orderOf(model, setup.options) !== null;
   if (!isOrdered) copy = await loadCopy(spec);
   tell({
     type: "loaded",

@@ -14,6 +14,8 @@ export interface Counts {
   initial: number;
   /** The number of levels. */
   diameter: number;
+  /** The number of random walks that have begun. In walks, `diameter` is the same, as in TLC. */
+  traces?: number;
 }
 
 export interface Use {
@@ -33,7 +35,24 @@ export interface OfRun {
   aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
 }
 
+/** Random walks in place of the search: at most `count`, each of at most `depth` steps. */
+export interface Walks {
+  readonly count: number;
+  readonly depth: number;
+  readonly seed: number;
+}
+
+export interface Dump {
+  readonly file: string;
+  /** The words of `-dump dot,actionlabels,...`; null for a list of states. */
+  readonly dot: readonly string[] | null;
+}
+
+export type Write = (text?: string) => void;
+
 export interface OrderedOptions {
+  readonly walks?: Walks | undefined;
+  readonly dump?: (Dump & { readonly open: (file: string) => Write }) | undefined;
   readonly properties: readonly PropertyDefinition[];
   readonly deadlock: boolean;
   readonly keepGoing: boolean;
@@ -57,6 +76,8 @@ export interface OrderedResult {
   readonly isSymmetric: boolean;
   /** The construct that may tell the members of a symmetry set apart, if the search started again for it. */
   readonly asymmetry: OrderSite | null;
+  /** The steps of the longest random walk. */
+  longest?: number;
   /** Why the search ended early, unless a finding ended it. `exit`: by TLCSet; `periodic`: _PERIODIC was false. */
   end: "stopped" | "exit" | "periodic" | null;
 }

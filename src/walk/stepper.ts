@@ -225,7 +225,7 @@ export class Stepper {
     return parts.map((part) => Buffer.from(this.codec.encode(part)).toString("latin1")).join("\u0100");
   }
 
-  isSame(one: Parts, other: Parts): boolean {
+  #isSame(one: Parts, other: Parts): boolean {
     return one.every(
       (part, at) =>
         part === other[at] || Buffer.compare(this.codec.encode(part), this.codec.encode(other[at])) === 0,
@@ -244,7 +244,7 @@ export class Stepper {
 
   /** Step properties that a step breaks, or that throw there; a step that changes nothing breaks none. */
   violatedSteps(before: Parts, { instance, parts }: Successor, isAsked = ALL): PropertyInstance[] {
-    if (this.isSame(before, parts)) return [];
+    if (this.#isSame(before, parts)) return [];
     return this.#answering("step", false, isAsked, before, parts, instance.action.name);
   }
 

@@ -1,22 +1,18 @@
 /** `dscheck check`. */
 
-import { runCheck, startCheck } from "../../check/check.ts";
+import { type OfCommand, runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
-import type { RawOptions } from "../../check/options.ts";
 import { shellCommand } from "../../check/shell.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
 import { progressLine } from "../../report/progress/progress.ts";
-import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { Progress } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
 import { reportTargets, type Target, writeFailedReports, writeReports } from "./report-files.ts";
 import { terminalText } from "./terminal-text.ts";
-
-/** Runs a check in another way than `runCheck` does. */
-export type RunCheck = (spec: string, raw: RawOptions, hooks: SearchHooks) => Promise<FinishedRun>;
 
 export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
   if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given, json);
@@ -25,8 +21,12 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
   return (await checkAndReport(given, json)).report.exitCode;
 }
 
-export async function checkAndReport(given: Arguments, json: boolean, run?: RunCheck): Promise<FinishedRun> {
-  const started = run === undefined ? startCheck(true) : null;
+export async function checkAndReport(
+  given: Arguments,
+  json: boolean,
+  adjust?: OfCommand["adjust"],
+): Promise<FinishedRun> {
+  const started = startCheck(true);
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
@@ -39,9 +39,11 @@ export async function checkAndReport(given: Arguments, json: boolean, run?: RunC
   try {
     const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
-    const hooks = { onProgress, signal: interrupted, onEnding: () => void stopHandlingInterrupts() };
-    const raw = rawOptions(given);
-    checked = await (run?.(given.spec!, raw, hooks) ?? runCheck(given.spec!, raw, "command", started, hooks));
+    const raw = { ...rawOptions(given), onProgress, signal: interrupted };
+    checked = await runCheck(given.spec!, raw, "command", started, {
+      adjust,
+      onEnding: stopHandlingInterrupts,
+    });
   } catch (error) {
     progress.clear();
     if (targets.length > 0) await print(await writeFailedReports(targets, await failedRun(given, error)));

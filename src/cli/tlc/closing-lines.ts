@@ -1,9 +1,9 @@
 /** The lines of TLC's output that scripts search for. With `-tool` each is framed, and has TLC's number of the message. */
 import type { FinishedRun } from "../../check/in-this-process.ts";
+import { format } from "../../report/itf.ts";
 import { inNotation } from "../../report/notation.ts";
 import { isComplete } from "../../report/run-info.ts";
-import type { Violation } from "../../walk/trace.ts";
-import { stateText } from "./state-text.ts";
+import type { ItfState, Violation } from "../../walk/trace.ts";
 
 /** The number of the message, its text, and its class: 0 for information, 1 for an error, 4 for a state. */
 type Message = readonly [code: number, text: string, severity?: number];
@@ -23,7 +23,7 @@ export function closingLines({ run, result, report }: FinishedRun, isFramed: boo
       2199,
       `${generated} states generated, ${distinct} distinct states found, ${queued} states left on queue.`,
     ]);
-  if (isComplete(result))
+  if (isComplete(result) && queued === 0)
     messages.push([
       2194,
       `The depth of the complete state graph search is ${generated === 0 ? 0 : depth + 1}.`,
@@ -49,9 +49,9 @@ function errorOf({ kind, property, trace, isInitial, message }: Violation): Mess
 
 function statesOf({ trace, ending }: Violation): Message[] {
   const states = trace.map(
-    ({ step, action, state }): Message => [
+    ({ step, action, state, alias }): Message => [
       2217,
-      `${step + 1}: <${action ?? "Initial predicate"}>\n${stateText(state)}\n`,
+      `${step + 1}: <${action ?? "Initial predicate"}>\n${stateText(alias ?? state)}\n`,
       4,
     ],
   );
@@ -61,4 +61,9 @@ function statesOf({ trace, ending }: Violation): Message[] {
     ...states.slice(0, -1),
     [2122, `${ending.loopTo + 1}: Back to state: <${trace.at(-1)!.action}>`, 4],
   ];
+}
+
+function stateText(state: ItfState): string {
+  const lines = Object.entries(state).map(([name, value]) => `${name} = ${format(value)}`);
+  return lines.length === 1 ? lines[0]! : lines.map((line) => `/\\ ${line}`).join("\n");
 }

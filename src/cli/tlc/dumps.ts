@@ -1,49 +1,49 @@
-/** `-dump` and `-dumpTrace`: which files are asked for, and writing them after the check. */
+/** The files of `-dump` and `-dumpTrace`. What cannot be written is refused before the search. */
 import { mkdirSync } from "node:fs";
 import { dirname, parse } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interruptible } from "../../check/interrupt.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
-import { isComplete } from "../../report/run-info.ts";
-import type { Arguments } from "../arguments.ts";
+import type { Dump } from "../../spec/ordered.ts";
 import { writeReport } from "../check/report-files.ts";
 import { type TlcRun, wrongFlag } from "./flags.ts";
-import type { StateDump } from "./state-dump.ts";
 
-export interface Dumps {
-  readonly states: StateDump | null;
-  readonly traces: readonly { readonly format: string; readonly file: string }[];
-}
-
-/** Throws a UserError now for what could not be written after the search. */
-export function dumpsOf({ given, words: [spec] }: TlcRun): Dumps {
-  const placed = (file: string): string => prepared(file, spec!);
-  const pairs = given.get("-dumptrace") ?? [];
-  const traces = pairs.flatMap((format, at) => {
-    if (at % 2 === 1) return [];
-    if (!/^(json|tla)$/i.test(format))
-      throw wrongFlag(`-dumpTrace ${format} is not supported; use json or tla`);
-    return [{ format: format.toLowerCase(), file: placed(pairs[at + 1]!) }];
-  });
-  const [name, format] = given.get("-dump")?.toReversed() ?? [];
-  if (name === undefined) return { states: null, traces };
-  if (given.has("-simulate"))
-    throw wrongFlag("-dump is not supported with -simulate; use -simulate num=N,file=PREFIX");
+export function dumpOf(run: TlcRun): Dump | undefined {
+  const [name, format] = run.given.get("-dump")?.toReversed() ?? [];
+  if (name === undefined) return undefined;
   const dot = format?.toLowerCase().split(",") ?? null;
   const other = [...(dot ?? []), ...(/^\$\{metadir\}/.exec(name) ?? [])].find(
-    (word) => !/^(dot|actionlabels|colorize|constrained|strict)$/.test(word),
+    (word) => !/^(dot|actionlabels|colorize|constrained)$/.test(word),
   );
-  if (other !== undefined) throw wrongFlag(`-dump with ${other} is not supported; remove it`);
+  if (other !== undefined) throw wrongFlag(`-dump with ${other} is not supported; remove ${other}`);
   const suffix = dot === null ? ".dump" : ".dot";
-  return { states: { file: placed(name.endsWith(suffix) ? name : name + suffix), dot }, traces };
+  return { file: prepared(name.endsWith(suffix) ? name : name + suffix, run), dot };
+}
+
+/** Returns the function that writes the first counterexample. */
+export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
+  const targets = run.traces.map(([format, file]) => {
+    if (!/^(json|tla)$/i.test(format))
+      throw wrongFlag(`-dumpTrace ${format} is not supported; use json or tla`);
+    return { isJson: /json/i.test(format), file: prepared(file, run) };
+  });
+  return ({
+    run: info,
+    result: {
+      violations: [first],
+    },
+  }) => {
+    for (const { isJson, file } of targets) {
+      const text = first && (isJson ? tlcTrace(info, first) : tlcModule(parse(file).name, info, first));
+      writeReport("-dumpTrace", { file, text: text ?? null });
+    }
+  };
 }
 
 /** Makes the directory of a file, as TLC does. */
-export function prepared(file: string, spec: string): string {
-  if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
+function prepared(file: string, { words: [spec] }: TlcRun): string {
+  if (isSameFile(file, spec!) || statOf(file)?.isDirectory() === true)
     throw wrongFlag(`${file} is the spec or a directory, and cannot be written; name another file`);
   try {
     mkdirSync(dirname(file), { recursive: true });
@@ -51,30 +51,4 @@ export function prepared(file: string, spec: string): string {
   } catch (error) {
     throw new UserError(EXIT.system, `cannot write ${file}: ${(error as Error).message}`);
   }
-}
-
-export async function writeDumps(
-  { states, traces }: Dumps,
-  given: Arguments,
-  { run, result }: FinishedRun,
-): Promise<void> {
-  const [first] = result.violations;
-  for (const { format, file } of traces) {
-    const text =
-      first && (format === "json" ? tlcTrace(run, first) : tlcModule(parse(file).name, run, first));
-    writeReport(`-dumpTrace ${format}`, { file, text: text ?? null });
-  }
-  if (states === null || result.failure !== null) return;
-  interruptible();
-  const thread = new SpecThread<typeof import("./state-dump.ts")>(
-    new URL("./state-dump.js", import.meta.url),
-  );
-  const searched = {
-    depthMax:
-      isComplete(result) || (result.stopped === null && first?.kind === "temporal")
-        ? null
-        : result.states.depth,
-    isSymmetric: result.symmetry.length > 0,
-  };
-  await thread.callOnce("dumpStates", given, states, searched);
 }

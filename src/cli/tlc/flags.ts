@@ -13,6 +13,8 @@ export interface TlcRun {
   readonly idle: Map<string, string>;
   /** The values of TLC's options, by their names in lower case. */
   readonly given: Map<string, string[]>;
+  /** `-dumpTrace` may be repeated. */
+  readonly traces: [format: string, file: string][];
 }
 
 /** How many values each of TLC's options takes. `-simulate` and `-dump` may take one more. */
@@ -53,7 +55,7 @@ export function wrongFlag(message: string): UserError {
 }
 
 export function translate(line: readonly string[]): TlcRun {
-  const run: TlcRun = { words: [], idle: new Map(), given: new Map() };
+  const run: TlcRun = { words: [], idle: new Map(), given: new Map(), traces: [] };
   const specs: string[] = [];
   const rest = [...line];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -71,7 +73,7 @@ export function translate(line: readonly string[]): TlcRun {
   return run;
 }
 
-function readFlag(flag: string, rest: string[], { words, idle, given }: TlcRun): void {
+function readFlag(flag: string, rest: string[], { words, idle, given, traces }: TlcRun): void {
   const [, property, setting = ""] = /^-D([^=]+)=?(.*)$/s.exec(flag) ?? [];
   const name = flag.toLowerCase();
   const hasMore =
@@ -87,9 +89,8 @@ function readFlag(flag: string, rest: string[], { words, idle, given }: TlcRun):
     if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
     given.set("-dstopafter", []);
   } else if (why !== undefined) idle.set([flag, ...values].join(" "), why);
-  // Only -dumpTrace may be repeated; of the others the last one counts.
-  else if (VALUE_COUNTS.has(name))
-    given.set(name, [...((count === 2 && name !== "-dump" && given.get(name)) || []), ...values]);
+  else if (name === "-dumptrace") traces.push([values[0]!, values[1]!]);
+  else if (VALUE_COUNTS.has(name)) given.set(name, values);
   else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
     throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);
 }
@@ -128,6 +129,8 @@ function searchWords(run: TlcRun): string[] {
   const [strategy = "final"] = given.get("-lncheck") ?? [];
   if (!/final$/i.test(strategy))
     idle.set(`-lncheck ${strategy}`, "dscheck decides liveness after the search");
+  if (given.has("-simulate") && workers !== "1")
+    idle.set("-workers on speed", "one thread takes the walks of all workers");
   if (given.has("-depth") && !given.has("-simulate"))
     idle.set("-depth", "as in TLC, it limits only -simulate");
   return [
@@ -145,9 +148,9 @@ function checkpointWords(spec: string, run: TlcRun): string[] {
   const minutes = numberOf(run, "-checkpoint") ?? 0;
   const [recovered] = given.get("-recover") ?? [];
   const [metadir] = given.get("-metadir") ?? [];
-  if (given.has("-simulate") && minutes > 0)
-    idle.set("-checkpoint", "as in TLC, a simulation has no checkpoint");
-  const isKept = minutes > 0 && !given.has("-simulate");
+  const ordered = ["-simulate", "-dump"].find((flag) => given.has(flag));
+  if (ordered && minutes > 0) idle.set("-checkpoint", `dscheck writes no checkpoint with ${ordered}`);
+  const isKept = minutes > 0 && !ordered;
   if (metadir !== undefined && (!isKept || recovered !== undefined))
     idle.set(
       "-metadir",

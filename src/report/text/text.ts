@@ -187,7 +187,7 @@ function lastLines(
   say("Time", [
     `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(result.memory.peakBytes)}${onDisk}${perState}`,
   ]);
-  if (result.inOrder !== undefined)
+  if (result.inOrder !== undefined && walks === undefined)
     say("Order", [
       `one worker, no cache and no audit, as ${result.inOrder} depends on the order of the search`,
     ]);

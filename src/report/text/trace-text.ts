@@ -163,7 +163,7 @@ type Origin = "search" | "simulation" | "walk" | "replay";
 const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   search: "A shortest trace",
   simulation: "A trace found at random, without steps that it does not need; there may be shorter ones",
-  walk: "A random walk, without steps that change nothing; there may be shorter traces",
+  walk: "A random walk; there may be shorter traces",
   replay: "The trace",
 };
 

@@ -21,7 +21,8 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
     const { name, role, location } = property;
     if (role === undefined) continue;
     // As in TLC, a postcondition is evaluated after a violation, too, but only for its effects.
-    const isDue = (stop === STOP.none || isViolated) && outcomes.failure === undefined;
+    const isDue =
+      (stop === (options.walks ? STOP.sample : STOP.none) || isViolated) && outcomes.failure === undefined;
     const message = isDue ? model.dialect.run.conclude(property, counts) : null;
     const verdict = !isDue || isViolated ? "undecided" : message === null ? "holds" : "violated";
     outcomes = {

@@ -2,6 +2,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { appliedView } from "../../spec/dialect.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model.ts";
@@ -9,18 +10,31 @@ import type { Counts, OrderedOptions } from "../../spec/ordered.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { type Outcomes, ResultData } from "../result-data.ts";
+import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
 /** A Map holds 2 ** 24 entries, and one state may have many successors. */
 const STATES_MAX = 15_000_000;
 
+/** Returns what needs the ordered search, or null. */
+export function orderOf(
+  { dialect }: Model,
+  { walks, dump }: SearchOptions,
+): { readonly name: string; readonly location: SourceLocation | null } | null {
+  const name = walks ? "-simulate" : dump && "-dump";
+  return name ? { name, location: null } : (dialect?.run.order ?? null);
+}
+
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
+  const { walks, dump } = options;
   return {
-    properties: model.checkedProperties(options.properties),
+    properties: model.checkedProperties(options.properties).filter(({ decide }) => !(walks && decide)),
+    walks,
+    dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.dialect!.checksDeadlock,
     keepGoing: options.keepGoing,
     usesView: appliedView(model.dialect, options.trustsView) !== null,
-    symmetry: options.trustsSymmetry ? "trusted" : options.symmetry,
+    symmetry: options.trustsSymmetry ? "trusted" : !walks && options.symmetry,
     sample: options.sample ?? null,
   };
 }
@@ -31,7 +45,8 @@ export function searchInOrder(
 ): { outcomes: Outcomes; violations: Violation[] } {
   const { model, memory, findings } = engine;
   const { control, stats } = memory;
-  const { order, search } = model.dialect!.run;
+  const { search } = model.dialect!.run;
+  const [order, walks] = [orderOf(model, options), options.walks];
   const mustStop = ({ generated, distinct, queue }: Counts, depth: number | null): boolean => {
     stats[STATS.generated] = generated;
     stats[STATS.distinct] = distinct;
@@ -47,12 +62,15 @@ export function searchInOrder(
   };
   const found = search({ ...orderedOptions(model, options), mustStop });
   const { counts, levels, end } = found;
-  if (counts.distinct === 0 && found.findings.length === 0)
+  if ((counts.traces ?? counts.distinct) === 0 && found.findings.length === 0)
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
   const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
-  const limit = end === "stopped" ? control[CONTROL.interrupt]! : STOP.none;
-  const stop = isSampled && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
+  const asked = end === "stopped" ? control[CONTROL.interrupt]! : STOP.none;
+  // A time limit is the usual end of random walks.
+  const limit = walks && asked === STOP.seconds ? STOP.none : asked;
+  const stop =
+    (walks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
   // From here on a limit leaves the time for traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
@@ -73,7 +91,7 @@ export function searchInOrder(
     ? `${found.asymmetry.construct} may tell its members apart; --trust-symmetry applies it`
     : `with ${order!.name} it needs a spec without temporal properties, and --trust-symmetry if formulas print or write`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
-  const lacksSymmetry = base.symmetry.length > 0 && !found.isSymmetric;
+  const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
     ...base,
     ...{
@@ -88,7 +106,8 @@ export function searchInOrder(
       generated: counts.generated,
       distinct: counts.distinct,
       queued: counts.queue,
-      depth: counts.diameter - 1,
+      depth: found.longest ?? counts.diameter - 1,
+      walkCount: counts.traces ?? 0,
     },
     properties: base.properties.map(({ why, ...one }) => ({ ...one, verdict: verdictOf(one) })),
     bounds: [

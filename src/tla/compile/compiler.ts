@@ -122,7 +122,7 @@ export class Compiler implements Linker {
       const parts = (): Value[] =>
         frames.flatMap((frame) => this.variables.map((one) => force(frame!.get(one))));
       return drawing(
-        () => formula + codeOf(tupleOf([...values, ...parts()])),
+        () => formula + this.host.run.turn + codeOf(tupleOf([...values, ...parts()])),
         () => run(...args),
       );
     };

@@ -4,7 +4,7 @@
  */
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
 import { collectingOrderSites, takeOrderRead } from "../../spec/order-reads.ts";
-import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/ordered.ts";
+import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/ordered.ts";
 import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
 import type { Frame } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
@@ -13,11 +13,13 @@ import type { TlaModel } from "../model/tla-model.ts";
 import type { Named } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
+import { chooser } from "./chooser.ts";
 import { searchedIn, useOf } from "./effects.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { LIVE } from "./run.ts";
 import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
+import { StateDump } from "./state-dump.ts";
 import { callOf, stepsOf } from "./trace.ts";
 
 /** TLC evaluates _PERIODIC after three seconds, and then once a minute. */
@@ -52,6 +54,7 @@ class OrderedSearch {
   readonly #result: OrderedResult;
   readonly #seen: Seen;
   readonly #graph: OrderedGraph | null;
+  readonly #dump: StateDump | null;
   readonly #tests: Readonly<
     Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
   >;
@@ -64,6 +67,8 @@ class OrderedSearch {
     this.#tla = tla;
     this.#options = options;
     this.#met = met;
+    const { dump } = options;
+    this.#dump = dump ? new StateDump(tla, dump.dot, dump.open(dump.file)) : null;
     this.#seen = new Seen(program, options.usesView, isSymmetric);
     this.#graph = options.properties.some(({ decide }) => decide)
       ? new OrderedGraph(program, options.usesView)
@@ -100,8 +105,10 @@ class OrderedSearch {
     takeOrderRead();
     compiler.lastingMisses.watch(() => {
       this.#solve(compiler.solver(init!, [], "initial"), null, null);
-      this.#explore();
+      if (this.#options.walks) this.#walk(this.#options.walks);
+      else this.#explore();
     });
+    this.#dump?.end();
     if (this.#isAsymmetric) return null;
     const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
     if (hasGraph && (result.end === null || result.end === "exit")) this.#decide();
@@ -119,29 +126,53 @@ class OrderedSearch {
   }
 
   #explore(): void {
-    const { run, periodic, compiler } = this.#tla.program;
-    const result = this.#result;
     const moves = movesOf(this.#tla);
-    let dueAt = run.now + FIRST_PERIOD_MS;
     while (this.#found.length > 0) {
       const level = this.#sampled(this.#found);
       this.#found = [];
       for (const node of level) {
-        run.now = Date.now();
-        if (periodic !== null && run.now >= dueAt) {
-          dueAt = run.now + PERIOD_MS;
-          if (compiler.value(periodic.term)(NO_STATE, []) === false) result.end = "periodic";
-        }
-        if (this.#isOver || this.#isAsymmetric) return;
-        result.end ??= run.mustExit
-          ? "exit"
-          : this.#options.mustStop(result.counts, node.level - 1)
-            ? "stopped"
-            : null;
-        if (result.end !== null) return;
+        if (this.#endsBefore(node)) return;
         this.#expand(node, moves);
       }
     }
+  }
+
+  /** As in TLC, a step tries the moves in a random order until one has successors within the constraints, and takes one of those. */
+  #walk({ count, depth, seed }: Walks): void {
+    const { run } = this.#tla.program;
+    const result = this.#result;
+    const [starts, moves] = [this.#found, movesOf(this.#tla)];
+    const { pick, shuffled } = chooser(seed);
+    for (let traces = 1; traces <= count && starts.length > 0; traces++) {
+      Object.assign(result.counts, { traces, diameter: traces });
+      for (let node = pick(starts); node !== undefined; node = pick(this.#found)) {
+        result.longest = Math.max(result.longest ?? 0, node.level - 1);
+        if (this.#endsBefore(node)) return;
+        run.turn++;
+        this.#found = [];
+        if (node.level <= depth) this.#expand(node, shuffled(moves));
+        if (this.#isOver) return;
+      }
+    }
+  }
+
+  #dueAt = Date.now() + FIRST_PERIOD_MS;
+
+  #endsBefore(node: Node): boolean {
+    const { run, periodic, compiler } = this.#tla.program;
+    const result = this.#result;
+    run.now = Date.now();
+    if (periodic !== null && run.now >= this.#dueAt) {
+      this.#dueAt = run.now + PERIOD_MS;
+      if (compiler.value(periodic.term)(NO_STATE, []) === false) result.end = "periodic";
+    }
+    if (this.#isOver || this.#isAsymmetric) return true;
+    result.end ??= run.mustExit
+      ? "exit"
+      : this.#options.mustStop(result.counts, node.level - 1)
+        ? "stopped"
+        : null;
+    return result.end !== null;
   }
 
   /** Returns the states of a level that a simulation expands. */
@@ -152,17 +183,18 @@ class OrderedSearch {
     return level.filter((_, at) => drawn(at) < sample.width / level.length);
   }
 
-  #expand(node: Node, moves: readonly Move[]): void {
+  #expand(node: Node, moves: Iterable<Move>): void {
+    const { walks } = this.#options;
     const { counts, actions } = this.#result;
     const enabled = new Set<string>();
     this.#tla.program.run.trace = () => pathTo(node).map(({ values }) => values);
-    counts.queue--;
+    if (!walks) counts.queue--;
     for (const move of moves) {
       const before = counts.generated;
       const isSolved = this.#solve(move.solve, node, move);
       if (counts.generated > before || !isSolved) enabled.add(move.action.name);
       actions[move.action.name]!.generated += counts.generated - before;
-      if (this.#isOver) break;
+      if (this.#isOver || (walks && this.#found.length > 0)) break;
     }
     for (const name of enabled) actions[name]!.enabled++;
     if (enabled.size === 0 && this.#options.deadlock)
@@ -202,7 +234,10 @@ class OrderedSearch {
     const isInside =
       this.#allows(tests.constraints, state, node, LEVEL.state) &&
       (step === null || this.#allows(tests.actionConstraints, step, node, LEVEL.action));
-    const { stored, isNew } = isInside ? this.#seen.add(node) : { stored: null, isNew: true };
+    const { walks } = this.#options;
+    const { stored, isNew } = isInside && !walks ? this.#seen.add(node) : { stored: null, isNew: true };
+    if (isInside && walks) this.#found.push(node);
+    this.#dump?.add(node, stored);
     const isQueued = stored !== null && isNew;
     if (isQueued) {
       counts.distinct++;

@@ -22,6 +22,8 @@ export class Run {
   counts: Counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
   registers: Moment["registers"] = new Map();
   mustExit = false;
+  /** Counts the steps of random walks, so that a formula draws other values when a walk meets a state again. */
+  turn = 0;
   /** In milliseconds. The ordered search sets the clock before it expands a state. */
   now = Date.now();
   startedAt = this.now;
