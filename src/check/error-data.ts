@@ -41,7 +41,9 @@ export function placedError(thrown: unknown): UserError | null {
     `${place.file}:${place.line}:${place.column}: ${messageOf(thrown)}`,
     place,
   );
-  return Object.assign(error, { isOfConfig: (thrown as { refusal?: unknown }).refusal === "config" });
+  const { refusal } = thrown as { refusal?: unknown };
+  const isMistake = (refusal === "syntax" || refusal === "meaning") && at.file.endsWith(".cfg");
+  return Object.assign(error, { isOfConfig: isMistake || refusal === "config" });
 }
 
 export function thrownFrom({ code, message, place, isOfConfig = false, stack }: ErrorData): Error {

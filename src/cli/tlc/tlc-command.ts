@@ -90,11 +90,12 @@ function walksOf(run: TlcRun, seed: number): Walks {
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** The codes of a check are TLC's, except that TLC ends with 0 when its walks or its time are over. */
+/** The codes of a check are TLC's, except for an error in an initial state, and at the end of the walks or the time. */
 function exitCodeOf(
-  { report: { exitCode }, result: { stopped, properties } }: FinishedRun,
+  { report: { exitCode }, result: { stopped, properties, violations } }: FinishedRun,
   { given }: TlcRun,
 ): number {
+  if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
   // At its time limit TLC evaluates a POSTCONDITION, and dscheck does not.
   const isTimeUp =
     stopped?.by === "seconds" && given.has("-dstopafter") && !properties.some(({ role }) => role);

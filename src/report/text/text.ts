@@ -349,7 +349,7 @@ function stoppedInWords(
       return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
     case "sample":
       if (sampled!.walks !== undefined)
-        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}, which prove nothing: no verdict. Liveness was not checked.`;
+        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}, which prove nothing: no verdict. Only their states, steps and cycles were checked.`;
       return `NOTHING FOUND by simulation, which proves nothing: no verdict. It went on from some ${grouped(sampled!.width)} states of each level, chosen at random with seed ${sampled!.seed}; what only the others lead to was not seen.`;
     case "bounds":
     case "capacity":

@@ -28,7 +28,7 @@ export function orderOf(
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
   const { walks, dump } = options;
   return {
-    properties: model.checkedProperties(options.properties).filter(({ decide }) => !(walks && decide)),
+    properties: model.checkedProperties(options.properties),
     walks,
     dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.dialect!.checksDeadlock,

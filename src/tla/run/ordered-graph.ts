@@ -10,7 +10,7 @@ import { NoValue } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "./effects.ts";
 import type { Moment } from "./run.ts";
-import { frameOf, type Node } from "./seen.ts";
+import { frameOf, type Node, Seen } from "./seen.ts";
 
 interface Vertex {
   readonly node: Node;
@@ -43,6 +43,20 @@ export class OrderedGraph {
     this.#program = program;
     this.#usesView = usesView;
     this.#readsRun = useOf([...program.properties, ...program.temporal], ["count", "get"]) !== null;
+  }
+
+  /** Returns the graph of the steps of one walk. A run that violates a property there is a run of the spec. */
+  static ofWalk(program: Program, walk: readonly Node[]): OrderedGraph {
+    const [graph, seen] = [new OrderedGraph(program, false), new Seen(program, false, false)];
+    const stored = walk.map((node) => seen.add(node).stored);
+    const successors = new Map(stored.map((node): [Node, number[]] => [node, []]));
+    for (let at = 1; at < walk.length; at++) successors.get(stored[at - 1]!)!.push(at);
+    graph.add(walk[0]!, stored[0]!);
+    for (const [node, places] of successors) {
+      for (const at of places) graph.add(walk[at]!, stored[at]!);
+      graph.close(node);
+    }
+    return graph;
   }
 
   /** Notes an initial state, or a step from the state that is being expanded. */

@@ -70,9 +70,10 @@ class OrderedSearch {
     const { dump } = options;
     this.#dump = dump ? new StateDump(tla, dump.dot, dump.open(dump.file)) : null;
     this.#seen = new Seen(program, options.usesView, isSymmetric);
-    this.#graph = options.properties.some(({ decide }) => decide)
-      ? new OrderedGraph(program, options.usesView)
-      : null;
+    this.#graph =
+      !options.walks && options.properties.some(({ decide }) => decide)
+        ? new OrderedGraph(program, options.usesView)
+        : null;
     program.run.counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
     this.#result = {
       ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, asymmetry: null, end: null },
@@ -111,7 +112,7 @@ class OrderedSearch {
     this.#dump?.end();
     if (this.#isAsymmetric) return null;
     const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
-    if (hasGraph && (result.end === null || result.end === "exit")) this.#decide();
+    if (hasGraph && (result.end === null || result.end === "exit")) this.#decide(this.#graph);
     run.trace = null;
     return result;
   }
@@ -139,8 +140,9 @@ class OrderedSearch {
 
   /** As in TLC, a step tries the moves in a random order until one has successors within the constraints, and takes one of those. */
   #walk({ count, depth, seed }: Walks): void {
-    const { run } = this.#tla.program;
+    const { program } = this.#tla;
     const result = this.#result;
+    const hasLiveness = this.#options.properties.some(({ decide }) => decide);
     const [starts, moves] = [this.#found, movesOf(this.#tla)];
     const { pick, shuffled } = chooser(seed);
     for (let traces = 1; traces <= count && starts.length > 0; traces++) {
@@ -148,9 +150,11 @@ class OrderedSearch {
       for (let node = pick(starts); node !== undefined; node = pick(this.#found)) {
         result.longest = Math.max(result.longest ?? 0, node.level - 1);
         if (this.#endsBefore(node)) return;
-        run.turn++;
+        program.run.turn++;
         this.#found = [];
         if (node.level <= depth) this.#expand(node, shuffled(moves));
+        if (hasLiveness && !this.#isOver && this.#found.length === 0)
+          this.#decide(OrderedGraph.ofWalk(program, pathTo(node)));
         if (this.#isOver) return;
       }
     }
@@ -282,13 +286,13 @@ class OrderedSearch {
     }
   }
 
-  #decide(): void {
+  #decide(graph: OrderedGraph | null): void {
     const { properties, mustStop, sample } = this.#options;
     const result = this.#result;
-    if (result.levels.some((width) => width > (sample?.width ?? width))) return;
+    if (graph === null || result.levels.some((width) => width > (sample?.width ?? width))) return;
     for (const { name, decide, location, isSafety } of properties) {
       if (decide === undefined) continue;
-      const found = this.#graph!.decide(name, decide, () => mustStop(result.counts, null));
+      const found = graph.decide(name, decide, () => mustStop(result.counts, null));
       if (found === null) result.end = "stopped";
       else if (typeof found === "string") result.decisions.set(name, found);
       else
