@@ -73,9 +73,10 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   const seed = model.dialect?.seed ?? null;
   const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
-  // TLC takes a seed for any spec.
+  // `dscheck tlc` takes a seed for any spec, and its checkpoint has that seed.
+  const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
   if (
-    options.command === undefined &&
+    !takesAny &&
     options.seed === null &&
     options.given.seed !== undefined &&
     Number(options.given.seed) !== seed

@@ -17,6 +17,7 @@ Turn(s) == x < 3 /\\ x' = x + 1 /\\ side' = s
 Next == \\E s \\in {"left", "right"} : Turn(s)
 Round == x' = (x + 1) % 3 /\\ UNCHANGED side
 Fair == Init /\\ [][Round]_x /\\ WF_x(Round)
+Loud == Round /\\ PrintT(<<"at", x>>)
 Draw == x = 0 /\\ x' = RandomElement(1..5) /\\ UNCHANGED side
 Small == x < 2
 NotFive == x # 5
@@ -107,6 +108,12 @@ test("-dump dot has a node for each state and an edge for each step", () => {
   ]);
 });
 
+test.each(["-dump states", "-simulate num=1"])("with %s a spec prints once for each evaluation", (flags) => {
+  const { stdout, stderr } = tlc(`${flags} Dial`, "INIT Init NEXT Loud INVARIANT Small");
+  expect(stderr).toBe('<<"at", 0>>\n<<"at", 1>>\n');
+  expect(stdout).not.toContain("Warning");
+});
+
 test("-recover continues from a checkpoint in -metadir", () => {
   expect(tlc("-deadlock -checkpoint 1 -metadir meta --max-states 2 Dial").code).toBe(152);
   const kept = join("meta", readdirSync(join(scratch.directory, "meta"))[0]!);
@@ -148,7 +155,7 @@ describe("-simulate", () => {
       "-depth 3",
       "SPECIFICATION Fair POSTCONDITION TwoWalks",
       10,
-      "Dial.tla:17: POSTCONDITION TwoWalks is false",
+      "Dial.tla:18: POSTCONDITION TwoWalks is false",
     ],
     ["-deadlock -seed 1", "INIT Init NEXT Draw INVARIANT NotFive", 12, "Invariant NotFive is violated."],
   ])("%s with %s ends with %i", (flags, config, code, error) => {

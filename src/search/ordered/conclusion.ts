@@ -16,6 +16,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   const { generated, distinct, queued, depth, stop, actions } = outcomes;
   const steps = Object.values(actions).reduce((sum, one) => sum + one.generated, 0);
   const counts = { generated, distinct, queue: queued, initial: generated - steps, diameter: depth + 1 };
+  if (outcomes.walkCount) Object.assign(counts, { traces: outcomes.walkCount });
   const isViolated = outcomes.hasFindings;
   for (const property of model.checkedProperties(options.properties)) {
     const { name, role, location } = property;
@@ -42,6 +43,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
 function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");
+  if (outcomes.inOrder !== undefined) return { ...outcomes, specWarnings: others };
   const isSmall =
     distinct <= PRINTED_STATES_MAX && [STOP.none, STOP.depth, STOP.states].some((one) => one === stop);
   if (others.length === specWarnings.length || !isSmall) return outcomes;
