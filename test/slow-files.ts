@@ -27,6 +27,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/cli/replay-round-trip.test.ts",
   "test/cli/replay.test.ts",
   "test/cli/slow-variable.test.ts",
+  "test/cli/tlc.test.ts",
   "test/cli/unending.test.ts",
   "test/cli/users-text.test.ts",
   "test/cli/wrong-inputs.test.ts",
@@ -84,6 +85,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/tla/product/commands.test.ts",
   "test/tla/product/data-files.test.ts",
   "test/tla/product/model-files.test.ts",
+  "test/tla/product/seed.test.ts",
   "test/tla/product/settings.test.ts",
   "test/tla/product/symmetry.test.ts",
 ];
@@ -105,6 +107,7 @@ export const NIGHTLY_FILES: readonly string[] = [
   "test/cli/replay-round-trip.test.ts",
   "test/cli/slow-variable.test.ts",
   "test/cli/split.test.ts",
+  "test/cli/tlc.test.ts",
   "test/cli/unending.test.ts",
   "test/cli/wrong-inputs.test.ts",
   "test/package.test.ts",

@@ -1,7 +1,7 @@
 /** Checks options against the spec that they are given for. */
 import type { Spec } from "../spec/define-spec.ts";
 import { isTemporal } from "../spec/definitions.ts";
-import { searchedView } from "../spec/dialect.ts";
+import { SEED, searchedView } from "../spec/dialect.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { UnsupportedError } from "../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
@@ -14,7 +14,7 @@ import { type CheckedOptions, labelOf, wrongOption } from "./options.ts";
 /** Returns the parameter values that were given, for `Spec.resolve`. */
 export function givenParameters(
   spec: Spec,
-  options: Pick<CheckedOptions, "parameters" | "caller">,
+  options: Pick<CheckedOptions, "parameters" | "caller"> & Partial<Pick<CheckedOptions, "given">>,
 ): Record<string, ParameterValue> {
   const given: Record<string, ParameterValue> = Object.create(null);
   const from = new Map<string, GivenParameter["by"]>();
@@ -43,6 +43,8 @@ export function givenParameters(
     from.set(name, by);
     given[name] = value;
   }
+  if (Object.hasOwn(spec.parameters, SEED) && options.given?.seed !== undefined)
+    given[SEED] ??= Number(options.given.seed);
   return given;
 }
 
@@ -55,7 +57,9 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
-  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !model.dialect?.partialSymmetry)
+  const isUnapplied =
+    model.dialect?.partialSymmetry || model.dialect?.unused.some(({ name }) => name === "SYMMETRY");
+  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !isUnapplied)
     throw wrongOption(
       `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
     );
@@ -67,6 +71,21 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
     );
+  const seed = model.dialect?.seed ?? null;
+  const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
+  // `dscheck tlc` takes a seed for any spec, and its checkpoint has that seed.
+  const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
+  if (
+    !takesAny &&
+    options.seed === null &&
+    options.given.seed !== undefined &&
+    Number(options.given.seed) !== seed
+  )
+    throw wrongOption(
+      `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
+    );
+  if (seed === null && model.dialect !== null && options.parameters.some(({ name }) => name === SEED))
+    throw wrongOption(`${SEED} has no effect${drawsNothing}`);
   checkDialect(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
 }
@@ -90,10 +109,14 @@ function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }
     throw wrongOption(
       `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
     );
-  if (seed !== null && dialect?.modeAskedAt)
+  if ((seed !== null || search.walks) && dialect?.modeAskedAt)
     throw new UnsupportedError(
-      `TLCGet("config").mode is not supported with ${label("simulate")}; remove one`,
+      `TLCGet("config").mode is not supported with ${search.walks ? "-simulate" : label("simulate")}; remove one`,
       dialect.modeAskedAt,
+    );
+  if ((search.walks || search.dump) && dialect?.hasBehaviour === false)
+    throw wrongOption(
+      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} has no behaviour; remove it`,
     );
   const order = dialect?.run.order;
   if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)

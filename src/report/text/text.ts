@@ -187,7 +187,7 @@ function lastLines(
   say("Time", [
     `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(result.memory.peakBytes)}${onDisk}${perState}`,
   ]);
-  if (result.inOrder !== undefined)
+  if (result.inOrder !== undefined && walks === undefined)
     say("Order", [
       `one worker, no cache and no audit, as ${result.inOrder} depends on the order of the search`,
     ]);
@@ -218,7 +218,9 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = outcomeInWords(run, result);
   const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
-  return run.assumed === undefined || !isAbsent ? outcome : `${outcome} ${assumedInWords(run.assumed)}`;
+  if (!isAbsent) return outcome;
+  const uncovered = run.uncovered && `NOT ALL VALUES are covered: ${run.uncovered.join("; ")}.`;
+  return [outcome, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
 }
 
 /** One sentence. A run that was cut off by a limit has no verdict and says so. */
@@ -347,7 +349,7 @@ function stoppedInWords(
       return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
     case "sample":
       if (sampled!.walks !== undefined)
-        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}, which prove nothing: no verdict. Liveness was not checked.`;
+        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}, which prove nothing: no verdict. Only their states, steps and cycles were checked.`;
       return `NOTHING FOUND by simulation, which proves nothing: no verdict. It went on from some ${grouped(sampled!.width)} states of each level, chosen at random with seed ${sampled!.seed}; what only the others lead to was not seen.`;
     case "bounds":
     case "capacity":

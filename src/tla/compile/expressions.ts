@@ -108,7 +108,7 @@ export class ExpressionWriter {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
     const isRepeated = isOfAction && local.role === "let" && factsOf(meaning).hasEffect;
-    return `const ${this.#unit.name(local)}=${thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
+    return `const ${this.#unit.name(local)}=${this.#thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
   }
 
   /** The captured locals and the arguments of a call. */
@@ -152,7 +152,7 @@ export class ExpressionWriter {
       rows.push(...functionsGivenBy(row.body));
     }
     const rule = this.result(term.body);
-    const given = `${this.domain(term)},key=>{${this.bindings(term)}return ${rule}}`;
+    const given = `${this.domain(term)},${this.#byKey(term, rule)}`;
     const plain = `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
     const removal = removalIn(term);
     if (removal !== null) return `(removed(${removal.map((one) => this.result(one))})??${plain})`;
@@ -167,6 +167,27 @@ export class ExpressionWriter {
     if (isOperation(term, "tuple"))
       return `(${["true", ...term.args.map((one) => this.unchanged(one))].join("&&")})`;
     return `(of=>equals(of(s),of(s.after())))(s=>${this.result(written)})`;
+  }
+
+  #thunk(term: Term, code: string): string {
+    const { level, carried } = factsOf(term);
+    const draws = this.#draws(term);
+    const compute = draws ? `settled(${draws},s=>${code})` : `s=>${code}`;
+    return `new Thunk(${compute},${level <= LEVEL.state && carried.size === 0})`;
+  }
+
+  /** The code gives a function from the bound value to `code`. A lazy set or function calls it on demand. */
+  #byKey(term: TermOf<"binder">, code: string): string {
+    const compute = `key=>{${this.bindings(term)}return ${code}}`;
+    const draws = this.#draws(term.body);
+    return draws ? `settled(${draws},${compute},codeOf)` : compute;
+  }
+
+  /** The code says whether a term draws at random, itself or by an operator that is a parameter. It is empty if that cannot be. */
+  #draws(term: Term): string {
+    const { draws, free } = factsOf(term);
+    if (draws || this.#unit.linker.host.seed === null) return draws ? "true" : "";
+    return [...free].flatMap((one) => (one.arity > 0 ? `${this.#unit.name(one)}.draws` : [])).join("||");
   }
 
   #binding({ locals, isTuple }: Bound, value: string): string {
@@ -210,10 +231,12 @@ export class ExpressionWriter {
       // Otherwise a recursion would wrap an operator that it passes on once more at each level.
       const passed = operatorNamedBy(term);
       if (passed !== null) return this.#unit.name(passed);
-      return `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+      const code = `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
+      const draws = this.#draws(term);
+      return draws ? `Object.assign(${code},{draws:${draws}})` : code;
     }
     if (term.kind === "local" && term.args.length === 0) return this.#unit.name(term.local);
-    return meant(term).kind === "value" ? this.result(term) : thunk(term, this.#given(term));
+    return meant(term).kind === "value" ? this.result(term) : this.#thunk(term, this.#given(term));
   }
 
   #code(term: Term): string {
@@ -308,7 +331,7 @@ export class ExpressionWriter {
       case "filter":
       case "CHOOSE": {
         const { isSymmetric } = this.#unit.linker;
-        const test = `key=>{${this.bindings(term)}return ${this.truth(body)}}`;
+        const test = this.#byKey(term, this.truth(body));
         const sieve = binder === "filter" ? this.#sieve(term, bounds[0]!) : null;
         if (sieve !== null) return `select(${this.result(bounds[0]!.set!)},${sieve},${test})`;
         const given = `${this.#set(term, bounds[0]!)},${test}`;
@@ -402,11 +425,6 @@ export class ExpressionWriter {
 }
 
 export const NO_ARM = "no condition of the CASE is true";
-
-function thunk(term: Term, code: string): string {
-  const { level, carried } = factsOf(term);
-  return `new Thunk(s=>${code},${level <= LEVEL.state && carried.size === 0})`;
-}
 
 function block(statements: string): string {
   return `(()=>{${statements}})()`;

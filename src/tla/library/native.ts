@@ -23,6 +23,8 @@ export interface DataFiles {
   readonly id: string;
   /** Returns the same in all threads: the content, or the code of the error, such as `ENOENT`. */
   read(file: string, isBesideSpec: boolean): Content | string;
+  /** `options`: those of Java's StandardOpenOption, and `DIRECTORIES` to make missing ones. Returns the code of an error, or null. */
+  write(file: string, text: string, options: readonly string[]): string | null;
   /** Adds a warning to the report. */
   warn(message: string): void;
   /** Returns the first mistake in a text, with its place; null if it is JSON. */
@@ -35,6 +37,8 @@ export interface Host {
   readonly files: DataFiles;
   readonly variables: readonly Variable[];
   readonly run: Run;
+  /** Null if the specification names no operator that draws at random. */
+  readonly seed: number | null;
   print(value: Value): void;
   /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
   readsOrder(values: readonly Value[], site?: OrderSite): void;
@@ -42,10 +46,11 @@ export interface Host {
 
 /**
  * How an operator is more than a function of its arguments. It reads the `level` of the state, which it is given as its last argument,
- * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, or `write`s a file. With `ordered` the spec
- * always gets the ordered search (run/ordered-search.ts). A call is never cached, except within a constant without parameters.
+ * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, `read`s or `write`s a file, or `draw`s at
+ * random (values/chance.ts). With `ordered` the spec always gets the ordered search (run/ordered-search.ts).
+ * A call is never cached, except within a constant without parameters.
  */
-export type Effect = "level" | "count" | "get" | "set" | "print" | "write" | "ordered";
+export type Effect = "level" | "count" | "get" | "set" | "print" | "read" | "write" | "draw" | "ordered";
 
 export interface Native {
   readonly name: string;
@@ -53,6 +58,8 @@ export interface Native {
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
   readonly effects?: readonly Effect[];
+  /** Stands for `run` where the result is only a part of a message. */
+  readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
   /**

@@ -4,7 +4,7 @@
  */
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
 import { collectingOrderSites, takeOrderRead } from "../../spec/order-reads.ts";
-import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/ordered.ts";
+import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/ordered.ts";
 import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
 import type { Frame } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
@@ -13,12 +13,14 @@ import type { TlaModel } from "../model/tla-model.ts";
 import type { Named } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
+import { chooser } from "./chooser.ts";
 import { searchedIn, useOf } from "./effects.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
 import { LIVE } from "./run.ts";
 import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
+import { StateDump } from "./state-dump.ts";
 import { callOf, stepsOf } from "./trace.ts";
 
 /** TLC evaluates _PERIODIC after three seconds, and then once a minute. */
@@ -50,6 +52,7 @@ class OrderedSearch {
   readonly #result: OrderedResult;
   readonly #seen: Seen;
   readonly #graph: OrderedGraph | null;
+  readonly #dump: StateDump | null;
   readonly #tests: Readonly<
     Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
   >;
@@ -61,10 +64,13 @@ class OrderedSearch {
     const { program } = tla;
     this.#tla = tla;
     this.#options = options;
+    const { dump } = options;
+    this.#dump = dump ? new StateDump(tla, dump.dot, dump.open(dump.file)) : null;
     this.#seen = new Seen(program, options.usesView, isSymmetric);
-    this.#graph = options.properties.some(({ decide }) => decide)
-      ? new OrderedGraph(program, options.usesView)
-      : null;
+    this.#graph =
+      !options.walks && options.properties.some(({ decide }) => decide)
+        ? new OrderedGraph(program, options.usesView)
+        : null;
     program.run.counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
     this.#result = {
       ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, asymmetry: null, end: null },
@@ -97,11 +103,13 @@ class OrderedSearch {
     takeOrderRead();
     compiler.lastingMisses.watch(() => {
       this.#solve(compiler.solver(init!, [], "initial"), null, null);
-      this.#explore();
+      if (this.#options.walks) this.#walk(this.#options.walks);
+      else this.#explore();
     });
+    this.#dump?.end();
     if (this.#isAsymmetric) return null;
     const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
-    if (hasGraph && (result.end === null || result.end === "exit")) this.#decide();
+    if (hasGraph && (result.end === null || result.end === "exit")) this.#decide(this.#graph);
     run.trace = null;
     return result;
   }
@@ -116,29 +124,56 @@ class OrderedSearch {
   }
 
   #explore(): void {
-    const { run, periodic, compiler } = this.#tla.program;
-    const result = this.#result;
     const moves = movesOf(this.#tla);
-    let dueAt = run.now + FIRST_PERIOD_MS;
     while (this.#found.length > 0) {
       const level = this.#sampled(this.#found);
       this.#found = [];
       for (const node of level) {
-        run.now = Date.now();
-        if (periodic !== null && run.now >= dueAt) {
-          dueAt = run.now + PERIOD_MS;
-          if (compiler.value(periodic.term)(NO_STATE, []) === false) result.end = "periodic";
-        }
-        if (this.#isOver || this.#isAsymmetric) return;
-        result.end ??= run.mustExit
-          ? "exit"
-          : this.#options.mustStop(result.counts, node.level - 1)
-            ? "stopped"
-            : null;
-        if (result.end !== null) return;
+        if (this.#endsBefore(node)) return;
         this.#expand(node, moves);
       }
     }
+  }
+
+  /** As in TLC, a step tries the moves in a random order until one has successors within the constraints, and takes one of those. */
+  #walk({ count, depth, seed }: Walks): void {
+    const { program } = this.#tla;
+    const result = this.#result;
+    const hasLiveness = this.#options.properties.some(({ decide }) => decide);
+    const [starts, moves] = [this.#found, movesOf(this.#tla)];
+    const { pick, shuffled } = chooser(seed);
+    for (let traces = 1; traces <= count && starts.length > 0; traces++) {
+      Object.assign(result.counts, { traces, diameter: traces });
+      for (let node = pick(starts); node !== undefined; node = pick(this.#found)) {
+        result.longest = Math.max(result.longest ?? 0, node.level - 1);
+        if (this.#endsBefore(node)) return;
+        program.run.turn++;
+        this.#found = [];
+        if (node.level <= depth) this.#expand(node, shuffled(moves));
+        if (hasLiveness && !this.#isOver && this.#found.length === 0)
+          this.#decide(OrderedGraph.ofWalk(program, pathTo(node)));
+        if (this.#isOver) return;
+      }
+    }
+  }
+
+  #dueAt = Date.now() + FIRST_PERIOD_MS;
+
+  #endsBefore(node: Node): boolean {
+    const { run, periodic, compiler } = this.#tla.program;
+    const result = this.#result;
+    run.now = Date.now();
+    if (periodic !== null && run.now >= this.#dueAt) {
+      this.#dueAt = run.now + PERIOD_MS;
+      if (compiler.value(periodic.term)(NO_STATE, []) === false) result.end = "periodic";
+    }
+    if (this.#isOver || this.#isAsymmetric) return true;
+    result.end ??= run.mustExit
+      ? "exit"
+      : this.#options.mustStop(result.counts, node.level - 1)
+        ? "stopped"
+        : null;
+    return result.end !== null;
   }
 
   /** Returns the states of a level that a simulation expands. */
@@ -149,17 +184,18 @@ class OrderedSearch {
     return level.filter((_, at) => drawn(at) < sample.width / level.length);
   }
 
-  #expand(node: Node, moves: readonly Move[]): void {
+  #expand(node: Node, moves: Iterable<Move>): void {
+    const { walks } = this.#options;
     const { counts, actions } = this.#result;
     const enabled = new Set<string>();
     this.#tla.program.run.trace = () => pathTo(node).map(({ values }) => values);
-    counts.queue--;
+    if (!walks) counts.queue--;
     for (const move of moves) {
       const before = counts.generated;
       const isSolved = this.#solve(move.solve, node, move);
       if (counts.generated > before || !isSolved) enabled.add(move.action.name);
       actions[move.action.name]!.generated += counts.generated - before;
-      if (this.#isOver) break;
+      if (this.#isOver || (walks && this.#found.length > 0)) break;
     }
     for (const name of enabled) actions[name]!.enabled++;
     if (enabled.size === 0 && this.#options.deadlock)
@@ -199,7 +235,10 @@ class OrderedSearch {
     const isInside =
       this.#allows(tests.constraints, state, node, LEVEL.state) &&
       (step === null || this.#allows(tests.actionConstraints, step, node, LEVEL.action));
-    const { stored, isNew } = isInside ? this.#seen.add(node) : { stored: null, isNew: true };
+    const { walks } = this.#options;
+    const { stored, isNew } = isInside && !walks ? this.#seen.add(node) : { stored: null, isNew: true };
+    if (isInside && walks) this.#found.push(node);
+    this.#dump?.add(node, stored);
     const isQueued = stored !== null && isNew;
     if (isQueued) {
       counts.distinct++;
@@ -244,13 +283,13 @@ class OrderedSearch {
     }
   }
 
-  #decide(): void {
+  #decide(graph: OrderedGraph | null): void {
     const { properties, mustStop, sample } = this.#options;
     const result = this.#result;
-    if (result.levels.some((width) => width > (sample?.width ?? width))) return;
+    if (graph === null || result.levels.some((width) => width > (sample?.width ?? width))) return;
     for (const { name, decide, location, isSafety } of properties) {
       if (decide === undefined) continue;
-      const found = this.#graph!.decide(name, decide, () => mustStop(result.counts, null));
+      const found = graph.decide(name, decide, () => mustStop(result.counts, null));
       if (found === null) result.end = "stopped";
       else if (typeof found === "string") result.decisions.set(name, found);
       else
