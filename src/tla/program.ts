@@ -166,11 +166,8 @@ export class Program {
 
   /** All formulas that a check evaluates. */
   get formulas(): Term[] {
-    const { invariants, constraints, actionConstraints, properties } = this;
-    const named = [this.#modules.assumptions, invariants, constraints, actionConstraints, properties].flat();
-    return [this.init, this.next, ...this.temporal, ...named.map(({ term }) => term)].filter(
-      (term) => term !== null,
-    );
+    const all = [...searchedIn(this), ...this.assumptions, ...this.postconditions, ...this.possible];
+    return all.flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
   }
 
   /** The definitions that are ignored because another module has defined their names. */

@@ -142,7 +142,7 @@ describe("writing", () => {
       `<<ToJson(${VALUE}), ToJsonArray({1}), ToJsonObject(<<5>>)>>`,
       raw`<<${JSON.stringify(JSON_TEXT)}, "[1]", "{\"0\":5}">>`,
     ],
-    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported here; in TLC the order of its keys/],
+    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported; in TLC its text depends/],
     ['CSVWrite("%d", <<1>>, F)', /^%d in a template is not supported/],
     ['CSVWrite("%2$s", <<1>>, F)', "the template has %2$s, and no value for it"],
     [

@@ -1,12 +1,13 @@
 /** The module Json. Arrays are sequences, and objects are records. */
-import { BeyondLimits, fail } from "../errors.ts";
+import { fail } from "../errors.ts";
 import { asMapping, fromEntries, itemsOf } from "../values/functions.ts";
-import { expected, force, type Result } from "../values/lazy.ts";
-import { expectOrder } from "../values/open-order.ts";
-import { brief, textOf } from "../values/text.ts";
+import { force, type Result } from "../values/lazy.ts";
+import { asSet } from "../values/sets.ts";
+import { textOf } from "../values/text.ts";
 import { Atom, FiniteSet, isString, Mapping, tupleOf, type Value } from "../values/value.ts";
 import { MISSING, parsed, reading, stringOf, unreadable, write, writing } from "./files.ts";
 import type { Entry, Host, LibraryModule } from "./native.ts";
+import { texting } from "./to-string.ts";
 
 /** In a text that is JSON: strings, numbers and null. */
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
@@ -100,29 +101,9 @@ export function jsonLines(sequence: Result): string {
     .join("");
 }
 
-/** As for ToString, a text whose order depends on how TLC made the value is refused, except in a message or a file. */
 function converting(convert: (value: Value) => string): Entry {
-  const expectOneOrder = (host: Host, value: Value): void => {
-    if (value instanceof FiniteSet) expectOrder("a ToJson", host.names, value);
-    else if (!(value instanceof Mapping)) return;
-    else if ((value.keys?.length ?? 0) > 1)
-      throw new BeyondLimits(
-        `ToJson of ${brief(value)} is not supported here; in TLC the order of its keys depends on how the value was made: only print the text, or write it to a file`,
-      );
-    for (const one of value instanceof Mapping ? value.values : value.members) expectOneOrder(host, one);
-  };
-  function inMessage(this: Host, value: Result): Result {
-    this.readsOrder([force(value), force(value)]);
-    return this.names.string(convert(force(value)));
-  }
-  return {
-    arities: [0],
-    inMessage,
-    run(value: Result) {
-      expectOneOrder(this, force(value));
-      return inMessage.call(this, value);
-    },
-  };
+  const hasKeys = (value: Value): boolean => value instanceof Mapping && (value.keys?.length ?? 0) > 1;
+  return texting("ToJson", (value) => convert(force(value)), hasKeys);
 }
 
 const REPLACING = ["DIRECTORIES", "CREATE", "TRUNCATE_EXISTING"];
@@ -131,11 +112,7 @@ export const Json: LibraryModule = {
   hastened: "ToJson ToJsonArray ToJsonObject JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
   operators: {
     ToJson: converting(jsonOf),
-    ToJsonArray: converting((value) =>
-      jsonOf(
-        typeof value === "object" && !(value instanceof Atom) ? value : expected("a sequence or set", value),
-      ),
-    ),
+    ToJsonArray: converting((value) => jsonOf(value instanceof Mapping ? value : force(asSet(value)))),
     ToJsonObject: converting((value) => {
       const { keys, values } = asMapping(value);
       return objectOf(keys ?? [...values.keys()], values);

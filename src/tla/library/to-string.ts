@@ -16,42 +16,48 @@ import type { Entry, Host } from "./native.ts";
 /** TLC may write a larger set as `SUBSET S`. */
 const WRITTEN_MAX = 127;
 
-function anyText(this: Host, value: Result): Result {
-  if (value instanceof Interval && value.isWritten && value.size > 0)
-    return this.names.string(`${value.low}..${value.high}`);
-  // The text of a symmetric value tells it from the others.
-  this.readsOrder([force(value), force(value)]);
-  return this.names.string(textOf(force(value)));
-}
-
-export const ToString: Entry = {
-  arities: [0],
-  inMessage: anyText,
-  run(value: Result) {
-    if (!(value instanceof Interval && value.isWritten)) expectOneText(this.names, force(value));
-    return anyText.call(this, value);
-  },
-};
-
-function expectOneText(names: Names, value: Value): void {
-  if (value instanceof Mapping) {
-    const keys = value.keys ?? [];
-    if (keys.length > 1 && keys.some((key) => typeof key !== "number")) refuse(value);
-    for (const one of [...keys, ...value.values]) expectOneText(names, one);
-  } else if (value instanceof FiniteSet) {
-    const all = value.members;
-    const isInterval = typeof all[0] === "number" && all.at(-1) === all[0] + all.length - 1;
-    if (isInterval || all.length > WRITTEN_MAX) refuse(value);
-    expectOrder("a ToString", names, value);
-    for (const one of all) expectOneText(names, one);
+/** Declares an operator that gives the text of a value. `isOpen`: whether TLC may write a set or function in another way. */
+export function texting(
+  name: string,
+  convert: (value: Result) => string,
+  isOpen: (value: FiniteSet | Mapping) => boolean,
+): Entry {
+  function inMessage(this: Host, value: Result): Result {
+    // The text of a symmetric value tells it from the others.
+    this.readsOrder([force(value), force(value)]);
+    return this.names.string(convert(value));
   }
+  const expectOneText = (names: Names, value: Value): void => {
+    if (!(value instanceof FiniteSet || value instanceof Mapping)) return;
+    if (isOpen(value))
+      throw new BeyondLimits(
+        `${name} of ${brief(value)} is not supported; in TLC its text depends on how the value was made: put its parts into a tuple`,
+      );
+    if (value instanceof FiniteSet) expectOrder(`a ${name}`, names, value);
+    for (const one of value instanceof Mapping ? [...(value.keys ?? []), ...value.values] : value.members)
+      expectOneText(names, one);
+  };
+  function run(this: Host, value: Result): Result {
+    if (!isWrittenInterval(value)) expectOneText(this.names, force(value));
+    return inMessage.call(this, value);
+  }
+  return { arities: [0], inMessage, run };
 }
 
-function refuse(value: Value): never {
-  throw new BeyondLimits(
-    `ToString of ${brief(value)} is not supported; in TLC its text depends on how the value was made: put its parts into a tuple`,
-  );
+function isWrittenInterval(value: Result): value is Interval {
+  return value instanceof Interval && value.isWritten && value.size > 0;
 }
+
+export const ToString = texting(
+  "ToString",
+  (value) => (isWrittenInterval(value) ? `${value.low}..${value.high}` : textOf(force(value))),
+  (value) => {
+    if (value instanceof Mapping)
+      return value.values.length > 1 && (value.keys ?? []).some((key) => typeof key !== "number");
+    const all = value.members;
+    return all.length > WRITTEN_MAX || (typeof all[0] === "number" && all.at(-1) === all[0] + all.length - 1);
+  },
+);
 
 /** Returns a term that is only printed, with a ToString or ToJson that takes every value wherever its result is just a part of the message. */
 export function asMessage(written: Term): Term {
