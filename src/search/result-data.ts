@@ -218,7 +218,12 @@ export class ResultData {
   }
 
   #properties(): PropertyResult[] {
-    const violated = new Set(this.#engine.findings.violations().map((finding) => finding.name));
+    const violations = this.#engine.findings.violations();
+    const violated = new Set(violations.map((finding) => finding.name));
+    const { control, levels } = this.#engine.memory;
+    // Most violations of temporal properties are found after the last level, but some of TLA+ end the search early.
+    const wasAllExpanded =
+      violations.every(({ kind }) => kind === "temporal") && levels[2 * control[CONTROL.levelCount]! - 1] === 0;
     // A reduction may rest on a property that fails. Then a property that holds in the states of the reduction may fail
     // in those that it leaves out.
     const isGrounded = !this.#engine.model.reductions.some(({ restsOn }) =>
@@ -227,9 +232,7 @@ export class ResultData {
     const complete =
       isGrounded &&
       (this.stop === STOP.none || this.stop === STOP.bounds) &&
-      // Temporal properties are decided when all states are known, so their violations do not end the search early.
-      (this.#options.keepGoing ||
-        this.#engine.findings.violations().every(({ kind }) => kind === "temporal"));
+      (this.#options.keepGoing || violations.length === 0 || wasAllExpanded);
     const premises = new Map<string, Check>();
     for (const check of this.#engine.checks.all)
       if (check.kind === "premise") premises.set(check.name, check);

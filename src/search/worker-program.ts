@@ -526,7 +526,8 @@ export class WorkerProgram {
       return;
     }
     this.#savepoint!.takeAtStart();
-    if (this.#mustEndLevels()) this.#endLevels();
+    if (this.#mustJudgeEarly()) this.#memory.control[CONTROL.phase] = PHASE.judge;
+    else if (this.#mustEndLevels()) this.#endLevels();
     else this.#endIfSlow(this.#memory.control[CONTROL.depth]!);
   }
 
@@ -626,6 +627,7 @@ export class WorkerProgram {
     } else if (control[CONTROL.explored] === 0) {
       if (this.#brokenRules.any && levelDone) control[CONTROL.phase] = PHASE.end;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
+      else if (this.#temporal instanceof FormulaSearch && this.#temporal.isEarly) this.#expandLevel();
       else if (levelDone) this.#nextTemporal(phase);
     } else if (control[CONTROL.interrupt] === STOP.interrupt) this.#finish();
     else if (levelDone && phase === PHASE.mark) this.#nextMark();
@@ -787,12 +789,28 @@ export class WorkerProgram {
     const depth = control[CONTROL.depth]!;
     this.#beginLevel(depth + 1, control[CONTROL.levelEnd]!);
     this.#savepoint?.takeAtStart();
-    if (this.#mustEndLevels()) this.#endLevels();
-    else {
-      control[CONTROL.depth] = depth + 1;
-      this.#endIfSlow(depth + 1);
-      this.#tellGrowth(depth + 1);
-    }
+    if (this.#mustJudgeEarly()) control[CONTROL.phase] = PHASE.judge;
+    else this.#expandLevel();
+  }
+
+  /** See temporal/formula-search.ts. */
+  #mustJudgeEarly(): boolean {
+    const temporal = this.#temporal;
+    if (!(temporal instanceof FormulaSearch && temporal.isNeeded && temporal.isEarly)) return false;
+    const { keepGoing, depthMax, sample } = this.#options;
+    if (sample != null || (!keepGoing && this.#findings.violations().length > 0)) return false;
+    return this.#memory.control[CONTROL.levelCount]! - 1 === depthMax || (!keepGoing && temporal.isDue);
+  }
+
+  /** Expands the last level, unless the search ends before it. */
+  #expandLevel(): void {
+    if (this.#mustEndLevels()) return this.#endLevels();
+    const { control } = this.#memory;
+    const depth = control[CONTROL.levelCount]! - 1;
+    control[CONTROL.phase] = PHASE.explore;
+    control[CONTROL.depth] = depth;
+    this.#endIfSlow(depth);
+    this.#tellGrowth(depth);
   }
 
   /** Throws a SplitWanted if the level that begins shows that variables should be split. */

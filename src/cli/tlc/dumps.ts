@@ -71,7 +71,7 @@ export async function writeDumps(
   );
   const searched = {
     depthMax:
-      isComplete(result) || (result.stopped === null && first?.kind === "temporal")
+      isComplete(result) || (result.states.queued === 0 && first?.kind === "temporal")
         ? null
         : result.states.depth,
     isSymmetric: result.symmetry.length > 0,

@@ -1,6 +1,9 @@
 /**
  * Takes the place of TemporalSearch for a spec in TLA+. When all states are stored, one worker builds their graph and has
  * each formula decide itself on it (src/tla/temporal). A counterexample comes with the decision.
+ *
+ * A search may never end, so the worker also looks for a counterexample in the first levels: now and then in a large search, and at
+ * --max-depth. The counts alone decide when, so every run of a model has the same result.
  */
 import type { Check } from "../../engine/checks.ts";
 import type { Engine } from "../../engine/engine.ts";
@@ -12,7 +15,12 @@ import type { Violation } from "../../walk/trace.ts";
 import { type TraceContext, traceOf } from "../counterexample.ts";
 import { takeRange } from "../levels.ts";
 import { PHASE } from "../phase.ts";
-import { Ended, WholeGraph } from "./whole-graph.ts";
+import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
+
+/** The first levels are judged after the search has stored this many states, and after each fourfold increase. */
+const EARLY_FROM = 1_000_000;
+/** The stored states for each one that is judged early. It keeps all early work below a sixth of the final decision. */
+const STORED_PER_JUDGED = 8;
 
 export class FormulaSearch {
   readonly #engine: Engine;
@@ -29,6 +37,30 @@ export class FormulaSearch {
 
   get isNeeded(): boolean {
     return this.#checks.length > 0;
+  }
+
+  /** Whether the last level has states, which are not expanded yet. */
+  get isEarly(): boolean {
+    return this.#lastWidth > 0;
+  }
+
+  /** Whether the last level has taken the search past a count at which the first levels are judged. */
+  get isDue(): boolean {
+    const stored = this.#engine.memory.control[CONTROL.storedBefore]!;
+    let due = EARLY_FROM;
+    while (due <= stored - this.#lastWidth) due *= 4;
+    return due <= stored;
+  }
+
+  get #lastWidth(): number {
+    const { control, levels } = this.#engine.memory;
+    return levels[2 * control[CONTROL.levelCount]! - 1]!;
+  }
+
+  get #firstLevels(): FirstLevels {
+    const { control } = this.#engine.memory;
+    const statesMax = Math.max(EARLY_FROM, control[CONTROL.storedBefore]!) / STORED_PER_JUDGED;
+    return { levelsMax: control[CONTROL.levelCount]! - 1, statesMax };
   }
 
   start(): void {
@@ -58,10 +90,12 @@ export class FormulaSearch {
     const { findings } = this.#engine;
     // With --continue the search goes on after an action has failed, and the steps of that action are missing.
     if (findings.violations().some(({ kind }) => kind === "action-error")) return;
-    const whole = new WholeGraph(this.#engine, this.#view);
+    const { isEarly } = this;
+    const whole = new WholeGraph(this.#engine, this.#view, isEarly ? this.#firstLevels : null);
     for (const check of this.#checks) {
       const path = check.property!.decide!(whole.graphFor(check.property!));
       if (typeof path !== "string") this.#found.set(check.name, { path, ...whole.follow(path) });
+      else if (isEarly) continue;
       findings.noteDecision(check, typeof path === "string" ? path : "violated", 0);
     }
   }

@@ -19,6 +19,12 @@ import { viewKey } from "../view-filter.ts";
 /** A limit or an interrupt has ended the search. */
 export class Ended extends Error {}
 
+/** The first levels of a graph: as many as have `statesMax` states together, and at most `levelsMax`. */
+export interface FirstLevels {
+  readonly levelsMax: number;
+  readonly statesMax: number;
+}
+
 export class WholeGraph {
   readonly #engine: Engine;
   readonly #view: View | null;
@@ -33,18 +39,30 @@ export class WholeGraph {
   readonly #by = new IntList();
   readonly #initial: readonly number[];
 
-  constructor(engine: Engine, view: View | null) {
+  /** With `only`, later states count as outside the constraints: steps to them are enabled, and no run takes them. */
+  constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
     this.#engine = engine;
     this.#view = view;
     this.#width = engine.model.locationCount;
     const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
-    this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
+    let [levels, levelEnd] = [0, 0];
     for (let state = 0; state < this.#standsFor.length; state++) {
       this.#heed();
+      if (state === levelEnd) {
+        levelEnd = this.#standsFor.length;
+        if (only !== null && (++levels > only.levelsMax || levelEnd > only.statesMax)) this.#leaveOut(state);
+      }
       this.#first.push(this.#made.length);
       if (this.#standsFor.items[state] === state) this.#addSteps(state);
     }
     this.#first.push(this.#made.length);
+    this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
+  }
+
+  /** Leaves out the states from `first` on, except those with the view of an earlier state. */
+  #leaveOut(first: number): void {
+    const { items, length } = this.#standsFor;
+    for (let state = first; state < length; state++) if (items[state]! >= first) items[state] = -1;
   }
 
   /** Returns the graph for a property. Errors of tests are reported under its name. */
