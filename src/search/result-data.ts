@@ -224,7 +224,8 @@ export class ResultData {
     const { control, levels } = this.#engine.memory;
     // Most violations of temporal properties are found after the last level, but some of TLA+ end the search early.
     const wasAllExpanded =
-      violations.every(({ kind }) => kind === "temporal") && levels[2 * control[CONTROL.levelCount]! - 1] === 0;
+      violations.every(({ kind }) => kind === "temporal") &&
+      levels[2 * control[CONTROL.levelCount]! - 1] === 0;
     // A reduction may rest on a property that fails. Then a property that holds in the states of the reduction may fail
     // in those that it leaves out.
     const isGrounded = !this.#engine.model.reductions.some(({ restsOn }) =>

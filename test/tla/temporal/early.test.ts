@@ -38,7 +38,10 @@ test("a fair step that leaves the expanded states is still enabled", () => {
 
 test("a search of a million states ends at a counterexample, and leaves the invariants undecided", () => {
   const result = explore(waiting("TRUE"));
-  expect([result.distinct, verdictsOf(result)]).toEqual([1_000_002, { Small: "undecided", Served: "violated" }]);
+  expect([result.distinct, verdictsOf(result)]).toEqual([
+    1_000_002,
+    { Small: "undecided", Served: "violated" },
+  ]);
 });
 
 test("the search continues with the same counts if the first levels have no counterexample", () => {
@@ -48,10 +51,15 @@ test("the search continues with the same counts if the first levels have no coun
   expect(result.levels.slice(999, 1003)).toEqual([1997, 1999, 2001, 2003]);
 });
 
-test.each(Object.entries(CASES))("the first levels have no counterexample that the whole lacks: %s", (_, one) => {
-  const options = { trustsView: one.trustsView === true, keepGoing: true, statesMax: 10_000 };
-  const whole = verdictsOf(explore(modelOf(one), options));
-  for (const depthMax of [1, 2, 4])
-    for (const [name, verdict] of Object.entries(verdictsOf(explore(modelOf(one), { ...options, depthMax }))))
-      expect(["undecided", whole[name]]).toContain(verdict);
-});
+test.each(Object.entries(CASES))(
+  "the first levels have no counterexample that the whole lacks: %s",
+  (_, one) => {
+    const options = { trustsView: one.trustsView === true, keepGoing: true, statesMax: 10_000 };
+    const whole = verdictsOf(explore(modelOf(one), options));
+    for (const depthMax of [1, 2, 4])
+      for (const [name, verdict] of Object.entries(
+        verdictsOf(explore(modelOf(one), { ...options, depthMax })),
+      ))
+        expect(["undecided", whole[name]]).toContain(verdict);
+  },
+);
