@@ -20,7 +20,7 @@ export default defineConfig({
   resolve: { alias: { dscheck: fileURLToPath(new URL("./src/index.ts", import.meta.url)) } },
   test: {
     // Most wait for processes, which begin with work for one core. Without this a machine with two runs one file at a time.
-    // Windows has memory for only two searches at a time (src/check/memory.ts), and some tests run two.
+    // Windows has memory for only two searches at a time (src/check/system/memory.ts), and some tests run two.
     maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
     // Otherwise each use of a name from immutable goes through a Proxy.
     deps: { interopDefault: false },

@@ -7,7 +7,7 @@
  * A spec is given as a file, because its functions must exist in every worker thread. Everything that the
  * check needs is imported when it is called, so that a spec which imports this package does not pay for it.
  */
-import type { CheckOptions } from "./check/check-options.ts";
+import type { CheckOptions } from "./check/options/check-options.ts";
 import type { CheckReport } from "./report/formats/json.ts";
 
 export type { CheckOptions, CheckReport };
@@ -22,6 +22,10 @@ export async function check(specFileOrUrl: string | URL, options: CheckOptions =
   const { report, result } = await runCheck(specFileOrUrl, options, "program");
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
-    (await import("./check/checkpoints.ts")).settleCheckpoint(directory, result, options.continue === true);
+    (await import("./check/checkpoints/checkpoints.ts")).settleCheckpoint(
+      directory,
+      result,
+      options.continue === true,
+    );
   return report;
 }

@@ -5,7 +5,7 @@
  * number up, keeps the reader of the format before, and adds files of the new one to test/compat/stored.
  */
 export const FORMATS = {
-  /** `checkpoint.json` of `--checkpoint`, with the file that it names; src/search/checkpoint-file.ts. */
+  /** `checkpoint.json` of `--checkpoint`, with the file that it names; src/search/checkpoint/checkpoint-file.ts. */
   checkpoint: 2,
   /** The directory of `--disk`: a checkpoint, and files of sorted states; src/search/disk. */
   disk: 2,

@@ -90,9 +90,11 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   engine: ["src/engine/", "src/spec/", "immutable"],
   guard: [
     "src/guard/",
-    "src/engine/identity/",
-    "src/engine/record-view.ts",
+    "src/engine/",
+    "src/walk/",
     "src/spec/",
+    "src/search/attempted.ts",
+    "src/search/bfs/content-hashes.ts",
     "immutable",
     "acorn",
     "eslint-scope",
@@ -136,7 +138,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/changes.ts",
     "src/report/decoded.ts",
     "src/report/json-mistake.ts",
-    "src/report/endless.ts",
+    "src/report/lasso.ts",
     "src/report/messages.ts",
     "src/report/layout.ts",
     "src/report/printable.ts",
@@ -201,13 +203,13 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/guard/printed.ts",
   "src/guard/runtime/",
   "src/report/formats/html.ts",
-  "src/search/checkpoint-file.ts",
-  "src/search/checkpoint-writer.ts",
+  "src/search/checkpoint/checkpoint-file.ts",
+  "src/search/checkpoint/checkpoint-writer.ts",
   "src/search/disk/directory-storage.ts",
   "src/search/disk/directory-watch.ts",
   "src/search/ordered/dump-file.ts",
-  "src/search/replace-file.ts",
-  "src/search/spec-console.ts",
+  "src/search/checkpoint/replace-file.ts",
+  "src/guard/patches/spec-console.ts",
   "src/search/search.ts",
   "src/search/worker-thread.ts",
   "src/search/worker-threads-pool.d.ts",
@@ -286,12 +288,14 @@ describe("reading imports", () => {
     expect(told("src/engine/store/memo.ts", "immutable")).toEqual([
       "src/engine/store/memo.ts imports immutable",
     ]);
-    expect(told("src/engine/codec.ts", "node:fs")).toEqual(["src/engine/codec.ts imports node:fs"]);
+    expect(told("src/engine/parts/codec.ts", "node:fs")).toEqual([
+      "src/engine/parts/codec.ts imports node:fs",
+    ]);
     expect(told("src/report/text/text.ts", "../../search/search.ts")).toEqual([
       "src/report/text/text.ts imports ../../search/search.ts",
     ]);
     expect(told("src/cli/main.ts", "fs")).toEqual(['src/cli/main.ts imports fs without "node:"']);
-    expect(told("src/engine/codec.ts", "../spec/ids.ts")).toEqual([null]);
+    expect(told("src/engine/parts/codec.ts", "../spec/ids.ts")).toEqual([null]);
   });
 });
 
@@ -388,7 +392,7 @@ test("functions of a spec are called in one place", () => {
   // Each is given a state, an owner or a part; the spec layer has what a function of a spec calls itself.
   const makes = /\bnew (?:State|ObservedSource)\(|\bkind\.(?:initial|apply)\(|\btakeBrokenRule\(/;
   const callers = sources.filter((file) => !file.startsWith("src/spec/") && makes.test(read(file)));
-  expect(callers).toEqual(["src/engine/run-spec.ts"]);
+  expect(callers).toEqual(["src/engine/evaluation/evaluate-spec.ts"]);
 });
 
 test("no file names a directory of one machine", () => {

@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { EXIT } from "../src/check/errors.ts";
-import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../src/check/option-table.ts";
+import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../src/check/options/option-table.ts";
 import { checkReport } from "../src/report/formats/json.ts";
 import { ROOT } from "./cli/binary.ts";
 import { DocumentProject } from "./document-project.ts";

@@ -1,8 +1,8 @@
 /** Turns the result of a search into the exit code of the contract, with or without `--expect`. */
 import { AddressSpaceError } from "../search/reserve.ts";
 import type { SearchFailure, SearchResult } from "../search/result.ts";
-import { isTemporal } from "../spec/definitions.ts";
 import { AssumptionError, EvaluationError, ParameterError, RuleError, SpecError } from "../spec/errors.ts";
+import { isTemporal } from "../spec/model/definitions.ts";
 import type { Violation, ViolationKind } from "../walk/trace.ts";
 import { EXIT, UserError } from "./errors.ts";
 

@@ -17,21 +17,21 @@ import type {
 import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
 import { stoppedInTla } from "../search/tla-advice.ts";
 import type { Violation } from "../walk/trace.ts";
-import { commandFor } from "./check-words.ts";
 import { type VariablesRead, variablesRead } from "./content-hash.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { ignoringSearch } from "./ignoring-search.ts";
 import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
 import { fileWarnings } from "./load/data-files.ts";
 import { neverLoaded, strayError } from "./load/stray-error.ts";
 import { isTla } from "./load/tla-files.ts";
-import type { CheckedOptions } from "./options.ts";
+import { commandFor } from "./options/check-words.ts";
+import type { CheckedOptions } from "./options/options.ts";
 import { placed } from "./placed.ts";
 import type { CheckAsk } from "./prepare.ts";
+import { ignoringSearch } from "./restart/ignoring-search.ts";
+import { splitSearch } from "./restart/split-search.ts";
+import { unreducedIfAsymmetric } from "./restart/unreduced-search.ts";
 import { simulate } from "./simulate.ts";
-import { splitSearch } from "./split-search.ts";
-import { unreducedIfAsymmetric } from "./unreduced-search.ts";
 import { packageVersion } from "./version.ts";
 
 export interface FinishedRun {
@@ -77,7 +77,12 @@ export async function checkHere(
       checkpoint === undefined
         ? null
         : await bundling.then(async (bundled) =>
-            (await import("./keeping.ts")).keeping(path, bundled, options, checkpoint),
+            (await import("./checkpoints/checkpointed-search.ts")).keeping(
+              path,
+              bundled,
+              options,
+              checkpoint,
+            ),
           );
     const search = (given: CheckedOptions, told: SearchHooks) =>
       searched(file, bundling, given, { ...told, ...kept?.hooks }, searchWith);

@@ -4,15 +4,15 @@
  */
 import { capital } from "../report/layout.ts";
 import { type Declared, onIt, type RunInfo } from "../report/run-info.ts";
-import type { PropertyDefinition } from "../spec/definitions.ts";
-import { appliedView, type Remark, SEED, type View } from "../spec/dialect.ts";
-import { membersOf, nameOfId } from "../spec/ids.ts";
-import type { Model } from "../spec/model.ts";
-import { commandFor } from "./check-words.ts";
+import type { PropertyDefinition } from "../spec/model/definitions.ts";
+import { appliedView, type Remark, SEED, type View } from "../spec/model/front-end.ts";
+import type { Model } from "../spec/model/model.ts";
+import { membersOf, nameOfId } from "../spec/values/ids.ts";
 import { sourcePlace } from "./load/bundle.ts";
 import type { LoadedFile } from "./load/load-spec.ts";
 import { storedFiles } from "./load/tla-files.ts";
-import type { CheckedOptions } from "./options.ts";
+import { commandFor } from "./options/check-words.ts";
+import type { CheckedOptions } from "./options/options.ts";
 import { packageVersion } from "./version.ts";
 
 export function runInfo(

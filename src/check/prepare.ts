@@ -9,8 +9,8 @@ import { type BundleFile, openBundle } from "./load/bundle.ts";
 import { allowWrites } from "./load/data-files.ts";
 import { openSpec } from "./load/load-spec.ts";
 import { runInfo } from "./model-info.ts";
-import type { CheckedOptions } from "./options.ts";
-import { checkAgainstModel, givenParameters } from "./options-for-spec.ts";
+import type { CheckedOptions } from "./options/options.ts";
+import { checkAgainstModel, givenParameters } from "./options/options-for-spec.ts";
 
 export interface CheckAsk {
   /** The path of the spec's file as a user reads it. */

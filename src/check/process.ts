@@ -11,10 +11,10 @@ import type { Progress } from "../search/result.ts";
 import type { VariablesRead } from "./content-hash.ts";
 import { type ErrorData, thrownFrom } from "./error-data.ts";
 import { EXIT, UserError } from "./errors.ts";
-import { withHugePages } from "./huge-pages.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
-import type { CheckedOptions } from "./options.ts";
-import { removeDirectory, temporaryDirectory } from "./temporary-directory.ts";
+import type { CheckedOptions } from "./options/options.ts";
+import { withHugePages } from "./system/huge-pages.ts";
+import { removeDirectory, temporaryDirectory } from "./system/temporary-directory.ts";
 
 export type ToProcess =
   | {

@@ -4,7 +4,7 @@
  * is searched completely in the end.
  */
 import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../search/result.ts";
-import type { CheckedOptions } from "./options.ts";
+import type { CheckedOptions } from "./options/options.ts";
 
 const WIDTH_MIN = 1_000;
 const WIDENING = 4;

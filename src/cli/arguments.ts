@@ -5,8 +5,8 @@
 import { Parser } from "yargs/helpers";
 import { documentPath } from "../check/documents.ts";
 import { EXIT } from "../check/errors.ts";
-import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/option-table.ts";
-import { wrongOption } from "../check/options.ts";
+import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
+import { wrongOption } from "../check/options/options.ts";
 import { capital, columns, hang } from "../report/layout.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { packagedSpec } from "./packaged-spec.ts";

@@ -5,8 +5,8 @@
  */
 
 import { EXIT, InternalError, UserError, writeInternalError } from "../check/errors.ts";
-import { exitOnInterrupt } from "../check/interrupt.ts";
-import type { Command } from "../check/option-table.ts";
+import type { Command } from "../check/options/option-table.ts";
+import { exitOnInterrupt } from "../check/system/interrupt.ts";
 import type { CheckReport, ReportedError } from "../report/formats/json.ts";
 import { logLine } from "../report/printable.ts";
 import type { Arguments } from "./arguments.ts";

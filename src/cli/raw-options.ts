@@ -1,8 +1,8 @@
 /** Turns the words of a command line into the options of a check. */
 
 import { EXIT, UserError } from "../check/errors.ts";
-import { OPTION_ROWS } from "../check/option-table.ts";
-import type { RawOptions } from "../check/options.ts";
+import { OPTION_ROWS } from "../check/options/option-table.ts";
+import type { RawOptions } from "../check/options/options.ts";
 import type { Arguments } from "./arguments.ts";
 
 export function formatOf({ values }: Arguments): "text" | "json" {

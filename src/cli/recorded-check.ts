@@ -4,8 +4,8 @@
  * comparison with a result.
  */
 
-import type { CheckOptions } from "../check/check-options.ts";
 import { traceLengthOf } from "../check/exit-code.ts";
+import type { CheckOptions } from "../check/options/check-options.ts";
 import {
   type ConfigOption,
   OPTION_ROWS,
@@ -13,8 +13,8 @@ import {
   type OptionName,
   optionWords,
   parameterWords,
-} from "../check/option-table.ts";
-import type { RawOptions } from "../check/options.ts";
+} from "../check/options/option-table.ts";
+import type { RawOptions } from "../check/options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import type { CiCheck } from "./ci/ci-check.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";

@@ -1,12 +1,12 @@
 /** Checks a map against a model, and turns events into claims about steps and states. Types are not checked at run time. */
-import { type Instance, instancesOf } from "../engine/instances.ts";
-import type { ActionDefinition } from "../spec/definitions.ts";
+import { type Instance, instancesOf } from "../engine/evaluation/instances.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
-import { type Id, isId, membersOf, nameOfId } from "../spec/ids.ts";
-import type { Model } from "../spec/model.ts";
-import type { PartKind } from "../spec/part-kind.ts";
-import { isPlainObject } from "../spec/value.ts";
+import type { ActionDefinition } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { PartKind } from "../spec/state/state-variable.ts";
+import { type Id, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
+import { isPlainObject } from "../spec/values/value.ts";
 import type { LogMap } from "./map.ts";
 import { checkPattern, fits, MapError } from "./pattern.ts";
 

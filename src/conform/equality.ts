@@ -1,7 +1,7 @@
 /** Equality of values as the codec defines it, without encoding the parts that two values share. */
 import { hash, isCollection, isList, isRecord } from "immutable";
-import { type Codec, compareBytes } from "../engine/codec.ts";
-import { recordTypeOf } from "../spec/record-types.ts";
+import { type Codec, compareBytes } from "../engine/parts/codec.ts";
+import { recordTypeOf } from "../spec/values/record-types.ts";
 
 export function isSame(codec: Codec, one: unknown, other: unknown): boolean {
   if (one === other) return true;

@@ -1,9 +1,10 @@
 /** Says why a line is no step of the spec, or why a property fails: the guard, the values, and the lines that wrote them. */
+
+import { runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { toItf } from "../engine/itf.ts";
-import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/observe.ts";
-import { runAction, supposing } from "../engine/run-spec.ts";
 import { callSite, type SourceLocation } from "../spec/call-site.ts";
-import { isId } from "../spec/ids.ts";
+import { isId } from "../spec/values/ids.ts";
 import { actionText } from "../walk/step-text.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 import type { Place } from "../walk/trace.ts";

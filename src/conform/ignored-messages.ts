@@ -3,12 +3,13 @@
  * may show it handle one wrongly. So they stay where an action can receive them and a property sees them, and are out
  * of the way for all else.
  */
-import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignored.ts";
-import type { PartAt } from "../engine/observe.ts";
-import { ignores } from "../engine/run-spec.ts";
-import type { Model } from "../spec/model.ts";
-import type { Channel } from "../spec/part-kind.ts";
-import type { Operation } from "../spec/state.ts";
+
+import { ignores } from "../engine/evaluation/evaluate-spec.ts";
+import type { PartAt } from "../engine/evaluation/observe.ts";
+import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignore/ignored.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { Operation } from "../spec/state/state.ts";
+import type { Channel } from "../spec/state/state-variable.ts";
 
 export class IgnoredMessages {
   readonly #links: ReadonlyMap<number, IgnoringLink>;

@@ -15,9 +15,9 @@
  * between two lines.
  */
 import { is } from "immutable";
-import { type Instance, messagesFor } from "../engine/instances.ts";
-import { type Channel, SENDING } from "../spec/part-kind.ts";
-import type { Operation } from "../spec/state.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import type { Operation } from "../spec/state/state.ts";
+import { type Channel, SENDING } from "../spec/state/state-variable.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Claim, Line } from "./claims.ts";
 import { fits } from "./pattern.ts";

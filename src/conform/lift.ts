@@ -1,6 +1,6 @@
 /** Takes from a model the limits that only keep a search finite. A real run has as many elections as it has. */
-import type { Model } from "../spec/model.ts";
-import { State } from "../spec/state.ts";
+import type { Model } from "../spec/model/model.ts";
+import { State } from "../spec/state/state.ts";
 
 /** A call of the spec that asks bounds this often is in a loop that only a bound would end. */
 const QUESTIONS_MAX = 1_000_000;

@@ -2,9 +2,9 @@
 import type { Map as ImmutableMap, Record as ImmutableRecord, Set as ImmutableSet, List } from "immutable";
 import type { Spec } from "../spec/define-spec.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
-import type { Id } from "../spec/ids.ts";
 import type { ParameterValues } from "../spec/parameters.ts";
-import type { Cell, History, Network, PerNode, PerPair } from "../spec/variables.ts";
+import type { Cell, History, Network, PerNode, PerPair } from "../spec/state/variables.ts";
+import type { Id } from "../spec/values/ids.ts";
 
 /** What a log shows of a value: plain data with some of its fields, or a test. An id is its name, such as `"n1"`. */
 export type Shown<T> = unknown extends T ? unknown : ShownData<T> | ((value: T) => boolean);

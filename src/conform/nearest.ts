@@ -1,7 +1,7 @@
 /** Finds the step of the spec that comes nearest to a line which no step explains. */
 import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
-import type { Operation } from "../spec/state.ts";
+import type { Operation } from "../spec/state/state.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Claim, Line, ShownPart } from "./claims.ts";
 import { type Difference, differences, fits, patternToItf } from "./pattern.ts";

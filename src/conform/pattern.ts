@@ -4,10 +4,10 @@ import { unambiguous } from "../engine/identity/comparisons.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
 import { didYouMean, isNear } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
-import { isId, nameOfId, withNames } from "../spec/ids.ts";
 import { textOfFunction } from "../spec/source-facts.ts";
-import { Unordered } from "../spec/unordered.ts";
-import { isPlainObject, isValueObject } from "../spec/value.ts";
+import { isId, nameOfId, withNames } from "../spec/values/ids.ts";
+import { Unordered } from "../spec/values/unordered.ts";
+import { isPlainObject, isValueObject } from "../spec/values/value.ts";
 import type { Itf } from "../walk/trace.ts";
 
 /** The map is wrong, or cannot read a line. Its `cause` is the error that a function of the map threw. */

@@ -1,10 +1,11 @@
 /** Invariants and step properties along a run. A property is asked again only if a value that it read last time is another. */
-import type { Codec } from "../engine/codec.ts";
-import { productOf } from "../engine/instances.ts";
-import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/observe.ts";
-import { ask } from "../engine/run-spec.ts";
-import type { PropertyDefinition } from "../spec/definitions.ts";
+
+import { ask } from "../engine/evaluation/evaluate-spec.ts";
+import { productOf } from "../engine/evaluation/instances.ts";
+import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
+import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
+import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { boundText } from "../walk/step-text.ts";
 import type { Parts } from "../walk/stepper.ts";
 import { isSame } from "./equality.ts";

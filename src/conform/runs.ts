@@ -1,5 +1,5 @@
 /** Runs of a spec that explain the beginning of a log, and sets of them with one run for each state. */
-import type { Codec } from "../engine/codec.ts";
+import type { Codec } from "../engine/parts/codec.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Line } from "./claims.ts";
 import { hashOf, isSame } from "./equality.ts";

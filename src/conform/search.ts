@@ -8,8 +8,9 @@
  * One run that violates nothing proves that the log conforms, so narrow passes look for it first. Every other answer
  * comes from a pass that has left nothing out.
  */
-import type { Codec } from "../engine/codec.ts";
-import type { Instance } from "../engine/instances.ts";
+
+import type { Instance } from "../engine/evaluation/instances.ts";
+import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Line } from "./claims.ts";

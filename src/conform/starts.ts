@@ -3,7 +3,7 @@
  * are real. So the initial states are taken under every renaming of the sets that they arrange.
  */
 import { SpecError } from "../spec/errors.ts";
-import { type IdSet, membersOf } from "../spec/ids.ts";
+import { type IdSet, membersOf } from "../spec/values/ids.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 
 /** All orders of eight ids are fewer. */

@@ -5,16 +5,22 @@
  * must cost what it changes.
  */
 
-import { Codec } from "../engine/codec.ts";
-import { type Instance, messagesFor } from "../engine/instances.ts";
-import type { PartAt } from "../engine/observe.ts";
-import { applied, runAction } from "../engine/run-spec.ts";
+import { applied, runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import type { PartAt } from "../engine/evaluation/observe.ts";
+import { Codec } from "../engine/parts/codec.ts";
 import { AssertionFailure, EvaluationError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
-import type { Model } from "../spec/model.ts";
-import { type Channel, Disabled, type Mailbox, type PartKind, SENDING } from "../spec/part-kind.ts";
-import type { Operation } from "../spec/state.ts";
-import { Unordered } from "../spec/unordered.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { Operation } from "../spec/state/state.ts";
+import {
+  type Channel,
+  Disabled,
+  type Mailbox,
+  type PartKind,
+  SENDING,
+} from "../spec/state/state-variable.ts";
+import { Unordered } from "../spec/values/unordered.ts";
 import { actionText } from "../walk/step-text.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Claim, ShownPart } from "./claims.ts";

@@ -1,11 +1,11 @@
 /** Refuses what a step writes and no state may hold: an array that changes later would change all states at once. */
 import { isCollection, isRecord, isSeq } from "immutable";
-import type { Codec } from "../engine/codec.ts";
-import { storing } from "../engine/run-spec.ts";
-import { isId } from "../spec/ids.ts";
-import { recordTypeOf } from "../spec/record-types.ts";
-import type { Operation } from "../spec/state.ts";
-import { isValueObject } from "../spec/value.ts";
+import { storing } from "../engine/evaluation/evaluate-spec.ts";
+import type { Codec } from "../engine/parts/codec.ts";
+import type { Operation } from "../spec/state/state.ts";
+import { isId } from "../spec/values/ids.ts";
+import { recordTypeOf } from "../spec/values/record-types.ts";
+import { isValueObject } from "../spec/values/value.ts";
 import type { Parts } from "../walk/stepper.ts";
 
 /** Larger collections are not looked into, or a step would cost as much as the log is long. */

@@ -4,23 +4,23 @@
  * room, is up to the search.
  */
 
-import type { Model } from "../spec/model.ts";
-import type { BrokenRules } from "./broken-rules.ts";
-import { Checks } from "./checks.ts";
-import { DecisionTree } from "./decision-tree.ts";
-import { Findings } from "./findings.ts";
-import { IgnoreWatch } from "./ignore-watch.ts";
-import { IgnoredMessages } from "./ignored.ts";
-import { instancesOf } from "./instances.ts";
+import type { Model } from "../spec/model/model.ts";
+import { DecisionTree } from "./evaluation/decision-tree.ts";
+import { RunTree } from "./evaluation/evaluation-tree.ts";
+import { instancesOf } from "./evaluation/instances.ts";
+import type { BrokenRules } from "./evaluation/spec-errors.ts";
+import { IgnoreWatch } from "./ignore/ignore-watch.ts";
+import { IgnoredMessages } from "./ignore/ignored.ts";
 import { initialBits } from "./layout.ts";
-import { PartStore } from "./part-store.ts";
-import { NameTable } from "./permutation.ts";
-import { RunTree } from "./run-tree.ts";
+import { PartStore } from "./parts/part-store.ts";
+import type { StateValues } from "./parts/state-values.ts";
+import { Checks } from "./properties/checks.ts";
+import { Findings } from "./properties/findings.ts";
 import { WholeReads } from "./split/whole-reads.ts";
 import { StateSpace } from "./state-space.ts";
-import type { StateValues } from "./state-values.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
-import { Transitions } from "./transitions.ts";
+import { NameTable } from "./symmetry/permutation.ts";
+import { Transitions } from "./transitions/transitions.ts";
 
 /** Options of a search that concern its tables. */
 export interface EngineOptions {

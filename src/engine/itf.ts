@@ -1,7 +1,7 @@
 /** Values in ITF's encoding (Apalache ADR-015), with plain numbers and model values by name. */
 import { isCollection, isList, isMap, isRecord, isSet } from "immutable";
-import { isId, nameOfId } from "../spec/ids.ts";
-import { Unordered } from "../spec/unordered.ts";
+import { isId, nameOfId } from "../spec/values/ids.ts";
+import { Unordered } from "../spec/values/unordered.ts";
 
 type Itf = null | boolean | number | string | readonly Itf[] | { readonly [field: string]: Itf };
 

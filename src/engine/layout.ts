@@ -8,8 +8,8 @@
  * layout is made at a barrier and the stored states are encoded anew. The layout follows from the bits alone, so workers
  * compute it themselves.
  */
-import type { Model } from "../spec/model.ts";
-import type { PartKind } from "../spec/part-kind.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { PartKind } from "../spec/state/state-variable.ts";
 
 const WORD_BITS = 31;
 

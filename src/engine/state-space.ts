@@ -9,17 +9,17 @@
  * A search knows nothing of trees, words and parts. For each successor it has the state that it comes from, the action,
  * and its representative.
  */
-import type { Model } from "../spec/model.ts";
-import { Canonicalizer } from "./canonicalizer.ts";
-import type { Check, Checks } from "./checks.ts";
-import { ACTION_MASK, FAULT_FLAG } from "./entry-layout.ts";
-import type { IgnoredMessages } from "./ignored.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { IgnoredMessages } from "./ignore/ignored.ts";
 import { BATCH_SIZE, type Batch, BLOCK_SIZE, type OpenBatch } from "./loop/batch.ts";
 import { createLoop, type Loop } from "./loop/loop.ts";
-import type { PartStore } from "./part-store.ts";
+import type { PartStore } from "./parts/part-store.ts";
+import type { Check, Checks } from "./properties/checks.ts";
 import { StateTable } from "./state-table.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
-import type { Transitions } from "./transitions.ts";
+import { Canonicalizer } from "./symmetry/canonicalizer.ts";
+import { ACTION_MASK, FAULT_FLAG } from "./transitions/entry-layout.ts";
+import type { Transitions } from "./transitions/transitions.ts";
 
 /** No state, and no state that was wanted before. */
 const NONE = -(2 ** 31);

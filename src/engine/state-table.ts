@@ -9,7 +9,7 @@
 import type { Layout } from "./layout.ts";
 import { CONTROL, headerOf, type SharedMemory } from "./store/memory.ts";
 import { hashPair, PairTable } from "./store/pair-table.ts";
-import type { Transitions } from "./transitions.ts";
+import type { Transitions } from "./transitions/transitions.ts";
 
 export class StateTable {
   readonly roots: PairTable;

@@ -5,7 +5,7 @@
 import { duration, grouped, plural } from "../report/layout.ts";
 import type { LoadedSpec, SearchOptions, SearchResult } from "../search/result.ts";
 import { search } from "../search/search.ts";
-import type { IgnoreOff } from "../spec/ignoring.ts";
+import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { FoundTrace, SearchStatus } from "./api.ts";
 import type { Session } from "./session.ts";
 

@@ -3,7 +3,7 @@
  * same objects as long as it is remembered, so that what is derived from one can be kept beside it.
  */
 
-import type { Model } from "../spec/model.ts";
+import type { Model } from "../spec/model/model.ts";
 import { type Expansion, type Parts, Stepper } from "../walk/stepper.ts";
 
 export class RememberingStepper extends Stepper {

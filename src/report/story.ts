@@ -4,8 +4,8 @@
  */
 import type { Cause, Violation } from "../walk/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
-import { undone } from "./endless.ts";
 import { format, formatMessage } from "./itf.ts";
+import { undone } from "./lasso.ts";
 import { listed, plural } from "./layout.ts";
 import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";

@@ -4,7 +4,7 @@
  */
 import type { SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
-import { isTemporal } from "./endless.ts";
+import { isTemporal } from "./lasso.ts";
 import { plural } from "./layout.ts";
 import { type RunInfo, sawAll } from "./run-info.ts";
 

@@ -1,10 +1,10 @@
 /** What holds in every thread that runs functions of a spec, whatever it runs them for. */
-import { type FunctionKind, watchCalls } from "../engine/run-spec.ts";
+import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
+import { specConsole } from "../guard/patches/spec-console.ts";
 import { refuseMisuse } from "../spec/collections.ts";
 import { SpecError } from "../spec/errors.ts";
 import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
-import { specConsole } from "./spec-console.ts";
 
 /** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {

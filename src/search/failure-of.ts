@@ -1,12 +1,12 @@
 /** From what was thrown while a model was searched to what is told of it. */
 
 import { basename } from "node:path";
-import { IgnoreOffWanted } from "../engine/ignore-off.ts";
+import { IgnoreOffWanted } from "../engine/ignore/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
-import type { Remark } from "../spec/dialect.ts";
 import { AsymmetryError, EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
-import type { Model } from "../spec/model.ts";
-import { CheckpointError } from "./checkpoint.ts";
+import type { Remark } from "../spec/model/front-end.ts";
+import type { Model } from "../spec/model/model.ts";
+import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
 import type { SearchFailure } from "./result.ts";

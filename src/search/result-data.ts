@@ -1,18 +1,19 @@
 /** Makes the result of a search that is over from what its workers have counted and noted. Serial. */
-import type { Check } from "../engine/checks.ts";
+
 import type { Engine } from "../engine/engine.ts";
-import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/spec-warnings.ts";
+import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
+import type { Check } from "../engine/properties/checks.ts";
 import { storedValuesOf } from "../engine/split/stored-values.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
-import { isTemporal } from "../spec/definitions.ts";
-import { appliedView } from "../spec/dialect.ts";
-import type { PartKind } from "../spec/part-kind.ts";
-import type { AuditedShare } from "./audit/audit-plan.ts";
+import type { AuditedShare } from "../guard/audit/audit-plan.ts";
+import { isTemporal } from "../spec/model/definitions.ts";
+import { appliedView } from "../spec/model/front-end.ts";
+import type { PartKind } from "../spec/state/state-variable.ts";
+import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
-import { CONSTRAINT_BIT } from "./temporal/fair-steps.ts";
 
 /** A variable makes a search slow if it has at least so many values, and one for so many states. */
 const SLOW_VALUES_MIN = 20_000;

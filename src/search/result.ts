@@ -4,10 +4,10 @@
 
 import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
-import type { PropertyKind } from "../spec/definitions.ts";
-import type { Remark } from "../spec/dialect.ts";
-import type { IgnoreOff } from "../spec/ignoring.ts";
-import type { Dump, Walks } from "../spec/ordered.ts";
+import type { PropertyKind } from "../spec/model/definitions.ts";
+import type { Remark } from "../spec/model/front-end.ts";
+import type { Dump, Walks } from "../spec/model/ordered.ts";
+import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
 export interface SearchOptions {
@@ -186,7 +186,7 @@ export interface SearchResult {
   readonly splitVariables?: readonly string[];
   /** What ended a search with split variables, so that this one was made on whole values. */
   readonly whyWhole?: SearchFailure;
-  /** What may be misspelt or forgotten, by the values that were seen; see src/engine/spec-warnings.ts. */
+  /** What may be misspelt or forgotten, by the values that were seen; see src/engine/evaluation/spec-warnings.ts. */
   readonly specWarnings: readonly {
     readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
     readonly name: string;

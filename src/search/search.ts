@@ -12,7 +12,7 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
 import type { Violation } from "../walk/trace.ts";
-import type { CheckpointWriter } from "./checkpoint-writer.ts";
+import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import { threadOptions } from "./node-options.ts";
 import type {
   CheckpointOptions,
@@ -26,7 +26,7 @@ import type {
 import { callMemory } from "./spec-calls.ts";
 import { resultOf, withCauses } from "./summary.ts";
 import { Watch } from "./watch.ts";
-import type { Outcomes } from "./worker-program.ts";
+import type { Outcomes } from "./worker.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 
 /** How long threads may take to end that were told to. */
@@ -143,9 +143,9 @@ class Search {
 
   async #searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
     // These load much of the engine, which this thread does not need otherwise.
-    const { isResumable } = await import("./checkpoint.ts");
-    const { readManifest } = await import("./checkpoint-file.ts");
-    const { CheckpointWriter } = await import("./checkpoint-writer.ts");
+    const { isResumable } = await import("./checkpoint/checkpoint.ts");
+    const { readManifest } = await import("./checkpoint/checkpoint-file.ts");
+    const { CheckpointWriter } = await import("./checkpoint/checkpoint-writer.ts");
     if (checkpoint.resume) this.#watch.secondsBefore = readManifest(checkpoint.directory)?.seconds ?? 0;
     this.#checkpoints = new CheckpointWriter(checkpoint, {
       about: this.#hooks.aboutCheckpoint ?? null,

@@ -6,7 +6,7 @@ import type { Cause, Violation } from "../walk/trace.ts";
 import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import { stoppedAt } from "./stopped.ts";
 import { total } from "./watch.ts";
-import type { Outcomes } from "./worker-program.ts";
+import type { Outcomes } from "./worker.ts";
 
 export interface Ended {
   readonly control: Int32Array;

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
-import { CapacityError } from "../engine/part-store.ts";
+import { CapacityError } from "../engine/parts/part-store.ts";
 import type { Plans } from "../engine/split/plan.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
@@ -12,24 +12,24 @@ import type { Full } from "../engine/stop.ts";
 import { buffersOf, type MemoryBuffers, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import { watchEnvironment } from "../guard/environment-reads.ts";
 import { type OuterChange, outerChanges } from "../guard/outer-changes.ts";
+import { mute } from "../guard/patches/spec-console.ts";
 import { COPY } from "../spec/call-site.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
-import type { Model } from "../spec/model.ts";
-import { copyingTypes } from "../spec/record-types.ts";
+import type { Model } from "../spec/model/model.ts";
 import { bundlePath } from "../spec/source-facts.ts";
+import { copyingTypes } from "../spec/values/record-types.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import { beginSpecThread } from "./begin-spec-thread.ts";
-import type { Outline } from "./checkpoint.ts";
-import { openCheckpoint } from "./checkpoint-file.ts";
+import type { Outline } from "./checkpoint/checkpoint.ts";
+import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
 import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
 import { orderOf } from "./ordered/ordered-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import { whileTold } from "./spec-calls.ts";
-import { mute } from "./spec-console.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker-program.ts";
+import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }

@@ -3,8 +3,8 @@ import { callSite, type SourceLocation } from "./call-site.ts";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { isStandardFault } from "./faults/index.ts";
-import { type Answers, declareWithLookahead } from "./lookahead.ts";
-import { Model } from "./model.ts";
+import { type Answers, declareWithLookahead } from "./model/lookahead.ts";
+import { Model } from "./model/model.ts";
 import {
   checkParameter,
   faultBudget,

@@ -5,7 +5,7 @@
  */
 import { Map as ImmutableMap, is, isCollection, isImmutable, isList, List, Record } from "immutable";
 import { RuleError } from "./errors.ts";
-import { isValueObject } from "./value.ts";
+import { isValueObject } from "./values/value.ts";
 
 /** Each tells whether a result of `change` may be the default itself where no views are used. */
 const doubts: ((made: unknown) => boolean)[] = [];

@@ -5,7 +5,7 @@
  */
 import { Record as OriginalRecord, update as originalUpdate, updateIn as originalUpdateIn } from "immutable";
 import { watchingDefault } from "./equal-defaults.ts";
-import { registerRecordType } from "./record-types.ts";
+import { registerRecordType } from "./values/record-types.ts";
 
 type Factory = (fields?: Record<string, unknown>) => Parameters<typeof registerRecordType>[0];
 

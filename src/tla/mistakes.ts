@@ -1,5 +1,5 @@
 /** Finds likely mistakes in a spec and its configuration that show before the search. */
-import type { Remark } from "../spec/dialect.ts";
+import type { Remark } from "../spec/model/front-end.ts";
 import { pluscalRemark } from "./pluscal.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";

@@ -3,8 +3,8 @@
  * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is shown as it is written,
  * and the names bound outside follow, too.
  */
-import type { ActionDefinition } from "../spec/definitions.ts";
-import type { Shown } from "../spec/dialect.ts";
+import type { ActionDefinition } from "../spec/model/definitions.ts";
+import type { Shown } from "../spec/model/front-end.ts";
 import { NO_STATE } from "./compile/compiler.ts";
 import { attempt } from "./compile/runtime.ts";
 import type { Place } from "./errors.ts";

@@ -2,8 +2,8 @@
  * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
-import type { Dialect, Shown } from "../spec/dialect.ts";
-import type { ShownState } from "../spec/ordered.ts";
+import type { Dialect, Shown } from "../spec/model/front-end.ts";
+import type { ShownState } from "../spec/model/ordered.ts";
 import { surveyOf } from "./model/survey.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { declareCalls } from "./notation-calls.ts";

@@ -1,6 +1,7 @@
 /** The constants of a spec in TLA+ as parameters, which `--set` replaces. */
-import { SEED } from "../spec/dialect.ts";
+
 import { ParameterError } from "../spec/errors.ts";
+import { SEED } from "../spec/model/front-end.ts";
 import { integer, type Parameter, type ParameterValue, readParameter } from "../spec/parameters.ts";
 import { TlaError } from "./errors.ts";
 import { parseConfig, parseConfigValue } from "./syntax/config.ts";

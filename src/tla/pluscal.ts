@@ -2,7 +2,7 @@
  * Finds a PlusCal algorithm whose translation is missing or out of date. The translator's checksum of the translation is compared.
  * Its checksum of the algorithm is one of its own syntax tree, so the expressions are compared instead; see pluscal-phrases.ts.
  */
-import type { Remark } from "../spec/dialect.ts";
+import type { Remark } from "../spec/model/front-end.ts";
 import { missingPhrase } from "./pluscal-phrases.ts";
 import type { SourceText } from "./sources.ts";
 

@@ -1,6 +1,6 @@
 /** A specification with its configuration: the formulas that are to be checked, and the means to evaluate terms. */
 
-import { noteOrderRead } from "../spec/order-reads.ts";
+import { noteOrderRead } from "../spec/values/order-reads.ts";
 import { Compiler, NO_STATE } from "./compile/compiler.ts";
 import { Frame } from "./compile/frame.ts";
 import { BeyondLimits, NoValue, type Place, TlaError, TooDeep, unsupported } from "./errors.ts";

@@ -1,9 +1,9 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 
 import { Spec } from "../spec/define-spec.ts";
-import { SEED } from "../spec/dialect.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
-import type { Model } from "../spec/model.ts";
+import { SEED } from "../spec/model/front-end.ts";
+import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, isStackOverflow, TlaError } from "./errors.ts";
 import type { DataFiles } from "./library/native.ts";

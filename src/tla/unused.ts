@@ -1,5 +1,5 @@
 /** Finds the parts of a spec and of its configuration that have no effect on a check, so that a report can say so. */
-import type { Remark } from "../spec/dialect.ts";
+import type { Remark } from "../spec/model/front-end.ts";
 import { type Place, TlaError } from "./errors.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";

@@ -1,7 +1,7 @@
 /** The panels beside the diagram: what the step did, why the property failed, what else was possible. */
 import type { ComponentChildren } from "preact";
-import { fairRows, NOTHING_MUST_HAPPEN } from "../report/endless.ts";
 import { format, MESSAGE_WORDS } from "../report/itf.ts";
+import { fairRows, NOTHING_MUST_HAPPEN } from "../report/lasso.ts";
 import { capital } from "../report/layout.ts";
 import { notation } from "../report/notation.ts";
 import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../walk/trace.ts";

@@ -3,7 +3,7 @@
  * component is drawn again only when something that it read has changed.
  */
 import { computed, effect, signal } from "@preact/signals";
-import { repeats } from "../report/endless.ts";
+import { repeats } from "../report/lasso.ts";
 import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram.ts";

@@ -1,7 +1,7 @@
 /** What the viewer says of a step, in words: in a row, to a screen reader, in titles. */
 import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
-import { afterLast } from "../report/endless.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
+import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
 import type { Look } from "./diagram.ts";
 import type { Subject } from "./source.ts";

@@ -11,11 +11,11 @@
  * asks for causes must be able to end this thread, and do without them.
  */
 import { isList } from "immutable";
-import { type Instance, messagesFor } from "../engine/instances.ts";
-import { partsOf, type Read, Recorder, SHAPE } from "../engine/observe.ts";
-import { ask, type Question, runAction, supposing } from "../engine/run-spec.ts";
-import type { Channel, Mailbox } from "../spec/part-kind.ts";
-import { isValueObject, value } from "../spec/value.ts";
+import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import { partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
+import type { Channel, Mailbox } from "../spec/state/state-variable.ts";
+import { isValueObject, value } from "../spec/values/value.ts";
 import { isEqual, shownAt, valueAt } from "./evaluate.ts";
 import { messageToItf } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";

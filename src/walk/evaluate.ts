@@ -2,15 +2,16 @@
  * What fails in a state, or by a step, and what it looked at: the properties of a model evaluated by the spec's own
  * functions along a trace of whole states.
  */
-import { compareBytes } from "../engine/codec.ts";
-import { messagesFor, productOf } from "../engine/instances.ts";
+
+import { ask, type Question, runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
+import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
+import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
-import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/observe.ts";
-import { wholeReads } from "../engine/plain-runs.ts";
-import { ask, type Question, runAction } from "../engine/run-spec.ts";
+import { compareBytes } from "../engine/parts/codec.ts";
 import { callSite } from "../spec/call-site.ts";
-import type { SourceLocation } from "../spec/definitions.ts";
 import { AssertionFailure } from "../spec/errors.ts";
+import type { SourceLocation } from "../spec/model/definitions.ts";
 import { boundText, callText } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { ReadValue, ViolationKind } from "./trace.ts";

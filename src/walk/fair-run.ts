@@ -2,9 +2,10 @@
  * Judges a run that goes on for ever, by definition: whether it is fair, and whether it breaks a temporal property. Through the
  * spec's own functions, and with nothing of what the search has worked out, so that no such run is told that is not one.
  */
-import { boundValue, type Instance } from "../engine/instances.ts";
-import { ask } from "../engine/run-spec.ts";
-import type { FairnessDefinition, PropertyDefinition } from "../spec/definitions.ts";
+
+import { ask } from "../engine/evaluation/evaluate-spec.ts";
+import { boundValue, type Instance } from "../engine/evaluation/instances.ts";
+import type { FairnessDefinition, PropertyDefinition } from "../spec/model/definitions.ts";
 import { actionText } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { Ending, FairProcess } from "./trace.ts";

@@ -1,4 +1,8 @@
-/** Looks for a reason to switch `m.ignore` off (engine/ignore-off.ts) in states that are given as values. */
+/** Looks for a reason to switch `m.ignore` off (engine/ignore/ignore-off.ts) in states that are given as values. */
+
+import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
+import { Recorder } from "../engine/evaluation/observe.ts";
 import {
   handlesMessages,
   offForAction,
@@ -6,13 +10,10 @@ import {
   offForStep,
   offForTemporal,
   reducedNetworks,
-} from "../engine/ignore-off.ts";
-import { messagesFor, productOf } from "../engine/instances.ts";
-import { Recorder } from "../engine/observe.ts";
-import { ask, type Question, runAction, supposing } from "../engine/run-spec.ts";
-import type { PropertyDefinition } from "../spec/definitions.ts";
-import type { IgnoreOff } from "../spec/ignoring.ts";
-import type { Model } from "../spec/model.ts";
+} from "../engine/ignore/ignore-off.ts";
+import type { PropertyDefinition } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import { type Parts, Stepper, type Successor } from "./stepper.ts";
 
 export interface Walk {

@@ -2,8 +2,8 @@
  * The reference search: a breadth-first search with a Map, the spec's functions run in every state, no
  * memory of runs, no symmetry, no threads. The oracle for the parallel search; small models only.
  */
-import type { PropertyDefinition } from "../spec/definitions.ts";
-import type { Model } from "../spec/model.ts";
+import type { PropertyDefinition } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
 import { type Parts, type PropertyInstance, Stepper } from "./stepper.ts";
 
 export interface ReferenceResult {

@@ -1,7 +1,7 @@
 /**
  * Whether a path that is walked step by step is one each time: its steps and what fails at its end are found again on values
  * whose unordered collections were filled in the opposite order. A function that goes by that order, by time or by chance
- * gives a path that shows nothing. The search asks the same of its traces (search/audit/audit.ts).
+ * gives a path that shows nothing. The search asks the same of its traces (guard/audit/audit.ts).
  */
 import { IMPURITY, impure } from "../spec/errors.ts";
 import { type Failure, failedProperties, type Path } from "./evaluate.ts";

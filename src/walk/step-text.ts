@@ -1,12 +1,12 @@
 /** How steps and states are told: an action with its arguments, a message with its ends, a state by variable. */
-import type { Instance } from "../engine/instances.ts";
+import type { Instance } from "../engine/evaluation/instances.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
-import type { ActionDefinition, Transport } from "../spec/definitions.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
-import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/ids.ts";
-import type { Model } from "../spec/model.ts";
-import type { Channel, Mailbox, PartKind } from "../spec/part-kind.ts";
-import { mailboxOf } from "../spec/state.ts";
+import type { ActionDefinition, Transport } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
+import { mailboxOf } from "../spec/state/state.ts";
+import type { Channel, Mailbox, PartKind } from "../spec/state/state-variable.ts";
+import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
 /** `Timeout(n1)`; for a delivery the ends of the link: `Vote(n1->n2)`. */

@@ -5,11 +5,6 @@
  * of their values, messages in the order of their encoding, outcomes as the action gives them.
  */
 
-import { Codec } from "../engine/codec.ts";
-import { refuseMistakes } from "../engine/equal-messages.ts";
-import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignored.ts";
-import { type Instance, instancesOf, messagesFor, productOf } from "../engine/instances.ts";
-import { partsOf as observedParts, type PartAt, Recorder } from "../engine/observe.ts";
 import {
   applied,
   ask,
@@ -20,15 +15,20 @@ import {
   runAction,
   runInitializer,
   storing,
-} from "../engine/run-spec.ts";
-import type { PropertyDefinition, PropertyKind } from "../spec/definitions.ts";
+} from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, instancesOf, messagesFor, productOf } from "../engine/evaluation/instances.ts";
+import { partsOf as observedParts, type PartAt, Recorder } from "../engine/evaluation/observe.ts";
+import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignore/ignored.ts";
+import { Codec } from "../engine/parts/codec.ts";
+import { refuseMistakes } from "../engine/parts/equal-messages.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { AssertionFailure, SpecError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
-import { withNames } from "../spec/ids.ts";
-import type { Model } from "../spec/model.ts";
-import { Disabled, type PartKind, SENDING } from "../spec/part-kind.ts";
-import type { Operation, StateView } from "../spec/state.ts";
+import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { Operation, StateView } from "../spec/state/state.ts";
+import { Disabled, type PartKind, SENDING } from "../spec/state/state-variable.ts";
+import { withNames } from "../spec/values/ids.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 

@@ -1,6 +1,6 @@
 /** Steps of a stepper as traces have them. */
-import { applied } from "../engine/run-spec.ts";
-import { SENDING } from "../spec/part-kind.ts";
+import { applied } from "../engine/evaluation/evaluate-spec.ts";
+import { SENDING } from "../spec/state/state-variable.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
 import {
   actionName,

@@ -1,13 +1,13 @@
 /** The code for Windows and macOS, as far as it can be tested on any system. */
 import { join, posix, win32 } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { defaultShare } from "../../src/check/memory.ts";
-import { isSamePath, pathInside, slashed } from "../../src/check/paths.ts";
-import { posixWord, windowsWord } from "../../src/check/shell.ts";
+import { defaultShare } from "../../src/check/system/memory.ts";
+import { isSamePath, pathInside, slashed } from "../../src/check/system/paths.ts";
+import { posixWord, windowsWord } from "../../src/check/system/shell.ts";
 import { expandWildcards } from "../../src/cli/conform/wildcards.ts";
 import { manifestMistake, wrongDependency } from "../../src/cli/init/dependency.ts";
 import { repositoryPath, uriOf } from "../../src/report/source-root.ts";
-import { replaceFile } from "../../src/search/replace-file.ts";
+import { replaceFile } from "../../src/search/checkpoint/replace-file.ts";
 import { callSite } from "../../src/spec/call-site.ts";
 import { pathOf } from "../../src/spec/file-url.ts";
 import { Scratch } from "../cli/binary.ts";

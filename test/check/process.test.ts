@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
-import { hideHugePages, withHugePages } from "../../src/check/huge-pages.ts";
+import { hideHugePages, withHugePages } from "../../src/check/system/huge-pages.ts";
 import { BINARY, cleanEnvironment, dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
 
 const scratch = new Scratch();

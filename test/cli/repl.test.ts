@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { checkOptions } from "../../src/check/options.ts";
+import { checkOptions } from "../../src/check/options/options.ts";
 import { sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "./binary.ts";
 

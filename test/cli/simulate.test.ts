@@ -1,6 +1,6 @@
 /** `--simulate`: which searches it makes, what it tells, and that the same seed finds the same. */
 import { afterAll, describe, expect, test } from "vitest";
-import { checkOptions } from "../../src/check/options.ts";
+import { checkOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { result, violation } from "../report/results.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type spec from "../../specs/systems/etcd-raft.ts";
 import { Bag, checkPattern, differences, fits } from "../../src/conform/pattern.ts";
 import { defineMap, value } from "../../src/index.ts";
-import { ModelValue } from "../../src/spec/ids.ts";
+import { ModelValue } from "../../src/spec/values/ids.ts";
 
 const n1 = new ModelValue("node", 0, "n1");
 const Server = Record({ term: 2, log: List([1, 2]) }, "Server");

@@ -14,10 +14,10 @@ import {
   Stack,
 } from "immutable";
 import { describe, expect, test } from "vitest";
-import { Codec, compareBytes } from "../../src/engine/codec.ts";
+import { Codec, compareBytes } from "../../src/engine/parts/codec.ts";
 import { ValueError } from "../../src/spec/errors.ts";
-import { IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet } from "../../src/spec/ids.ts";
-import { value } from "../../src/spec/value.ts";
+import { IdSet, ModelValue, membersOf, OrderedId, OrderedIdSet } from "../../src/spec/values/ids.ts";
+import { value } from "../../src/spec/values/value.ts";
 
 const nodes = new IdSet<ModelValue>(
   "node",

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { DisabledGroups } from "../../src/engine/disabled-groups.ts";
+import { DisabledGroups } from "../../src/engine/transitions/disabled-groups.ts";
 
 const GROUPS = 70;
 const LOCATIONS = 3;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PartCache } from "../../src/engine/part-cache.ts";
+import { PartCache } from "../../src/engine/parts/part-cache.ts";
 
 test("what was made last is found, by kind and id", () => {
   const cache = new PartCache<string>(100);

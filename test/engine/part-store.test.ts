@@ -1,10 +1,10 @@
 /** Numbers of parts, and of what is seen of them: equal for equal things of one kind, and for nothing else. */
 import { Record } from "immutable";
 import { expect, test } from "vitest";
-import { PartStore } from "../../src/engine/part-store.ts";
-import { NameTable } from "../../src/engine/permutation.ts";
-import type { Model } from "../../src/spec/model.ts";
-import { value } from "../../src/spec/value.ts";
+import { PartStore } from "../../src/engine/parts/part-store.ts";
+import { NameTable } from "../../src/engine/symmetry/permutation.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import { value } from "../../src/spec/values/value.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 
 function storeOf(model: Model): PartStore {

@@ -13,9 +13,9 @@ import {
   type RecordOf,
 } from "immutable";
 import { describe, expect, test } from "vitest";
-import { ObservedSource, partsOf, Recorder } from "../../src/engine/observe.ts";
+import { ObservedSource, partsOf, Recorder } from "../../src/engine/evaluation/observe.ts";
 import { takeBrokenRule } from "../../src/spec/errors.ts";
-import { value } from "../../src/spec/value.ts";
+import { value } from "../../src/spec/values/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 interface Fields {

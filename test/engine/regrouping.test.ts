@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { ActionGroups } from "../../src/engine/action-groups.ts";
+import { ActionGroups } from "../../src/engine/transitions/action-groups.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 afterEach(() => vi.restoreAllMocks());

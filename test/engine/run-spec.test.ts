@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { instancesOf } from "../../src/engine/instances.ts";
-import { ask, isFinal, runAction, watchCalls } from "../../src/engine/run-spec.ts";
+import { ask, isFinal, runAction, watchCalls } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import type { Model, Outcome, State } from "../../src/index.ts";
-import { membersOf } from "../../src/spec/ids.ts";
+import { membersOf } from "../../src/spec/values/ids.ts";
 import { Reference } from "../../src/walk/reference.ts";
 import { runScenario } from "../../src/walk/scenario.ts";
 import { Stepper } from "../../src/walk/stepper.ts";

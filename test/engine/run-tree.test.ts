@@ -1,8 +1,8 @@
 /** Remembered runs, against functions whose answers are known: what is found is right, whoever remembered it. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { BEYOND, DecisionTree, NotDeterministicError } from "../../src/engine/decision-tree.ts";
-import { RUN, RunTree } from "../../src/engine/run-tree.ts";
+import { BEYOND, DecisionTree, NotDeterministicError } from "../../src/engine/evaluation/decision-tree.ts";
+import { RUN, RunTree } from "../../src/engine/evaluation/evaluation-tree.ts";
 import { CONTROL_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
 
 const LOCATIONS = 4;

@@ -1,7 +1,7 @@
 /** Models that are too large to begin with. */
 import { expect, test } from "vitest";
-import { refuseTooLarge } from "../../src/engine/size.ts";
-import { Model } from "../../src/spec/model.ts";
+import { refuseTooLarge } from "../../src/engine/parts/size.ts";
+import { Model } from "../../src/spec/model/model.ts";
 
 function network(size: number): Model {
   const m = new Model();

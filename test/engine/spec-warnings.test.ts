@@ -1,7 +1,7 @@
 /** What looks like a warning in the values of a model, and what does not. */
 import { List } from "immutable";
 import { describe, expect, test } from "vitest";
-import { specWarningsIn, VALUES_MAX } from "../../src/engine/spec-warnings.ts";
+import { specWarningsIn, VALUES_MAX } from "../../src/engine/evaluation/spec-warnings.ts";
 import { type Model, type ModelValue, type Network, type State, value } from "../../src/index.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

@@ -3,11 +3,11 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import { describe, expect, test } from "vitest";
 import twoPhaseCommit from "../../specs/classic/two-phase-commit.ts";
-import { STOP } from "../../src/engine/findings.ts";
+import { STOP } from "../../src/engine/properties/findings.ts";
 import { CONTROL } from "../../src/engine/store/memory.ts";
-import type { ModelValue } from "../../src/spec/ids.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
-import type { State } from "../../src/spec/state.ts";
+import type { State } from "../../src/spec/state/state.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { type Explored, explore, memoryFor, modelOf } from "../support/engine.ts";
 import { Oracle } from "../support/oracle.ts";
 

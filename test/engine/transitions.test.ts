@@ -2,7 +2,7 @@
 import { Record } from "immutable";
 import { expect, test } from "vitest";
 import { headerOf } from "../../src/engine/store/memory.ts";
-import type { ModelValue } from "../../src/spec/ids.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 

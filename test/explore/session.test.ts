@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import dieHard from "../../specs/classic/die-hard.ts";
 import type { Path } from "../../src/explore/api.ts";
 import { Session } from "../../src/explore/session.ts";
-import { membersOf } from "../../src/spec/ids.ts";
+import { membersOf } from "../../src/spec/values/ids.ts";
 import ping from "../fixtures/ping.ts";
 
 const OPTIONS = { placeOf: () => null, rewrite: (text: string) => text };

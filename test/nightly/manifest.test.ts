@@ -6,11 +6,11 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
-import { ignoringSearch } from "../../src/check/ignoring-search.ts";
+import { ignoringSearch } from "../../src/check/restart/ignoring-search.ts";
 import type { RecordedCheck } from "../../src/cli/ci/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import { isTemporal, type PropertyDefinition } from "../../src/spec/definitions.ts";
-import type { Model } from "../../src/spec/model.ts";
+import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { Reference } from "../../src/walk/reference.ts";
 import { bundled, DEFAULTS } from "../support/engine.ts";
 import { FairOracle } from "../support/fair-oracle.ts";

@@ -1,8 +1,8 @@
 /** Runs that break a temporal property go on for ever: every kind of report says so, and none says what is not so. */
 import { expect, test } from "vitest";
-import { fairRows, goesOn, undone } from "../../src/report/endless.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { REPORT_KINDS, type ReportInput } from "../../src/report/kinds.ts";
+import { fairRows, goesOn, undone } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { Ending, Violation } from "../../src/walk/trace.ts";
 import { fair, LASSO_RUN, LOOP, lassoResult, STOP, served } from "./lasso.ts";

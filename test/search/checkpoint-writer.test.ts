@@ -1,6 +1,6 @@
 /** How the words of a checkpoint become bytes of a file. */
 import { describe, expect, test } from "vitest";
-import { piecesOf } from "../../src/search/checkpoint-writer.ts";
+import { piecesOf } from "../../src/search/checkpoint/checkpoint-writer.ts";
 
 describe("pieces of a checkpoint", () => {
   test("have all bytes of all regions, wherever the pieces end", () => {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { check } from "../../dist/index.js";
 import { modelForScenario } from "../../src/check/replay/scenario-model.ts";
 import { exploreGraph } from "../../src/cli/check/graph.ts";
-import type { ModelValue } from "../../src/spec/ids.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { ROOT } from "../cli/binary.ts";
 import spec from "../fixtures/needs-ignored.ts";
 import { explore, modelOf } from "../support/engine.ts";

@@ -1,9 +1,9 @@
 /** What is said of ignored messages in random specs is refused, or changes no verdict. */
 import { expect, test } from "vitest";
 import { RuleError } from "../../src/spec/errors.ts";
-import type { ModelValue } from "../../src/spec/ids.ts";
-import type { Model } from "../../src/spec/model.ts";
-import type { State } from "../../src/spec/state.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import type { State } from "../../src/spec/state/state.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;

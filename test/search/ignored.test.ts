@@ -4,11 +4,11 @@ import { describe, expect, test } from "vitest";
 import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../src/engine/store/memory.ts";
 import { PHASE } from "../../src/search/phase.ts";
-import type { IdSet, ModelValue } from "../../src/spec/ids.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../src/spec/networks/index.ts";
-import type { State } from "../../src/spec/state.ts";
-import type { Cell, Network, PerNode } from "../../src/spec/variables.ts";
+import type { State } from "../../src/spec/state/state.ts";
+import type { Cell, Network, PerNode } from "../../src/spec/state/variables.ts";
+import type { IdSet, ModelValue } from "../../src/spec/values/ids.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, modelOf, reusedMemory } from "../support/engine.ts";
 

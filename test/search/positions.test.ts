@@ -6,10 +6,10 @@
 import { Set as ImmutableSet, List, OrderedSet, Seq } from "immutable";
 import { expect, test } from "vitest";
 import type { ModelValue, StateView } from "../../src/index.ts";
-import { type IdSet, membersOf } from "../../src/spec/ids.ts";
-import { Model } from "../../src/spec/model.ts";
-import { takeOrderRead } from "../../src/spec/order-reads.ts";
-import type { Unordered } from "../../src/spec/unordered.ts";
+import { Model } from "../../src/spec/model/model.ts";
+import { type IdSet, membersOf } from "../../src/spec/values/ids.ts";
+import { takeOrderRead } from "../../src/spec/values/order-reads.ts";
+import type { Unordered } from "../../src/spec/values/unordered.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { RuleError } from "../../src/spec/errors.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { Reference, type ReferenceResult } from "../../src/walk/reference.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { explore, modelOf } from "../support/engine.ts";

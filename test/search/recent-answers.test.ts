@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { StateSpace } from "../../src/engine/state-space.ts";
-import { RecentAnswers } from "../../src/search/recent-answers.ts";
+import { RecentAnswers } from "../../src/search/bfs/recent-answers.ts";
 
 test.each([0, 1, 2, 3])(
   "an answer is found for its own key alone, where word %d of the key differs",

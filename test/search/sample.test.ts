@@ -1,7 +1,7 @@
 /** Searches that leave states out (`--simulate`), on random specs: what they find is there, and no step of it is too many. */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { shortened } from "../../src/search/shorten.ts";
+import { shortened } from "../../src/search/trace/shorten.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectTraces } from "../support/agreement.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../support/engine.ts";

@@ -1,8 +1,8 @@
 /** The second opinion: what it finds where the search, or the audit, would have missed it. */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { IgnoredMessages } from "../../src/engine/ignored.ts";
+import { IgnoredMessages } from "../../src/engine/ignore/ignored.ts";
 import { KeySet } from "../../src/engine/key-set.ts";
-import { CapacityError, PartStore } from "../../src/engine/part-store.ts";
+import { CapacityError, PartStore } from "../../src/engine/parts/part-store.ts";
 import type { IdSet, Model, ModelValue, Network, PerNode } from "../../src/spec/index.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

@@ -4,12 +4,12 @@
  */
 import { Set as ImmutableSet, List, Record } from "immutable";
 import { describe, expect, test } from "vitest";
-import { STOP } from "../../src/engine/findings.ts";
-import { PartStore } from "../../src/engine/part-store.ts";
-import { NameTable } from "../../src/engine/permutation.ts";
+import { PartStore } from "../../src/engine/parts/part-store.ts";
+import { STOP } from "../../src/engine/properties/findings.ts";
 import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
+import { NameTable } from "../../src/engine/symmetry/permutation.ts";
 import type { Addressed, Model, ModelValue } from "../../src/index.ts";
-import { Model as EmptyModel } from "../../src/spec/model.ts";
+import { Model as EmptyModel } from "../../src/spec/model/model.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";

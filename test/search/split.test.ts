@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { finenessOf, planFor } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { Record } from "../../src/spec/immutable.ts";
-import type { Model } from "../../src/spec/model.ts";
-import type { State, StateView } from "../../src/spec/state.ts";
-import { value } from "../../src/spec/value.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import type { State, StateView } from "../../src/spec/state/state.ts";
+import { value } from "../../src/spec/values/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { exploreSplit, found, randomCollections } from "../support/split.ts";
 

@@ -6,7 +6,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedSet, Record, Seq
 import { describe, expect, test } from "vitest";
 import type { Model, ModelValue, Network, Outcome, State, StateView } from "../../src/index.ts";
 import { assert, restarted, value } from "../../src/index.ts";
-import { membersOf } from "../../src/spec/ids.ts";
+import { membersOf } from "../../src/spec/values/ids.ts";
 import { Reference } from "../../src/walk/reference.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";

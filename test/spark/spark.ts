@@ -16,12 +16,12 @@ const SHORT_LIVED = ["driver", "executor"].map(
 const require = createRequire(import.meta.url);
 const built = {
   ...(require("../../dist/check/in-this-process.js") as typeof import("../../src/check/in-this-process.ts")),
-  ...(require("../../dist/check/options.js") as typeof import("../../src/check/options.ts")),
+  ...(require("../../dist/check/options/options.js") as typeof import("../../src/check/options/options.ts")),
   ...(require("../../dist/check/spark/spark-driver.js") as typeof import("../../src/check/spark/spark-driver.ts")),
   ...(require("../../dist/check/spark/spark-search.js") as typeof import("../../src/check/spark/spark-search.ts")),
 };
 
-export type RawOptions = import("../../src/check/options.ts").RawOptions;
+export type RawOptions = import("../../src/check/options/options.ts").RawOptions;
 
 /** What does not depend on who has the states: all but time, memory, workers, and what only all values or states give. */
 export type Lasting = Omit<CheckReport, "time" | "memory" | "workers" | "warnings" | "secondOpinion">;

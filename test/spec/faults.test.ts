@@ -1,13 +1,13 @@
 /** Every fault that a model can have without code of its own: nothing of it without a budget, and what it does with one. */
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
-import { anyOf } from "../../src/spec/any-of.ts";
 import type { StandardFaultName } from "../../src/spec/faults/index.ts";
-import type { ModelValue } from "../../src/spec/ids.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../src/spec/networks/index.ts";
-import { restarted } from "../../src/spec/restart.ts";
-import type { StateView } from "../../src/spec/state.ts";
+import { restarted } from "../../src/spec/state/restart.ts";
+import type { StateView } from "../../src/spec/state/state.ts";
+import { anyOf } from "../../src/spec/values/any-of.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

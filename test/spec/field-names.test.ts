@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fieldNamesOf } from "../../src/spec/field-names.ts";
+import { fieldNamesOf } from "../../src/spec/values/field-names.ts";
 
 test("names are sorted, also where those of one object begin those of another", () => {
   const objects = [{ b: 0, a: 0 }, { b: 0 }, {}, { b: 0, a: 0, 10: 0, 9: 0 }, { "b,a": 0 }, { b: 1, a: 1 }];

@@ -9,7 +9,7 @@ import { firstZxid } from "../../specs/zab/server.ts";
 import zab from "../../specs/zab.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 test("properties and faults are known before they are declared", () => {

@@ -1,6 +1,6 @@
 import { Map as ImmutableMap, Set as ImmutableSet, is, OrderedMap, OrderedSet } from "immutable";
 import { describe, expect, test } from "vitest";
-import { takeOrderRead, watchOrderReads } from "../../src/spec/order-reads.ts";
+import { takeOrderRead, watchOrderReads } from "../../src/spec/values/order-reads.ts";
 
 watchOrderReads();
 

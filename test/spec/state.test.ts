@@ -1,9 +1,9 @@
 /** What a state offers to actions: each as a model that the search and the oracle agree on. */
 import { List, Map } from "immutable";
 import { describe, expect, test } from "vitest";
-import type { ModelValue } from "../../src/spec/ids.ts";
-import type { Model } from "../../src/spec/model.ts";
-import { changed, value } from "../../src/spec/value.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import type { ModelValue } from "../../src/spec/values/ids.ts";
+import { changed, value } from "../../src/spec/values/value.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

@@ -2,10 +2,10 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import { describe, expect, test } from "vitest";
 import { anyOf, type ModelValue, type OrderedId, restarted } from "../../src/index.ts";
-import { membersOf } from "../../src/spec/ids.ts";
-import { Model } from "../../src/spec/model.ts";
-import { takeOrderRead } from "../../src/spec/order-reads.ts";
-import { Unordered } from "../../src/spec/unordered.ts";
+import { Model } from "../../src/spec/model/model.ts";
+import { membersOf } from "../../src/spec/values/ids.ts";
+import { takeOrderRead } from "../../src/spec/values/order-reads.ts";
+import { Unordered } from "../../src/spec/values/unordered.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

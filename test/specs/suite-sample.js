@@ -2,7 +2,7 @@
  * A sample of `dscheck suite`, for .ci/run; the nightly workflow runs all rows. It leaves out rows with many states. Of the
  * others it has the first for each spec and expected outcome, and all whose numbers come from a publication, TLC or a formula.
  */
-import { processorCount } from "../../dist/check/processors.js";
+import { processorCount } from "../../dist/check/system/processors.js";
 import { readBugs, recordedCheck } from "../../dist/cli/bugs/registry.js";
 import { readManifest, runSuite } from "../../dist/cli/suite/suite.js";
 import { suiteEnd, suiteHeader, suiteRowLines } from "../../dist/cli/suite/suite-text.js";

@@ -9,8 +9,8 @@ import { declareEnsemble, type EnsembleOptions, type Variables } from "../../spe
 import { PAPER, type Rules } from "../../specs/zab/protocol.ts";
 import { reductionsFor } from "../../specs/zab/reductions.ts";
 import { epochOf, type History, isPrefix, lastZxid, type Node, zxidOf } from "../../specs/zab/server.ts";
-import type { Model } from "../../src/spec/model.ts";
-import type { StateView } from "../../src/spec/state.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import type { StateView } from "../../src/spec/state/state.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 const isQuorum = (count: number): boolean => count >= 2;

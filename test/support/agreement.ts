@@ -1,10 +1,10 @@
 /** Comparing what a search reports with what the oracle expects. */
 import { expect } from "vitest";
-import { STOP } from "../../src/engine/findings.ts";
 import { toItf } from "../../src/engine/itf.ts";
+import { STOP } from "../../src/engine/properties/findings.ts";
 import type { BoundResult, PropertyResult, SearchResult } from "../../src/search/result.ts";
-import { isTemporal } from "../../src/spec/definitions.ts";
-import type { Model } from "../../src/spec/model.ts";
+import { isTemporal } from "../../src/spec/model/definitions.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { stateToItf } from "../../src/walk/step-text.ts";
 import type { ItfState, TraceStep, Violation } from "../../src/walk/trace.ts";
 import type { Explored } from "./engine.ts";

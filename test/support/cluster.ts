@@ -5,10 +5,10 @@ import type { Counted, Progressed } from "../../src/check/spark/counted.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
-import { IgnoreOffWanted } from "../../src/engine/ignore-off.ts";
+import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { takeBrokenRule } from "../../src/spec/errors.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { DEFAULTS, type Explored, reusedMemory } from "./engine.ts";
 
 export interface Tasks {

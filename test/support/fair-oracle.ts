@@ -2,10 +2,11 @@
  * What a search must decide of temporal properties, by the textbook: every state under every name, a step that changes nothing
  * in each of them, and for each strongly connected part whether a run that goes through all of it is fair.
  */
-import { boundValue, productOf } from "../../src/engine/instances.ts";
-import { ask } from "../../src/engine/run-spec.ts";
-import type { PropertyDefinition } from "../../src/spec/definitions.ts";
-import type { Model } from "../../src/spec/model.ts";
+
+import { ask } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { boundValue, productOf } from "../../src/engine/evaluation/instances.ts";
+import type { PropertyDefinition } from "../../src/spec/model/definitions.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { type Parts, type Refused, Stepper } from "../../src/walk/stepper.ts";
 
 interface Node {

@@ -6,15 +6,16 @@
  * first; `expected` then derives what a search with given options has to report. With symmetry, states are
  * grouped into orbits by trying all permutations, and an orbit is counted by one of its shallowest states.
  */
-import { type Instance, messagesFor, productOf } from "../../src/engine/instances.ts";
-import { ObservedSource } from "../../src/engine/observe.ts";
-import { runAction } from "../../src/engine/run-spec.ts";
-import { isTemporal, type PropertyDefinition } from "../../src/spec/definitions.ts";
+
+import { runAction } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor, productOf } from "../../src/engine/evaluation/instances.ts";
+import { ObservedSource } from "../../src/engine/evaluation/observe.ts";
 import { AssertionFailure, takeBrokenRule } from "../../src/spec/errors.ts";
-import { membersOf } from "../../src/spec/ids.ts";
-import type { Model } from "../../src/spec/model.ts";
-import { type Channel, Disabled, type Mailbox, type PartKind } from "../../src/spec/part-kind.ts";
-import { type Operation, State } from "../../src/spec/state.ts";
+import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import { type Operation, State } from "../../src/spec/state/state.ts";
+import { type Channel, Disabled, type Mailbox, type PartKind } from "../../src/spec/state/state-variable.ts";
+import { membersOf } from "../../src/spec/values/ids.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 
 export type Parts = readonly unknown[];

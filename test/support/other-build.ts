@@ -1,5 +1,5 @@
 /** A checkpoint as another build of dscheck would have written it. */
-import { type Manifest, manifestText } from "../../src/search/checkpoint-file.ts";
+import { type Manifest, manifestText } from "../../src/search/checkpoint/checkpoint-file.ts";
 
 /** The text of `checkpoint.json` with some fields replaced, of `about` those that are given. */
 export function ofOtherBuild(

@@ -9,9 +9,9 @@ import {
   type StoredSearch,
   storedSearch,
   storedWords,
-} from "../../src/search/checkpoint.ts";
+} from "../../src/search/checkpoint/checkpoint.ts";
 import type { CheckpointOptions, SearchOptions } from "../../src/search/result.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { DEFAULTS, type Explored, explore, memoryFor, reusedMemory } from "./engine.ts";
 import { MemoryStorage } from "./storage.ts";
 

@@ -4,11 +4,11 @@ import type { Plans } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
-import type { Id } from "../../src/spec/ids.ts";
 import { Record } from "../../src/spec/immutable.ts";
-import type { Model } from "../../src/spec/model.ts";
-import type { State, StateView } from "../../src/spec/state.ts";
-import { changed, value } from "../../src/spec/value.ts";
+import type { Model } from "../../src/spec/model/model.ts";
+import type { State, StateView } from "../../src/spec/state/state.ts";
+import type { Id } from "../../src/spec/values/ids.ts";
+import { changed, value } from "../../src/spec/values/value.ts";
 import { type Explored, explore, modelOf } from "./engine.ts";
 
 /** Throws a RuleError where the command would search whole values again. */

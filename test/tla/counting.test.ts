@@ -1,6 +1,6 @@
 /** States are counted as TLC counts them, whether variables are cut or not. */
 import { describe, expect, test } from "vitest";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { counters, MODELS, type TlaCase } from "./models.ts";
 import { errorOf, modelOf, recorded, resultOf } from "./support.ts";
 

@@ -1,6 +1,6 @@
 /** Models of the TLA+ Toolbox. The counts are small enough to follow from the spec. */
 import { expect, test } from "vitest";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
 import { modelOfLaunch } from "../../src/tla/toolbox/launch.ts";
 import { type Attributes, LAUNCHED, launchOf } from "./launches.ts";

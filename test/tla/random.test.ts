@@ -1,6 +1,6 @@
 /** RandomElement and Randomization: what is drawn, and what decides it. */
 import { describe, expect, test } from "vitest";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { loadProgram } from "../../src/tla/program.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
 import { textOf } from "../../src/tla/values/text.ts";

@@ -1,6 +1,6 @@
 /** Loads specifications that tests write as texts. */
 import { readFileSync } from "node:fs";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { NoValue, TlaError } from "../../src/tla/errors.ts";
 import { loadProgram, type Program } from "../../src/tla/program.ts";
 import { specOfTla } from "../../src/tla/spec.ts";

@@ -13,8 +13,8 @@ import {
   withCommonLabels,
 } from "../../src/cli/diff/behaviours.ts";
 import { inclusionOf } from "../../src/cli/diff/inclusion.ts";
-import { RememberedSteps } from "../../src/cli/diff/remembered-steps.ts";
-import { Model } from "../../src/spec/model.ts";
+import { RememberedSteps } from "../../src/cli/diff/memoized-steps.ts";
+import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { table } from "../support/tables.ts";

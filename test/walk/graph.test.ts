@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exploreGraph, type GraphOptions } from "../../src/cli/check/graph.ts";
 import type { GraphState, StateGraph } from "../../src/cli/check/state-graph.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { explore, modelOf } from "../support/engine.ts";

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { claimOf } from "../../src/report/claim.ts";
-import type { Model } from "../../src/spec/model.ts";
+import type { Model } from "../../src/spec/model/model.ts";
 import { claimedFinding, judge, runScenario, type ScenarioStep } from "../../src/walk/scenario.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 import type { TraceStep, Violation } from "../../src/walk/trace.ts";

@@ -21,7 +21,7 @@ import {
 import { dirname, resolve } from "node:path";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
-import type { Remark } from "../../spec/dialect.ts";
+import type { Remark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
 
 /** `name`: the file as the spec names it, after `file=` for the working directory or `beside=` for that of the spec. */

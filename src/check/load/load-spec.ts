@@ -1,16 +1,17 @@
 /** From a spec file to its Spec and Model: bundles, imports and checks it. Errors say in one line what is wrong. */
+
+import { withoutChance, withoutChanceNow } from "../../guard/patches/nondeterminism.ts";
 import { whileTold } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
-import type { SourceLocation } from "../../spec/definitions.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model.ts";
+import type { SourceLocation } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { documentPath } from "../documents.ts";
 import { placedError } from "../error-data.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { type Bundle, bundle, bundleSpec, displayPath, specPath } from "./bundle.ts";
-import { withoutChance, withoutChanceNow } from "./chance.ts";
 import type { TlaFiles } from "./tla-files.ts";
 
 export interface LoadedFile {

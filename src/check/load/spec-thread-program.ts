@@ -4,7 +4,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { errorData } from "../error-data.ts";
-import { useTemporaryRoot } from "../temporary-directory.ts";
+import { useTemporaryRoot } from "../system/temporary-directory.ts";
 import { fileBeingImported } from "./load-spec.ts";
 import type { FromThread, SpecThreadData, ThreadAnswer, ThreadCall } from "./spec-thread.ts";
 import { neverLoaded, strayError } from "./stray-error.ts";

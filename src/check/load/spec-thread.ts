@@ -7,8 +7,8 @@ import { threadOptions } from "../../search/node-options.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { interrupted } from "../interrupt.ts";
-import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
+import { interrupted } from "../system/interrupt.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 
 export interface SpecThreadData {
   /** URL of the module. */

@@ -4,7 +4,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf } from "../../walk/trace.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { checkOptions, type RawOptions, wrongOption } from "../options.ts";
+import { checkOptions, type RawOptions, wrongOption } from "../options/options.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { CLAIM_FORMS, parseClaim } from "./run-replay.ts";
 

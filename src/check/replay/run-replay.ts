@@ -11,7 +11,7 @@ import { type Spec, STANDARD_FAULT } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { EvaluationError, ParameterError, RuleError } from "../../spec/errors.ts";
 import { isStandardFault } from "../../spec/faults/index.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { type Parameter, type ParameterValue, readParameter } from "../../spec/parameters.ts";
 import {
   CLAIMS,
@@ -32,12 +32,18 @@ import { placeInSpec, sourcePlace, specPath } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { declaredBy, dialectInfo, meaningsOf } from "../model-info.ts";
-import { optionWords, parameterWords } from "../option-table.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions, wrongOption } from "../options.ts";
-import { givenParameters } from "../options-for-spec.ts";
+import { optionWords, parameterWords } from "../options/option-table.ts";
+import {
+  type Caller,
+  type CheckedOptions,
+  checkOptions,
+  type RawOptions,
+  wrongOption,
+} from "../options/options.ts";
+import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
 import { placed } from "../placed.ts";
-import { shellCommand } from "../shell.ts";
+import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario } from "./scenario-model.ts";

@@ -2,10 +2,11 @@
  * Chooses on which networks `m.ignore` applies to a scenario. A scenario does not say whether the check that wrote it kept
  * ignored messages, so its steps are tried both ways.
  */
-import { reducedNetworks } from "../../engine/ignore-off.ts";
-import { supposing } from "../../engine/run-spec.ts";
-import { mute } from "../../search/spec-console.ts";
-import type { Model } from "../../spec/model.ts";
+
+import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
+import { mute } from "../../guard/patches/spec-console.ts";
+import type { Model } from "../../spec/model/model.ts";
 import {
   type Claim,
   judge,

@@ -2,7 +2,7 @@
 
 import type { SearchOptions } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
-import { isTemporal } from "../../spec/definitions.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";

@@ -3,17 +3,17 @@
  * search begins, whether it goes on, and what it has found.
  */
 
-import { Findings } from "../../engine/findings.ts";
-import { supposing } from "../../engine/run-spec.ts";
+import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import { Findings } from "../../engine/properties/findings.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
-import { explained } from "../../search/counterexample.ts";
-import { initialStates, refuseAllOutside } from "../../search/initial-states.ts";
+import { initialStates, refuseAllOutside } from "../../search/bfs/initial-states.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { type Outcomes, ResultData } from "../../search/result-data.ts";
 import { withCauses } from "../../search/summary.ts";
+import { explained } from "../../search/trace/counterexample.ts";
 import { SpecError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";

@@ -8,15 +8,15 @@
  * comes in.
  */
 
-import { type Finding, Findings } from "../../engine/findings.ts";
+import { type Finding, Findings } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import { BreadthFirst } from "../../search/breadth-first.ts";
-import { takeRange } from "../../search/levels.ts";
-import { Marking } from "../../search/marking.ts";
+import { BreadthFirst } from "../../search/bfs/breadth-first.ts";
+import { takeRange } from "../../search/bfs/levels.ts";
 import type { SearchOptions } from "../../search/result.ts";
+import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { Counted } from "./counted.ts";
 import { type Found, LevelTables } from "./level-tables.ts";
 

@@ -10,7 +10,7 @@ import { failureOf } from "../../search/failure-of.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { callMemory } from "../../search/spec-calls.ts";
 import type { Spec } from "../../spec/define-spec.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type Counted, NOTHING } from "./counted.ts";
 import { Expander, type Level, type Marked } from "./expander.ts";

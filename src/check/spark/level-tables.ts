@@ -3,15 +3,15 @@
  * the next it keeps its parts, and what it remembers of transitions and checks. It has one worker.
  */
 
-import { BrokenRules } from "../../engine/broken-rules.ts";
 import { Engine } from "../../engine/engine.ts";
+import { BrokenRules } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
-import { avalanche, CapacityError, PartStore } from "../../engine/part-store.ts";
+import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import { PartHashes } from "../../search/part-hashes.ts";
+import { PartHashes } from "../../search/bfs/part-hashes.ts";
 import { reserve } from "../../search/reserve.ts";
 import type { SearchOptions } from "../../search/result.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { BlockWriter, keyOf, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 14;

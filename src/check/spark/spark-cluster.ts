@@ -1,8 +1,8 @@
 /** The cluster of one search, behind a Spark driver that keeps its levels. */
 
+import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { toolHash } from "../content-hash.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { differenceFrom, type SearchedSpec } from "../same-spec.ts";
 import type { Cluster } from "./cluster-search.ts";
 import type { Counted, Progressed } from "./counted.ts";
 import type { Level, Marked } from "./expander.ts";

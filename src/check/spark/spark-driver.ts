@@ -9,7 +9,7 @@ import { createServer, type Socket } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
-import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { expectPortable } from "./portable-node.ts";
 

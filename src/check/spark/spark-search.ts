@@ -5,12 +5,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
+import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import type { SearchWith } from "../in-this-process.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { CheckAsk } from "../prepare.ts";
-import { searchedSpec } from "../same-spec.ts";
-import { removeDirectory, temporaryDirectory } from "../temporary-directory.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counted.ts";
 import type { Job } from "./expanding-program.ts";

@@ -7,10 +7,10 @@
 import { readFileSync } from "node:fs";
 import { ENGINE } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
-import type { StoredSearch } from "../../search/checkpoint.ts";
-import type { Manifest } from "../../search/checkpoint-file.ts";
+import type { StoredSearch } from "../../search/checkpoint/checkpoint.ts";
+import type { Manifest } from "../../search/checkpoint/checkpoint-file.ts";
+import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import { isTla } from "../load/tla-files.ts";
-import type { SearchedSpec } from "../same-spec.ts";
 
 /** The facts about a stored search that the tests of corrections read. */
 export interface Evidence {

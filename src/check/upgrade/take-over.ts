@@ -3,8 +3,13 @@ import { randomUUID } from "node:crypto";
 import { copyFileSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ENGINE } from "../../formats.ts";
-import { MANIFEST, type Manifest, manifestText, removeCheckpoint } from "../../search/checkpoint-file.ts";
-import { replaceFile } from "../../search/replace-file.ts";
+import {
+  MANIFEST,
+  type Manifest,
+  manifestText,
+  removeCheckpoint,
+} from "../../search/checkpoint/checkpoint-file.ts";
+import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import { EXIT, UserError } from "../errors.ts";
 
 /**

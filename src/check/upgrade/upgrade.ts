@@ -1,16 +1,16 @@
 /** Decides what this version does with the search of another one: continue it, or begin anew beside it. */
 import { ENGINE } from "../../formats.ts";
-import { damageIn } from "../../search/checkpoint-file.ts";
+import { damageIn } from "../../search/checkpoint/checkpoint-file.ts";
 import {
   type CheckpointAbout,
   expectSameSearch,
   type FoundCheckpoint,
   prepareCheckpoint,
   writtenIn,
-} from "../checkpoints.ts";
+} from "../checkpoints/checkpoints.ts";
+import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { changedFile, type SearchedSpec } from "../same-spec.ts";
-import { shellCommand } from "../shell.ts";
+import { shellCommand } from "../system/shell.ts";
 import { correctionsSince, evidenceOf } from "./corrections.ts";
 import { takeOver } from "./take-over.ts";
 import { ownDirectory } from "./versions.ts";

@@ -7,7 +7,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ENGINE, FORMATS } from "../../formats.ts";
-import { MANIFEST } from "../../search/checkpoint-file.ts";
+import { MANIFEST } from "../../search/checkpoint/checkpoint-file.ts";
 import { packageVersion } from "../version.ts";
 
 const OF_A_VERSION = /^dscheck-.+-engine-\d+$/;

@@ -3,7 +3,7 @@
  * results are as recorded. Traces are printed. Reports are written of the first run only, which shows the bug best.
  */
 import { EXIT } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
+import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { textReport } from "../../report/text/text.ts";

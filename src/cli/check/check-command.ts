@@ -3,8 +3,8 @@
 import { type OfCommand, runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
-import { shellCommand } from "../../check/shell.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { shellCommand } from "../../check/system/shell.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
@@ -81,7 +81,7 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
  * between.
  */
 async function tellKept(directory: string, { result }: FinishedRun, keepGoing: boolean): Promise<void> {
-  const { settleCheckpoint } = await import("../../check/checkpoints.ts");
+  const { settleCheckpoint } = await import("../../check/checkpoints/checkpoints.ts");
   const howToGoOn = settleCheckpoint(directory, result, keepGoing);
   if (howToGoOn !== null) process.stderr.write(`dscheck: ${howToGoOn}\n`);
 }

@@ -1,7 +1,7 @@
 /** The thread that declares the model for each combination of `--minimal-faults`, to list its properties. */
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import type { CheckedOptions } from "../../check/options.ts";
-import { givenParameters } from "../../check/options-for-spec.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
+import { givenParameters } from "../../check/options/options-for-spec.ts";
 import type { DeclaredProperty } from "./minimal-faults.ts";
 
 let loaded: LoadedFile | null = null;

@@ -1,8 +1,8 @@
 /** `--dump-graph FILE`: writes the graph before the check begins, unless a limit or an interrupt comes first. */
 import { setTimeout as timeout } from "node:timers/promises";
-import { interrupted } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { checkOptions } from "../../check/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
+import { interrupted } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 

@@ -4,7 +4,7 @@
  * each successor that such a search generates. It also has the states outside a constraint, because a search checks
  * them, too.
  */
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
 import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 import type { GraphState, GraphStep, StateGraph } from "./state-graph.ts";

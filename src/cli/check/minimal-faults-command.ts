@@ -1,13 +1,13 @@
 /** `dscheck <spec> --faults ... --minimal-faults`. */
 
-import { commandFor } from "../../check/check-words.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { checkOptions, type RawOptions } from "../../check/options.ts";
+import { commandFor } from "../../check/options/check-words.ts";
+import { checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";

@@ -6,7 +6,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
-import { isSamePath, slashed } from "../../check/paths.ts";
+import { isSamePath, slashed } from "../../check/system/paths.ts";
 import type { FailedRun } from "../../report/failed-run.ts";
 import type { ReportFile, ReportInput } from "../../report/kinds.ts";
 import type { RunInfo } from "../../report/run-info.ts";

@@ -6,7 +6,7 @@
  */
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { removeDirectory, temporaryDirectory } from "../../check/temporary-directory.ts";
+import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { git, whyNoGit } from "../git.ts";
 import { fileAtRevision } from "../git-revision.ts";
 import type { CiCheck } from "./ci-check.ts";

@@ -9,18 +9,23 @@
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { LOCK, lockCheckpoint } from "../../check/checkpoint-lock.ts";
-import { aboutIn } from "../../check/checkpoints.ts";
+import { LOCK, lockCheckpoint } from "../../check/checkpoints/checkpoint-lock.ts";
+import { aboutIn } from "../../check/checkpoints/checkpoints.ts";
+import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
-import { checkOptions } from "../../check/options.ts";
-import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/same-spec.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
 import { otherSearches, ownDirectory } from "../../check/upgrade/versions.ts";
 import { plural } from "../../report/layout.ts";
-import { isResumable } from "../../search/checkpoint.ts";
-import { damageIn, type Manifest, readManifest, removeCheckpoint } from "../../search/checkpoint-file.ts";
+import { isResumable } from "../../search/checkpoint/checkpoint.ts";
+import {
+  damageIn,
+  type Manifest,
+  readManifest,
+  removeCheckpoint,
+} from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { git } from "../git.ts";
 import type { Resources } from "../raw-options.ts";

@@ -2,10 +2,10 @@
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { checkOptions } from "../../check/options.ts";
-import { realPath } from "../../check/paths.ts";
+import { checkOptions } from "../../check/options/options.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { realPath } from "../../check/system/paths.ts";
 import { packageVersion } from "../../check/version.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { plural } from "../../report/layout.ts";

@@ -15,7 +15,7 @@ import {
 import { dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { pathInside, slashed } from "../../check/paths.ts";
+import { pathInside, slashed } from "../../check/system/paths.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/kinds.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";

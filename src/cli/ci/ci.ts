@@ -6,9 +6,9 @@
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { checkOptions } from "../../check/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
-import { shellCommand } from "../../check/shell.ts";
+import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { failedInput } from "../../report/failed-run.ts";
 import type { ReportInput } from "../../report/kinds.ts";

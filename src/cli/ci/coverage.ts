@@ -15,7 +15,7 @@ import {
   warningText,
 } from "../../report/warnings.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { CiCheck } from "./ci-check.ts";
 import type { Allowances } from "./config.ts";
 

@@ -27,7 +27,7 @@ import { isTla } from "../../check/load/tla-files.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/kinds.ts";
-import { replaceFile } from "../../search/replace-file.ts";
+import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import { decisiveOptions } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 

@@ -10,7 +10,7 @@ import type { BrokenProperty, LogPlace, LogResult } from "../../conform/result.t
 import { linksOf, type Path, type Run } from "../../conform/runs.ts";
 import { type Ending, Stop, search } from "../../conform/search.ts";
 import { Steps } from "../../conform/steps.ts";
-import { instancesOf } from "../../engine/instances.ts";
+import { instancesOf } from "../../engine/evaluation/instances.ts";
 import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { EvaluationError, SpecError } from "../../spec/errors.ts";

@@ -1,8 +1,8 @@
 /** `dscheck describe`. */
 
 import { EXIT } from "../../check/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";

@@ -3,15 +3,15 @@
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { byName, declaredBy } from "../../check/model-info.ts";
-import { checkOptions, type RawOptions } from "../../check/options.ts";
-import { givenParameters } from "../../check/options-for-spec.ts";
+import { checkOptions, type RawOptions } from "../../check/options/options.ts";
+import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { packageVersion } from "../../check/version.ts";
-import type { Binding, SourceLocation } from "../../spec/definitions.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
-import { membersOf, nameOfId } from "../../spec/ids.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Binding, SourceLocation } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import type { PartKind } from "../../spec/part-kind.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 
 interface Place {
   readonly file: string;

@@ -11,7 +11,7 @@
  */
 
 import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
-import { type Numbers, RememberedSteps } from "./remembered-steps.ts";
+import { type Numbers, RememberedSteps } from "./memoized-steps.ts";
 
 export const BEFORE = 0;
 export const ENDED = 1;

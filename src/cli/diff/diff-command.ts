@@ -2,13 +2,13 @@
 
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { wrongOption } from "../../check/options.ts";
-import { removeDirectory, temporaryDirectory } from "../../check/temporary-directory.ts";
+import { wrongOption } from "../../check/options/options.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
-import { TEMPORAL_KINDS } from "../../spec/definitions.ts";
+import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
 import { reportTargets, type Target } from "../check/report-files.ts";

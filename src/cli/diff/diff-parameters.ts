@@ -5,7 +5,7 @@
  * defaults that differ.
  */
 
-import { wrongOption } from "../../check/options.ts";
+import { wrongOption } from "../../check/options/options.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { Arguments } from "../arguments.ts";
 import type { ParameterChange } from "./behaviour-diff.ts";

@@ -2,10 +2,10 @@
 import { runCheck } from "../../check/check.ts";
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
-import { interrupted } from "../../check/interrupt.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import type { RawOptions } from "../../check/options.ts";
+import type { RawOptions } from "../../check/options/options.ts";
+import { interrupted } from "../../check/system/interrupt.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";

@@ -6,11 +6,11 @@
 
 import { codeHash } from "../../check/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import type { CheckedOptions } from "../../check/options.ts";
-import { givenParameters } from "../../check/options-for-spec.ts";
-import { IgnoreOffWanted, offForObserved } from "../../engine/ignore-off.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
+import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";

@@ -4,9 +4,9 @@
  */
 import { isIP } from "node:net";
 import { EXIT } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { checkOptions, wrongOption } from "../../check/options.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";

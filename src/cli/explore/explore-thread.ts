@@ -1,7 +1,7 @@
 /** Serves the page of `dscheck explore`, in the thread that runs the spec's functions for it, until the thread ends. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options.ts";
+import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { linkText } from "../../explore/api.ts";
 import { type Listening, type LiveModel, serve } from "../../explore/server.ts";
 import { viewerPage } from "../../report/formats/html.ts";

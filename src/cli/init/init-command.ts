@@ -6,8 +6,8 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { realPath, slashed } from "../../check/paths.ts";
-import { shellWord } from "../../check/shell.ts";
+import { realPath, slashed } from "../../check/system/paths.ts";
+import { shellWord } from "../../check/system/shell.ts";
 import { columns } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
 import { git } from "../git.ts";

@@ -1,6 +1,6 @@
 /** The files that `dscheck init` writes: path and content of each, and what to say if it is there already. */
 
-import { shellWord } from "../../check/shell.ts";
+import { shellWord } from "../../check/system/shell.ts";
 import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
 import type { Start } from "./start.ts";
 

@@ -1,7 +1,7 @@
 /** The spec with which `dscheck init` begins a project, and its checks: the lock service, or a pattern. */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
-import { optionWords, parameterWords } from "../../check/option-table.ts";
+import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { findPattern, type Pattern, type PatternRun } from "../bugs/patterns.ts";
 
 export interface Start {

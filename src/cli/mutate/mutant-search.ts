@@ -1,7 +1,7 @@
 /** Searches with mutants in a thread of its own. The thread is replaced if a mutant does not return. */
 
-import { interrupted } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { interrupted } from "../../check/system/interrupt.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { MutantSpec, Searched } from "./mutant-thread.ts";

@@ -6,19 +6,19 @@
 
 import { type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { type LoadedFile, openSpec } from "../../check/load/load-spec.ts";
-import { IgnoreOffWanted } from "../../engine/ignore-off.ts";
-import { CapacityError } from "../../engine/part-store.ts";
-import { type FunctionKind, watchCalls } from "../../engine/run-spec.ts";
+import { type FunctionKind, watchCalls } from "../../engine/evaluation/evaluate-spec.ts";
+import { IgnoreOffWanted } from "../../engine/ignore/ignore-off.ts";
+import { CapacityError } from "../../engine/parts/part-store.ts";
 import { STOP } from "../../engine/stop.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
+import { StepsHash } from "../../search/bfs/steps-hash.ts";
 import { reserve } from "../../search/reserve.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { callBegins, callEnds } from "../../search/spec-calls.ts";
-import { StepsHash } from "../../search/steps-hash.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../search/worker-program.ts";
+import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../../spec/errors.ts";
-import type { IgnoreOff } from "../../spec/ignoring.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { SWITCH } from "./switched-source.ts";
 

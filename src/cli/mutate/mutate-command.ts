@@ -2,12 +2,12 @@
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { checkOptions } from "../../check/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
-import { processorCount } from "../../check/processors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { processorCount } from "../../check/system/processors.ts";
 import { packageVersion } from "../../check/version.ts";
 import { clock, plural } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";

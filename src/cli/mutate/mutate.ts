@@ -7,8 +7,8 @@
 
 import { InternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted } from "../../check/interrupt.ts";
-import type { CheckedOptions } from "../../check/options.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
+import { interrupted } from "../../check/system/interrupt.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
 import { MutantSearch } from "./mutant-search.ts";
 import { RUN, type Searched } from "./mutant-thread.ts";

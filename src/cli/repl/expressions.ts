@@ -10,7 +10,7 @@ import { same } from "../../engine/identity/same.ts";
 import type { Asked, Question } from "../../explore/session.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../../spec/errors.ts";
-import { Unordered } from "../../spec/unordered.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
 import type { Meaning } from "./names.ts";
 
 export class Expressions {

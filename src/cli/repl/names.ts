@@ -14,12 +14,12 @@
  */
 import { Map as ImmutableMap, List } from "immutable";
 import type { Asked } from "../../explore/session.ts";
-import { type Id, isId, membersOf, nameOfId } from "../../spec/ids.ts";
-import type { Model } from "../../spec/model.ts";
+import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import type { PartKind } from "../../spec/part-kind.ts";
-import type { State, StateView } from "../../spec/state.ts";
-import type { Cell, Network, PerNode, PerPair } from "../../spec/variables.ts";
+import type { State, StateView } from "../../spec/state/state.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
+import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 
 /** Returns the value that a name has in a state. */
 export type Meaning = (asked: Asked) => unknown;

@@ -9,7 +9,7 @@
 
 import { createInterface, type Interface } from "node:readline";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { checkOptions } from "../../check/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { logLine } from "../../report/printable.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";

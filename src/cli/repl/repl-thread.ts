@@ -4,7 +4,7 @@
  */
 import { extname } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options.ts";
+import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { modelForScenario } from "../../check/replay/scenario-model.ts";
 import { toItf } from "../../engine/itf.ts";

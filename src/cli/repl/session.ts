@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { shellWord } from "../../check/shell.ts";
+import { shellWord } from "../../check/system/shell.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";

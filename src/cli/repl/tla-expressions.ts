@@ -1,8 +1,8 @@
 /** Expressions of `dscheck repl` about a spec in TLA+. They are TLA+, too, and can use the definitions of its module. */
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { Dialect } from "../../spec/dialect.ts";
 import { messageOf } from "../../spec/errors.ts";
+import type { Dialect } from "../../spec/model/front-end.ts";
 import type { Expressions } from "./expressions.ts";
 
 export function tlaExpressions(

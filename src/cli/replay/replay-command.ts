@@ -1,8 +1,8 @@
 /** `dscheck replay`: replays a scenario or a recorded trace, step by step, with the spec as it is now. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { reportTargets, type Target, writeReports } from "../check/report-files.ts";
 import { rawOptions } from "../raw-options.ts";

@@ -1,7 +1,7 @@
 /** Replays a file: a scenario, or a recorded trace. */
 import { readFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
-import type { RawOptions } from "../../check/options.ts";
+import type { RawOptions } from "../../check/options/options.ts";
 import { type ReplayRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";

@@ -2,14 +2,14 @@
 
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
 import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/interrupt.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { type CheckedOptions, checkOptions } from "../../check/options.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
 import { sparkSearch } from "../../check/spark/spark-search.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectEffect, failedRun } from "../check/check-command.ts";

@@ -1,9 +1,9 @@
 /** `dscheck suite`. */
 import { EXIT, UserError } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/interrupt.ts";
-import { commitsAtOnce } from "../../check/memory.ts";
-import { checkOptions } from "../../check/options.ts";
-import { processorCount } from "../../check/processors.ts";
+import { checkOptions } from "../../check/options/options.ts";
+import { interrupted, interruptible } from "../../check/system/interrupt.ts";
+import { commitsAtOnce } from "../../check/system/memory.ts";
+import { processorCount } from "../../check/system/processors.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { Arguments } from "../arguments.ts";
 import { readBugs, recordedCheck } from "../bugs/registry.ts";

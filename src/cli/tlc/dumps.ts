@@ -5,7 +5,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
-import type { Dump } from "../../spec/ordered.ts";
+import type { Dump } from "../../spec/model/ordered.ts";
 import { writeReport } from "../check/report-files.ts";
 import { type TlcRun, wrongFlag } from "./flags.ts";
 

@@ -2,9 +2,9 @@
 import { randomInt } from "node:crypto";
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
-import { shellCommand } from "../../check/shell.ts";
-import { SEED } from "../../spec/dialect.ts";
-import type { Walks } from "../../spec/ordered.ts";
+import { shellCommand } from "../../check/system/shell.ts";
+import { SEED } from "../../spec/model/front-end.ts";
+import type { Walks } from "../../spec/model/ordered.ts";
 import { type Arguments, parseArguments } from "../arguments.ts";
 import { checkAndReport } from "../check/check-command.ts";
 import { formatOf } from "../raw-options.ts";

@@ -13,7 +13,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List, OrderedMap
 import { callSite } from "../../spec/call-site.ts";
 import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { viewOf } from "../record-view.ts";
+import { viewOf } from "../evaluation/record-view.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 

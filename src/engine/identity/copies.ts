@@ -18,10 +18,10 @@ import {
   OrderedSet,
   Stack,
 } from "immutable";
-import { isUncertain } from "../../spec/uncertain-link.ts";
-import { isValueObject, unfinishedValue } from "../../spec/value.ts";
-import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../observe.ts";
-import { viewOf } from "../record-view.ts";
+import { isUncertain } from "../../spec/state/uncertain-link.ts";
+import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
+import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../evaluation/observe.ts";
+import { viewOf } from "../evaluation/record-view.ts";
 import { allowingMistakenKeys } from "./mistaken-keys.ts";
 import { haveSameContent, isCompound, storedKeys } from "./same.ts";
 

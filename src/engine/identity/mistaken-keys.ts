@@ -5,7 +5,7 @@
  */
 import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
-import { recordTypeOf } from "../../spec/record-types.ts";
+import { recordTypeOf } from "../../spec/values/record-types.ts";
 
 type Method = (this: object, first: unknown, second?: unknown) => unknown;
 

@@ -1,7 +1,7 @@
 /** Compares the outcomes of two attempts at one evaluation of an action (see comparisons.ts). */
-import type { Operation } from "../../spec/state.ts";
-import type { Made } from "../error-places.ts";
-import type { ObservedSource } from "../observe.ts";
+import type { Operation } from "../../spec/state/state.ts";
+import type { Made } from "../evaluation/error-places.ts";
+import type { ObservedSource } from "../evaluation/observe.ts";
 import { haveSameContent } from "./same.ts";
 
 /** Whether both lead to the same successors, in every state that agrees with what they and this function read. */

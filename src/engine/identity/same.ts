@@ -16,10 +16,10 @@ import {
   isStack,
 } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
-import { isId } from "../../spec/ids.ts";
-import { recordTypeOf } from "../../spec/record-types.ts";
-import { isValueObject } from "../../spec/value.ts";
-import { viewOf } from "../record-view.ts";
+import { isId } from "../../spec/values/ids.ts";
+import { recordTypeOf } from "../../spec/values/record-types.ts";
+import { isValueObject } from "../../spec/values/value.ts";
+import { viewOf } from "../evaluation/record-view.ts";
 import { sameByChanges } from "../split/collection-view.ts";
 import { allowingMistakenKeys } from "./mistaken-keys.ts";
 

@@ -1,6 +1,7 @@
 /** The first stage of the loop: decodes a block of stored states into the ids of their parts, and signs the names in them. */
-import type { Canonicalizer } from "../canonicalizer.ts";
+
 import type { StateTable } from "../state-table.ts";
+import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 
 /** A cache has the sums of signatures for 2^SIGNED_BITS words of states; in the arena each part takes a cache line. */

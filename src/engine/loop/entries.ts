@@ -5,7 +5,11 @@
  * processor reads through a position only after it has read the position. A word that is still 0 proves nothing: then
  * `Transitions` looks again, with `Atomics`.
  */
-import type { ActionGroup } from "../action-groups.ts";
+
+import { EMPTY_LINK } from "../parts/part-store.ts";
+import type { StateTable } from "../state-table.ts";
+import type { SharedMemory } from "../store/memory.ts";
+import type { ActionGroup } from "../transitions/action-groups.ts";
 import {
   ENTRY_BOUNDS_HIT,
   ENTRY_DISABLED_BY,
@@ -14,11 +18,8 @@ import {
   ENTRY_KEY,
   finish,
   mix,
-} from "../entry-layout.ts";
-import { EMPTY_LINK } from "../part-store.ts";
-import type { StateTable } from "../state-table.ts";
-import type { SharedMemory } from "../store/memory.ts";
-import type { Transitions } from "../transitions.ts";
+} from "../transitions/entry-layout.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
 import { createRecentEntries } from "./recent-entries.ts";

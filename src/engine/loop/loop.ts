@@ -9,11 +9,12 @@
  * A function takes its arrays into local names before its first loop. V8 finds out too late that a variable of the closure is a
  * constant if it is first read in or after a loop, and then checks the array's kind, length and address at each access.
  */
-import type { Canonicalizer } from "../canonicalizer.ts";
-import type { IgnoredMessages } from "../ignored.ts";
+
+import type { IgnoredMessages } from "../ignore/ignored.ts";
 import type { StateTable } from "../state-table.ts";
 import type { SharedMemory } from "../store/memory.ts";
-import type { Transitions } from "../transitions.ts";
+import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import { createBatch, type OpenBatch } from "./batch.ts";
 import { createBlock } from "./block.ts";
 import { createEntries } from "./entries.ts";

@@ -4,7 +4,7 @@
  *
  * Entries, groups and the layout change only at barriers. Each group gets a new tag there, and so finds no older slot.
  */
-import type { ActionGroup } from "../action-groups.ts";
+import type { ActionGroup } from "../transitions/action-groups.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
 
 const SLOT_BITS = 12;

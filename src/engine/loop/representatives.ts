@@ -5,9 +5,10 @@
  * Invariant of the table of recent states: the representative of each state in it is stored, or is that of a fresh successor of
  * this batch. So a representative is entered only by a successor that stays fresh, and a batch that is put off empties the table.
  */
-import type { CachedPermutation, Canonicalizer } from "../canonicalizer.ts";
+
 import type { StateTable } from "../state-table.ts";
-import type { Transitions } from "../transitions.ts";
+import type { CachedPermutation, Canonicalizer } from "../symmetry/canonicalizer.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 
 /** The table of recent states has up to 2^RECENT_BITS slots, and about so many words at most. */

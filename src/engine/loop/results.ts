@@ -2,8 +2,8 @@
  * A worker's cache of the results of operations on parts, in front of the memo that all workers share: it is read without
  * `Atomics`, and fits the processor's cache. It keeps only what the memo holds, and is emptied whenever the memo is.
  */
-import type { IgnoredMessages } from "../ignored.ts";
-import type { Transitions } from "../transitions.ts";
+import type { IgnoredMessages } from "../ignore/ignored.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import { fixedWords } from "./batch.ts";
 
 const SLOT_BITS = 14;

@@ -1,5 +1,8 @@
 /** The third stage of the loop: applies the effects of each state's entries, and appends the successors to the batch. */
 
+import type { IgnoredMessages } from "../ignore/ignored.ts";
+import { EMPTY_LINK, NOT_POSSIBLE } from "../parts/part-store.ts";
+import type { StateTable } from "../state-table.ts";
 import {
   ACTION_MASK,
   DROP_IGNORED,
@@ -17,11 +20,8 @@ import {
   OPERATION_DELTAS,
   OPERATION_RESULT,
   REFUSED_FLAG,
-} from "../entry-layout.ts";
-import type { IgnoredMessages } from "../ignored.ts";
-import { EMPTY_LINK, NOT_POSSIBLE } from "../part-store.ts";
-import type { StateTable } from "../state-table.ts";
-import type { Transitions } from "../transitions.ts";
+} from "../transitions/entry-layout.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
 import type { Entries } from "./entries.ts";

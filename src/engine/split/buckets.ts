@@ -4,9 +4,9 @@
  * node receives together.
  */
 import { isCollection, isIndexed, isRecord } from "immutable";
-import { type Id, isId } from "../../spec/ids.ts";
-import type { PartKind } from "../../spec/part-kind.ts";
-import { isValueObject } from "../../spec/value.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { type Id, isId } from "../../spec/values/ids.ts";
+import { isValueObject } from "../../spec/values/value.ts";
 
 const RECEIVER = /^m?(?:to|dest|destination|dst|receiver|recipient|target)$/i;
 const SENDER = /^m?(?:from|source|src|sender)$/i;

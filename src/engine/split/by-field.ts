@@ -1,9 +1,9 @@
 /** A record or value object that holds collections. Each field is split in its own way. */
 import { isRecord } from "immutable";
-import { type RecordType, recordTypeOf } from "../../spec/record-types.ts";
-import { isValueObject, value as valueObject } from "../../spec/value.ts";
-import { fieldOf } from "../observe.ts";
-import { type FieldReader, RecordView, viewOf } from "../record-view.ts";
+import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { isValueObject, value as valueObject } from "../../spec/values/value.ts";
+import { fieldOf } from "../evaluation/observe.ts";
+import { type FieldReader, RecordView, viewOf } from "../evaluation/record-view.ts";
 import { Misfit, type PartReader, type Split, type Write } from "./split.ts";
 
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));

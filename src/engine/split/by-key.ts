@@ -1,6 +1,6 @@
 /** A Map with few possible keys, such as the ids of servers, in a part for each key. */
 import { Map as ImmutableMap, is } from "immutable";
-import type { PartKind } from "../../spec/part-kind.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
 import { type Entry, isPlainMap, Misfit, type PartReader, type Write } from "./split.ts";
 

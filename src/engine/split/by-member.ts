@@ -1,7 +1,7 @@
 /** A Set or Map with many possible keys, such as messages, in buckets that list the ids of their entries. */
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
-import type { PartKind } from "../../spec/part-kind.ts";
-import { value as valueObject } from "../../spec/value.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { value as valueObject } from "../../spec/values/value.ts";
 import { type Buckets, bucketOf } from "./buckets.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
 import { type Entry, isPlainMap, isPlainSet, Misfit, type PartReader, type Write } from "./split.ts";

@@ -16,8 +16,8 @@ import {
   isSet,
   Range,
 } from "immutable";
-import { INSPECT } from "../../spec/printing.ts";
-import { Unordered } from "../../spec/unordered.ts";
+import { INSPECT } from "../../spec/values/printing.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
 import { keysOf } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 

@@ -3,12 +3,12 @@
  * it does a delivery for each message, so that a run does not depend on the other members.
  */
 import { is } from "immutable";
-import type { ActionDefinition } from "../../spec/definitions.ts";
 import { RuleError } from "../../spec/errors.ts";
-import type { State } from "../../spec/state.ts";
-import { Unordered } from "../../spec/unordered.ts";
-import { productOf } from "../instances.ts";
-import { supposedRange } from "../run-spec.ts";
+import type { ActionDefinition } from "../../spec/model/definitions.ts";
+import type { State } from "../../spec/state/state.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
+import { supposedRange } from "../evaluation/evaluate-spec.ts";
+import { productOf } from "../evaluation/instances.ts";
 import { ByMember } from "./by-member.ts";
 import { unchanged } from "./collection-view.ts";
 import { keysOwner, selecting } from "./selection.ts";

@@ -3,10 +3,10 @@
  * a search is, never what it finds: after a value that does not fit it, the search begins anew.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isList, isRecord } from "immutable";
-import { type IdSet, isId } from "../../spec/ids.ts";
-import { recordTypeOf } from "../../spec/record-types.ts";
-import { isValueObject } from "../../spec/value.ts";
-import { fieldOf, SHAPE } from "../observe.ts";
+import { type IdSet, isId } from "../../spec/values/ids.ts";
+import { recordTypeOf } from "../../spec/values/record-types.ts";
+import { isValueObject } from "../../spec/values/value.ts";
+import { fieldOf, SHAPE } from "../evaluation/observe.ts";
 import { idsIn, isName, type Name, namesIn } from "./buckets.ts";
 import { isPlainMap, isPlainSet } from "./split.ts";
 

@@ -4,11 +4,11 @@
  * one to those of the declared model, in which traces are told.
  */
 import { Map as ImmutableMap } from "immutable";
-import { type IdSet, membersOf } from "../../spec/ids.ts";
-import { Model } from "../../spec/model.ts";
-import { PartKind } from "../../spec/part-kind.ts";
-import { findRecordType } from "../../spec/record-types.ts";
-import { Codec, compareBytes } from "../codec.ts";
+import { Model } from "../../spec/model/model.ts";
+import { PartKind } from "../../spec/state/state-variable.ts";
+import { type IdSet, membersOf } from "../../spec/values/ids.ts";
+import { findRecordType } from "../../spec/values/record-types.ts";
+import { Codec, compareBytes } from "../parts/codec.ts";
 import { ByField } from "./by-field.ts";
 import { ByKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";

@@ -2,7 +2,7 @@
  * A value that the search keeps in several parts. by-key.ts, by-member.ts and by-field.ts each split one kind of value.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isMap, isOrdered, isSet } from "immutable";
-import type { PartKind } from "../../spec/part-kind.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
 
 /** A member of a Set, whose value is null, or an entry of a Map. */
 export interface Entry {

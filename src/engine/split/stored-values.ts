@@ -1,7 +1,7 @@
 /** Lists the values that a split variable has in the stored states, for the warnings about a spec. */
-import type { PartKind } from "../../spec/part-kind.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
-import type { StateValues } from "../state-values.ts";
 
 /** Returns null if there are more than `valuesMax` values. `parts`: the kinds of the variable's parts. */
 export function storedValuesOf(

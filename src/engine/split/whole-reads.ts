@@ -2,9 +2,9 @@
  * Counts the runs of each function that go through all members of a split collection. Such a run is made again for each new
  * value of the collection, so the report names the function if they are many. No verdict depends on the counts.
  */
-import type { Model } from "../../spec/model.ts";
-import type { Read } from "../observe.ts";
-import type { PartStore } from "../part-store.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Read } from "../evaluation/observe.ts";
+import type { PartStore } from "../parts/part-store.ts";
 
 /** Words for each function: the number of these runs, and the kind of the bucket that the last of them read first. */
 const WORDS = 2;

@@ -43,7 +43,7 @@ export const CONTROL = {
   reindex: 47,
   /** Number of states in all levels up to the last that was begun. */
   storedBefore: 49,
-  /** The spec was seen to break a rule; see engine/broken-rules.ts. */
+  /** The spec was seen to break a rule; see engine/evaluation/spec-errors.ts. */
   refused: 66,
   /** 1 if an action, and no delivery, was seen to return the state that it was given. */
   returnedSame: 71,
@@ -146,7 +146,7 @@ export interface SharedMemory {
   readonly files: Int32Array;
   /** For each worker: where each partition begins among the states that it has grouped. */
   readonly groupStarts: Int32Array;
-  /** Hashes of runs that were counted; see search/audit/audit-plan.ts. */
+  /** Hashes of runs that were counted; see guard/audit/audit-plan.ts. */
   readonly audited: Int32Array;
   /** For each worker: the number of states of the level that it has put off until after the barrier, and their ids. */
   readonly putOff: Int32Array;

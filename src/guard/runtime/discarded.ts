@@ -3,8 +3,8 @@ import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet } from "imm
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { State } from "../../spec/state.ts";
-import { isValueObject } from "../../spec/value.ts";
+import { State } from "../../spec/state/state.ts";
+import { isValueObject } from "../../spec/values/value.ts";
 
 /** The operands of a call whose result is checked. */
 interface Box {

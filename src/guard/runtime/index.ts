@@ -7,9 +7,9 @@ import { currentAttempt, identical, isValue } from "../../engine/identity/compar
 import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
 import { haveSameContent, isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { isId } from "../../spec/ids.ts";
 import { uneditWith } from "../../spec/source-facts.ts";
-import { Unordered } from "../../spec/unordered.ts";
+import { isId } from "../../spec/values/ids.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
 import { unedited } from "../printed.ts";
 import { isLoading, watchClocks } from "./clocks.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";

@@ -17,8 +17,8 @@ import {
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { haveSameContent } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { Unordered } from "../../spec/unordered.ts";
-import { isPlainObject, isValueObject, value } from "../../spec/value.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
+import { isPlainObject, isValueObject, value } from "../../spec/values/value.ts";
 
 function isLiteralOf(stored: unknown, literal: unknown): boolean {
   if (isValueObject(stored)) return isPlainObject(literal) && haveSameContent(stored, value(literal));

@@ -3,9 +3,9 @@
  * compared as `===` compares it (engine/identity/comparisons.ts). All other keys work as they do natively.
  */
 import { hash } from "immutable";
+import { holdsView } from "../../engine/evaluation/record-view.ts";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
-import { holdsView } from "../../engine/record-view.ts";
-import { isPlainObject, isValueObject } from "../../spec/value.ts";
+import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
 
 /** The keys of one table that are values, so that an equal one can be found. */

@@ -5,9 +5,9 @@
  * middle of a trace.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { afterLast, fairRows, NOTHING_MUST_HAPPEN, repeats } from "../endless.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
 import type { ReportInput } from "../kinds.ts";
+import { afterLast, fairRows, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";

@@ -5,9 +5,9 @@
  * over its node; steps that last wrote what the property read are highlighted.
  */
 import type { TraceStep, Violation } from "../../walk/trace.ts";
-import { fairRows, goesOn, repeats } from "../endless.ts";
 import { formatMessage } from "../itf.ts";
 import type { ReportInput } from "../kinds.ts";
+import { fairRows, goesOn, repeats } from "../lasso.ts";
 import { plural } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate } from "../messages.ts";
 import { printable } from "../printable.ts";

@@ -7,9 +7,9 @@
  * The types are no more than what is written here; a test holds the document against the standard's schema.
  */
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { afterLast, isTemporal } from "../endless.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
 import type { ReportInput } from "../kinds.ts";
+import { afterLast, isTemporal } from "../lasso.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { type Remark, type RemarkKind, remarksOf } from "../text/remarks.ts";

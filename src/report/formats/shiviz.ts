@@ -11,8 +11,8 @@
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { untoldChanges } from "../changes.ts";
-import { afterLast } from "../endless.ts";
 import { format, formatMessage, mapEntries, same, tupleItems } from "../itf.ts";
+import { afterLast } from "../lasso.ts";
 import { followMessages, isTransport, type MessageCopy } from "../messages.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";

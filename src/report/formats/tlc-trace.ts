@@ -9,8 +9,8 @@
  * it stutters, from the last state to itself. TLC knows where an action ends, dscheck only where it is declared: both are that.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
-import { repeats } from "../endless.ts";
 import { type ItfFields, listItems, mapEntries, scalarText, setMembers, tupleItems } from "../itf.ts";
+import { repeats } from "../lasso.ts";
 import type { RunInfo } from "../run-info.ts";
 
 type Json = boolean | number | string | readonly Json[] | { readonly [field: string]: Json };

@@ -6,8 +6,8 @@
  * exit code.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../endless.ts";
 import type { ReportInput } from "../kinds.ts";
+import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";

@@ -6,7 +6,7 @@
 
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { goesOn, isTemporal } from "../endless.ts";
+import { goesOn, isTemporal } from "../lasso.ts";
 import { bytes, capital, columns, duration, grouped, hang, listed, plural, unbroken } from "../layout.ts";
 import { logLine } from "../printable.ts";
 import {

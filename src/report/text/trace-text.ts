@@ -9,7 +9,6 @@ import type {
   Violation,
 } from "../../walk/trace.ts";
 import { type Change, isSetChange, itemTexts, staysInNetwork, untoldChanges } from "../changes.ts";
-import { afterLast, fairRows, goesOn, NOTHING_MUST_HAPPEN, repeats } from "../endless.ts";
 import {
   format,
   formatMessage,
@@ -19,6 +18,7 @@ import {
   ownerText,
   setMembers,
 } from "../itf.ts";
+import { afterLast, fairRows, goesOn, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { inNotation, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";

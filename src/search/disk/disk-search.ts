@@ -11,7 +11,7 @@
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
-import { takeRange } from "../levels.ts";
+import { takeRange } from "../bfs/levels.ts";
 import { PHASE } from "../phase.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";

@@ -6,7 +6,7 @@
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import { takeRange } from "../levels.ts";
+import { takeRange } from "../bfs/levels.ts";
 import { ByteStrings } from "./byte-strings.ts";
 import { MergedStates } from "./merged-states.ts";
 import { decodeState, encodeState, PARTITIONS, partitionOf, stateBytesMax } from "./state-bytes.ts";

@@ -1,6 +1,6 @@
 /** The file to which the ordered search writes its states. */
 import { writeFileSync } from "node:fs";
-import type { Write } from "../../spec/ordered.ts";
+import type { Write } from "../../spec/model/ordered.ts";
 import { StorageError } from "../disk/storage.ts";
 
 const PENDING_LENGTH_MAX = 2 ** 16;

@@ -1,7 +1,7 @@
 /** Makes a violation of what the ordered search has found. */
-import { supposing } from "../../engine/run-spec.ts";
-import type { Model } from "../../spec/model.ts";
-import type { OrderedFinding } from "../../spec/ordered.ts";
+import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { OrderedFinding } from "../../spec/model/ordered.ts";
 import { failedProperties } from "../../walk/evaluate.ts";
 import { NO_MESSAGES } from "../../walk/step-text.ts";
 import { type Parts, Stepper } from "../../walk/stepper.ts";

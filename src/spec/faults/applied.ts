@@ -1,5 +1,5 @@
 /** What a fault was applied to: a report names it, so that a reader sees what a verdict does not speak about. */
-import type { PartKind } from "../part-kind.ts";
+import type { PartKind } from "../state/state-variable.ts";
 
 export interface AppliedFault {
   /** The name of its budget. */

@@ -7,14 +7,14 @@
  * A node that may give up waiting passes this test, and is then assumed to give up within the tick (docs/LIMITS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import type { ActionDefinition, Receive } from "../definitions.ts";
 import { RuleError, takeBrokenRule, takeFailedAssertion } from "../errors.ts";
-import { type Id, isId, membersOf } from "../ids.ts";
-import { type Outcome, State, type StateView } from "../state.ts";
-import { Unordered } from "../unordered.ts";
-import type { Addressed, Cell, Network } from "../variables.ts";
+import type { ActionDefinition, Receive } from "../model/definitions.ts";
+import { type Outcome, State, type StateView } from "../state/state.ts";
+import type { Addressed, Cell, Network } from "../state/variables.ts";
+import { type Id, isId, membersOf } from "../values/ids.ts";
+import { Unordered } from "../values/unordered.ts";
+import { actorsOf, allOf } from "./disable.ts";
 import { type Environment, endsOf } from "./environment.ts";
-import { actorsOf, allOf } from "./hinder.ts";
 
 type Busy = (state: StateView) => boolean;
 

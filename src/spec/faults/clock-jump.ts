@@ -2,7 +2,7 @@
  * A clock that jumps forward or back, and ticks on from there. It never shows less than 0. The clock of a node that is down
  * or paused can jump, too.
  */
-import type { Budget } from "../variables.ts";
+import type { Budget } from "../state/variables.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 

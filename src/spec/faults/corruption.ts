@@ -14,14 +14,14 @@ import {
   is,
   List,
 } from "immutable";
-import type { Id } from "../ids.ts";
-import type { PartKind } from "../part-kind.ts";
-import type { State } from "../state.ts";
-import type { Budget } from "../variables.ts";
+import type { State } from "../state/state.ts";
+import type { PartKind } from "../state/state-variable.ts";
+import type { Budget } from "../state/variables.ts";
+import type { Id } from "../values/ids.ts";
 import { downOf } from "./crash.ts";
 import type { Declares } from "./declares.ts";
+import { stoppedBy } from "./disable.ts";
 import type { Environment, Surroundings } from "./environment.ts";
-import { stoppedBy } from "./hinder.ts";
 import { at, type Crashed, partOf, partsOf, scopeOfRestart, waysToRestart, whatPersists } from "./restart.ts";
 
 /** A persistent field of a variable, or a variable that is persistent as a whole. */

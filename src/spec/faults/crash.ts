@@ -3,11 +3,11 @@
  * budget too. Which steps are a node's is told in hinder.ts.
  */
 import { Set as ImmutableSet } from "immutable";
-import type { Id } from "../ids.ts";
-import type { Budget, Cell } from "../variables.ts";
+import type { Budget, Cell } from "../state/variables.ts";
+import type { Id } from "../values/ids.ts";
 import type { Declares } from "./declares.ts";
+import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
-import { stoppedBy } from "./hinder.ts";
 
 export function declareCrash(m: Declares, environment: Environment, budget: Budget): void {
   const { nodes } = environment.surroundings;

@@ -1,9 +1,10 @@
 /** What faults declare with: of a model what they need. A name that the spec has taken already gets an addition. */
-import type { Id, IdSet } from "../ids.ts";
-import type { PartKind } from "../part-kind.ts";
-import type { OneOfEach, Ranges } from "../ranges.ts";
-import type { Outcome, State } from "../state.ts";
-import type { Cell, PerNode } from "../variables.ts";
+
+import type { OneOfEach, Ranges } from "../model/ranges.ts";
+import type { Outcome, State } from "../state/state.ts";
+import type { PartKind } from "../state/state-variable.ts";
+import type { Cell, PerNode } from "../state/variables.ts";
+import type { Id, IdSet } from "../values/ids.ts";
 import type { FaultKind } from "./kinds.ts";
 
 export interface Declares {

@@ -3,10 +3,11 @@
  * among the members of one id set has one for each two of them. Two networks between two id sets, one each way, are together
  * the connections of their members.
  */
-import { type Id, type IdSet, membersOf } from "../ids.ts";
-import type { PartKind } from "../part-kind.ts";
-import type { State } from "../state.ts";
-import type { Budget } from "../variables.ts";
+
+import type { State } from "../state/state.ts";
+import type { PartKind } from "../state/state-variable.ts";
+import type { Budget } from "../state/variables.ts";
+import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";

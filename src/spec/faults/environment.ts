@@ -1,11 +1,11 @@
 /** What nodes and messages are up against: which nodes are down or paused, and which links are cut. */
 import type { Set as ImmutableSet } from "immutable";
-import type { ActionDefinition } from "../definitions.ts";
-import type { Id, IdSet } from "../ids.ts";
-import type { PartKind } from "../part-kind.ts";
-import type { State, StateView } from "../state.ts";
-import type { Value } from "../value.ts";
-import type { Budget, Cell, PerNode } from "../variables.ts";
+import type { ActionDefinition } from "../model/definitions.ts";
+import type { State, StateView } from "../state/state.ts";
+import type { PartKind } from "../state/state-variable.ts";
+import type { Budget, Cell, PerNode } from "../state/variables.ts";
+import type { Id, IdSet } from "../values/ids.ts";
+import type { Value } from "../values/value.ts";
 import type { AppliedFault } from "./applied.ts";
 
 /** A variable that has a value for each node, or for each pair whose first member is one: then it is that node's. */

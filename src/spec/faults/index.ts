@@ -5,16 +5,16 @@
  * Each has a budget of its own name. At 0 nothing of it is there: no action, no part of the state.
  */
 
-import type { IdSet } from "../ids.ts";
-import type { Budget } from "../variables.ts";
+import type { Budget } from "../state/variables.ts";
+import type { IdSet } from "../values/ids.ts";
 import { namesOf } from "./applied.ts";
 import { declareClockJump } from "./clock-jump.ts";
 import { declareCorruption, declareDetectedCorruption, storedItems } from "./corruption.ts";
 import { declareCrash } from "./crash.ts";
 import type { Declares } from "./declares.ts";
+import { stoppedBy } from "./disable.ts";
 import { declareDisconnect } from "./disconnect.ts";
 import type { Environment, Surroundings } from "./environment.ts";
-import { stoppedBy } from "./hinder.ts";
 import { declareIsolation, declareOneWayPartition, declarePartition } from "./partition.ts";
 import { declarePause } from "./pause.ts";
 import { declareAmnesia, declarePowerLoss, declareRestart } from "./restart.ts";

@@ -4,11 +4,11 @@
  * free. Clients and others at the ends of the networks are on one of the sides, too.
  */
 import { Set as ImmutableSet } from "immutable";
-import type { Id, IdSet } from "../ids.ts";
-import type { State } from "../state.ts";
-import type { Unordered } from "../unordered.ts";
-import { value } from "../value.ts";
-import type { Budget, Cell } from "../variables.ts";
+import type { State } from "../state/state.ts";
+import type { Budget, Cell } from "../state/variables.ts";
+import type { Id, IdSet } from "../values/ids.ts";
+import type { Unordered } from "../values/unordered.ts";
+import { value } from "../values/value.ts";
 import { namesOf } from "./applied.ts";
 import { type Declares, rangesOver } from "./declares.ts";
 import { assumedOfTime, type Environment, endsOf, type Link } from "./environment.ts";

@@ -3,11 +3,11 @@
  * with all that it knew. Resuming is free and weakly fair, because a pause without an end is a crash.
  */
 import { Set as ImmutableSet } from "immutable";
-import type { Id } from "../ids.ts";
-import type { Budget } from "../variables.ts";
+import type { Budget } from "../state/variables.ts";
+import type { Id } from "../values/ids.ts";
 import type { Declares } from "./declares.ts";
+import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
-import { stoppedBy } from "./hinder.ts";
 
 export function declarePause(m: Declares, environment: Environment, budget: Budget): void {
   const { nodes } = environment.surroundings;

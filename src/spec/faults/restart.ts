@@ -7,11 +7,11 @@
  * synced what was written last. A node that is down or paused comes back; one with a damaged disk only by amnesia.
  */
 import { is } from "immutable";
-import { type Id, type IdSet, membersOf } from "../ids.ts";
-import type { PartKind } from "../part-kind.ts";
-import { persistentPart } from "../restart.ts";
-import type { State } from "../state.ts";
-import type { Budget, PerNode } from "../variables.ts";
+import { persistentPart } from "../state/restart.ts";
+import type { State } from "../state/state.ts";
+import type { PartKind } from "../state/state-variable.ts";
+import type { Budget, PerNode } from "../state/variables.ts";
+import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { type AppliedFault, namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";

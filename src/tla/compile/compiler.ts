@@ -3,7 +3,7 @@
  * has no value, the formula is run again as code that does, which gives the error its place.
  */
 import type { OrderSite } from "../../spec/errors.ts";
-import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
+import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";

@@ -1,7 +1,7 @@
 /** The pieces of formulas with their code. A thread declares its model twice, and divides each formula once. */
 import type { Compiled, Solver } from "../compile/compiler.ts";
-import type { Cut } from "../cut/views.ts";
 import type { Program } from "../program.ts";
+import type { Cut } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
 import { Estimates } from "./judge.ts";
 import { Divider, type Piece } from "./pieces.ts";

@@ -4,8 +4,8 @@
  */
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
-import { addWrites, type Cut, viewOf, type Write } from "../cut/views.ts";
 import type { Program } from "../program.ts";
+import { addWrites, type Cut, viewOf, type Write } from "../split/views.ts";
 import { codeOf } from "../values/code.ts";
 import type { Value } from "../values/value.ts";
 import type { Judge, Piece } from "./pieces.ts";

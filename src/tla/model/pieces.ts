@@ -5,9 +5,9 @@
  * The pieces of an action have together the successors of the action, each as often. A predicate holds if all its pieces do.
  */
 
-import type { Buckets } from "../cut/buckets.ts";
-import { type Cut, slice } from "../cut/views.ts";
 import type { Program } from "../program.ts";
+import type { Buckets } from "../split/buckets.ts";
+import { type Cut, slice } from "../split/views.ts";
 import { fieldsOf } from "../terms/forms.ts";
 import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";

@@ -2,7 +2,7 @@
  * The likely mistakes that show only during evaluation. Each possible one has a number, which is the same in every thread, and a flag in
  * the table that workers share. A memoized evaluation would meet the same ones as the first, so the cache loses none.
  */
-import type { Remark, Slips } from "../../spec/dialect.ts";
+import type { Remark, Slips } from "../../spec/model/front-end.ts";
 import type { Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { isOperation, termsIn } from "../terms/term.ts";

@@ -1,8 +1,8 @@
 /** Finds the actions in a next-state relation, as TLC does. */
 import { NO_STATE } from "../compile/compiler.ts";
 import { attempt } from "../compile/runtime.ts";
-import { distinct } from "../cut/shape.ts";
 import type { Program } from "../program.ts";
+import { distinct } from "../split/shape.ts";
 import { factsOf, isDrawnOnce, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
 import { type Bound, isOperation, type Local, type Term } from "../terms/term.ts";

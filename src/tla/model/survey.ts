@@ -1,8 +1,8 @@
 /** What is found out about a program once in a thread, for all models that are declared of it. */
 import { attempt } from "../compile/runtime.ts";
 import { type Condition, sieveOf } from "../compile/sieve.ts";
-import { type Shape, Shaper, type Usage } from "../cut/shape.ts";
 import type { Program } from "../program.ts";
+import { type Shape, Shaper, type Usage } from "../split/shape.ts";
 import { isFixed } from "../terms/level.ts";
 import { childrenOf, type Term } from "../terms/term.ts";
 import type { Value } from "../values/value.ts";

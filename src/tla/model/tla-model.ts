@@ -1,8 +1,8 @@
 /** A TLA+ specification as it is declared in a Model: what temporal properties, views and traces build on. */
-import type { Model } from "../../spec/model.ts";
-import type { OfRun } from "../../spec/ordered.ts";
-import type { PartKind } from "../../spec/part-kind.ts";
-import type { StateView } from "../../spec/state.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { OfRun } from "../../spec/model/ordered.ts";
+import type { StateView } from "../../spec/state/state.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
 import type { Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";

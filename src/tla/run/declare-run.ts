@@ -1,6 +1,6 @@
 /** Declares in a model what its formulas need of the run. */
 import { AssertionFailure, EvaluationError, UnsupportedError } from "../../spec/errors.ts";
-import type { OfRun } from "../../spec/ordered.ts";
+import type { OfRun } from "../../spec/model/ordered.ts";
 import { NO_STATE } from "../compile/compiler.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";

@@ -1,5 +1,5 @@
 /** Finds what the formulas of a program need of the run. */
-import type { OfRun } from "../../spec/ordered.ts";
+import type { OfRun } from "../../spec/model/ordered.ts";
 import type { Effect } from "../library/native.ts";
 import type { Named, Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";

@@ -2,10 +2,11 @@
  * The graph on which the ordered search decides temporal properties. TLC evaluates a property in a state when it has expanded the
  * state, and when it has expanded a predecessor. If the property reads the run, the state has a vertex for each of these moments.
  */
-import type { Decide, StateGraph } from "../../spec/dialect.ts";
+
 import { EvaluationError } from "../../spec/errors.ts";
-import type { OrderedFinding } from "../../spec/ordered.ts";
-import type { StateView } from "../../spec/state.ts";
+import type { Decide, StateGraph } from "../../spec/model/front-end.ts";
+import type { OrderedFinding } from "../../spec/model/ordered.ts";
+import type { StateView } from "../../spec/state/state.ts";
 import { NoValue } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "./effects.ts";

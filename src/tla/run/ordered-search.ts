@@ -3,8 +3,8 @@
  * and caches nothing. It keeps states as values, so a trace needs no second evaluation.
  */
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
-import { collectingOrderSites, takeOrderRead } from "../../spec/order-reads.ts";
-import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/ordered.ts";
+import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/model/ordered.ts";
+import { collectingOrderSites, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
 import type { Frame } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";

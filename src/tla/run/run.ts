@@ -2,7 +2,7 @@
  * What formulas can see of the check, and change: registers, statistics and the trace. Formulas are also evaluated for samples,
  * by the audit and for replays. There they have no effect, and reading what only the search knows is refused.
  */
-import type { Counts } from "../../spec/ordered.ts";
+import type { Counts } from "../../spec/model/ordered.ts";
 import type { Value } from "../values/value.ts";
 
 /** What a formula can read at one time. */

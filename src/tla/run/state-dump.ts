@@ -1,5 +1,5 @@
 /** Writes the states that the ordered search finds in the formats of TLC's `-dump`. States are numbered from 1. */
-import type { Dump, Write } from "../../spec/ordered.ts";
+import type { Dump, Write } from "../../spec/model/ordered.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { quoted, textOf } from "../values/text.ts";
 import type { Node } from "./seen.ts";

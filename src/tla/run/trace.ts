@@ -1,6 +1,6 @@
 /** Traces of the ordered search, and ALIAS. */
-import type { Call } from "../../spec/dialect.ts";
-import type { OrderedFinding, ShownState } from "../../spec/ordered.ts";
+import type { Call } from "../../spec/model/front-end.ts";
+import type { OrderedFinding, ShownState } from "../../spec/model/ordered.ts";
 import { NoValue } from "../errors.ts";
 import { asMessage } from "../library/to-string.ts";
 import type { TlaModel } from "../model/tla-model.ts";

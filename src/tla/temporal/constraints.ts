@@ -7,8 +7,8 @@
  * have no value there.
  */
 import { placing } from "../../spec/call-site.ts";
-import type { PredicateDefinition } from "../../spec/definitions.ts";
-import { type Outcome, State, type StateView } from "../../spec/state.ts";
+import type { PredicateDefinition } from "../../spec/model/definitions.ts";
+import { type Outcome, State, type StateView } from "../../spec/state/state.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 
 const NONE = -1;

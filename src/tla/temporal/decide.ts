@@ -2,8 +2,9 @@
  * Decides whether every run of a graph that satisfies the specification's fairness satisfies a property. A counterexample is
  * judged once more before it is returned: by the definition of each formula, with nothing that was remembered.
  */
-import type { Decide, EndlessPath, StateGraph } from "../../spec/dialect.ts";
+
 import { UnsupportedError } from "../../spec/errors.ts";
+import type { Decide, EndlessPath, StateGraph } from "../../spec/model/front-end.ts";
 import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
 import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";

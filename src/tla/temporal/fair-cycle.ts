@@ -5,8 +5,9 @@
  * of its cycles does. If it fails for lack of a <>[]p, the edges without p are taken away, and the components of the rest are
  * looked at. Where that <>[]p is one of several alternatives, the others are tried as well.
  */
-import type { EndlessPath, StateGraph } from "../../spec/dialect.ts";
+
 import { IntList } from "../../spec/int-list.ts";
+import type { EndlessPath, StateGraph } from "../../spec/model/front-end.ts";
 import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import { type Product, productOf } from "./product.ts";

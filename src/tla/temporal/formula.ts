@@ -2,7 +2,7 @@
  * Temporal formulas, with negations on the atoms alone. A formula is true or false of a sequence of steps; an atom speaks of
  * the first step, or of the state before it. Every atom about a step has the form <<A>>_v, so stuttering makes it false.
  */
-import type { StateGraph, StepTest } from "../../spec/dialect.ts";
+import type { StateGraph, StepTest } from "../../spec/model/front-end.ts";
 
 export interface Atom {
   readonly isStep: boolean;

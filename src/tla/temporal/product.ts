@@ -2,8 +2,9 @@
  * The product of a state graph and a tableau. A node is a state of each; an edge is a step and a move whose guard the step
  * satisfies. Nodes are numbered by their distance from the initial ones, in which stuttering does not count.
  */
-import type { StateGraph } from "../../spec/dialect.ts";
+
 import { IntList } from "../../spec/int-list.ts";
+import type { StateGraph } from "../../spec/model/front-end.ts";
 import type { Tableau } from "./tableau.ts";
 import type { Truth, Truths } from "./truths.ts";
 

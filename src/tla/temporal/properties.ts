@@ -3,9 +3,9 @@
  * steps ([][A]_v) are checked during the search, without regard to fairness. The others are decided afterwards.
  */
 import { placing } from "../../spec/call-site.ts";
-import type { PropertyDefinition } from "../../spec/definitions.ts";
-import type { Decide, Remark } from "../../spec/dialect.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { Decide, Remark } from "../../spec/model/front-end.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";

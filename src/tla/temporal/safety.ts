@@ -1,6 +1,6 @@
 /** Finds the conjuncts of a property that the search can check: those of initial states, of all states, and of all steps. */
 
-import type { StepTest } from "../../spec/dialect.ts";
+import type { StepTest } from "../../spec/model/front-end.ts";
 import { NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";

@@ -2,7 +2,7 @@
  * The values of atoms on the states and steps of a graph. An atom is evaluated when it is first asked for, and its answer is
  * remembered under the parts that it read.
  */
-import type { StateGraph } from "../../spec/dialect.ts";
+import type { StateGraph } from "../../spec/model/front-end.ts";
 import type { Atom, Formula, Shortcut } from "./formula.ts";
 
 /** Whether something is true of a step, which begins in that state. */

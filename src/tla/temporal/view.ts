@@ -2,7 +2,7 @@
  * VIEW. TLC goes on from the first state that it finds with a view, and drops the others. That loses nothing if the view only
  * leaves out variables on which nothing else depends. This file looks whether the text of the spec shows that.
  */
-import type { View } from "../../spec/dialect.ts";
+import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
 import { unfolded } from "../terms/substitute.ts";

@@ -1,6 +1,6 @@
 /** The operators on functions, which tuples, sequences and records are too. */
 
-import { noteOrderRead } from "../../spec/order-reads.ts";
+import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, type Place } from "../errors.ts";
 import { codeOf } from "./code.ts";
 import { expected, force, LazyFunction, noting, type Result } from "./lazy.ts";

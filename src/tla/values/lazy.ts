@@ -2,7 +2,7 @@
  * Sets and functions that are not written out: infinite or large ones, recursive ones, and variables of which only some
  * parts have been read. An expression may give one; a state, a set or a function never holds one.
  */
-import { noteOrderRead, takeOrderRead } from "../../spec/order-reads.ts";
+import { noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { fail } from "../errors.ts";
 import { compare, isUntyped } from "./order.ts";
 import { brief } from "./text.ts";

@@ -1,5 +1,5 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
-import { noteOrderRead } from "../../spec/order-reads.ts";
+import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { BeyondLimits, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { CONTROL } from "../../../src/engine/store/memory.ts";
 import { Savepoint } from "../../../src/engine/store/savepoint.ts";
-import { BreadthFirst } from "../../../src/search/breadth-first.ts";
+import { BreadthFirst } from "../../../src/search/bfs/breadth-first.ts";
 import { explore, modelOf, reusedMemory } from "../../support/engine.ts";
 import { keeping } from "../../support/resumption.ts";
 import { MemoryStorage } from "../../support/storage.ts";

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchResult } from "../../../src/search/result.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
-import { isTemporal } from "../../../src/spec/definitions.ts";
+import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../../support/engine.ts";
 import { inFullForm } from "../../support/full.ts";

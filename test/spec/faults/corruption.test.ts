@@ -5,9 +5,9 @@ import dqlite from "../../../specs/dqlite.ts";
 import raftClients from "../../../specs/raft-clients.ts";
 import { faultsInWords } from "../../../src/report/text/faults-text.ts";
 import { defineSpec } from "../../../src/spec/define-spec.ts";
-import type { ModelValue } from "../../../src/spec/ids.ts";
-import type { Model } from "../../../src/spec/model.ts";
-import type { StateView } from "../../../src/spec/state.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import type { StateView } from "../../../src/spec/state/state.ts";
+import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { expectAgreement } from "../../support/agreement.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 

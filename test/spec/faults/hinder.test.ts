@@ -2,11 +2,11 @@
 import { List, Map, Record, Set } from "immutable";
 import { describe, expect, test } from "vitest";
 import type { Environment } from "../../../src/spec/faults/environment.ts";
-import type { Id, IdSet, ModelValue } from "../../../src/spec/ids.ts";
-import type { Model } from "../../../src/spec/model.ts";
-import type { State } from "../../../src/spec/state.ts";
-import { value } from "../../../src/spec/value.ts";
-import type { Cell, PerNode } from "../../../src/spec/variables.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import type { State } from "../../../src/spec/state/state.ts";
+import type { Cell, PerNode } from "../../../src/spec/state/variables.ts";
+import type { Id, IdSet, ModelValue } from "../../../src/spec/values/ids.ts";
+import { value } from "../../../src/spec/values/value.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 
 type Node = ModelValue<"node">;

@@ -1,12 +1,12 @@
 /** Pauses, clocks and their jumps, on models whose states can be counted by hand. */
 import { describe, expect, test } from "vitest";
 import { faultsInWords } from "../../../src/report/text/faults-text.ts";
-import type { ClockOptions } from "../../../src/spec/clock.ts";
 import { defineSpec } from "../../../src/spec/define-spec.ts";
 import { assert } from "../../../src/spec/errors.ts";
-import type { ModelValue } from "../../../src/spec/ids.ts";
-import type { Model } from "../../../src/spec/model.ts";
+import type { ClockOptions } from "../../../src/spec/model/clock.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
 import { integer } from "../../../src/spec/parameters.ts";
+import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { expectAgreement } from "../../support/agreement.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 

@@ -1,10 +1,10 @@
 /** What is left of each kind of variable after each fault after which a node comes back. */
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
-import { anyOf } from "../../../src/spec/any-of.ts";
-import type { IdSet, ModelValue } from "../../../src/spec/ids.ts";
-import type { Model } from "../../../src/spec/model.ts";
-import type { State, StateView } from "../../../src/spec/state.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import type { State, StateView } from "../../../src/spec/state/state.ts";
+import { anyOf } from "../../../src/spec/values/any-of.ts";
+import type { IdSet, ModelValue } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 
 type Node = ModelValue<"node">;

@@ -1,11 +1,11 @@
 /** What a search must find in a written spec: what the oracles find, however it is made. */
 import { expect } from "vitest";
-import { ignoringSearch } from "../../../src/check/ignoring-search.ts";
-import { offForTemporal } from "../../../src/engine/ignore-off.ts";
+import { ignoringSearch } from "../../../src/check/restart/ignoring-search.ts";
+import { offForTemporal } from "../../../src/engine/ignore/ignore-off.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import { isTemporal } from "../../../src/spec/definitions.ts";
-import type { IgnoreOff } from "../../../src/spec/ignoring.ts";
-import type { Model } from "../../../src/spec/model.ts";
+import { isTemporal } from "../../../src/spec/model/definitions.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
 import { expectOutcomes, expectTraces } from "../agreement.ts";
 import { bundledText, DEFAULTS, type Explored, explore } from "../engine.ts";
 import { FairOracle } from "../fair-oracle.ts";

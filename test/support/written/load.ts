@@ -2,7 +2,7 @@
 import * as dscheck from "dscheck";
 import * as immutable from "immutable";
 import type { Spec } from "../../../src/spec/define-spec.ts";
-import type { Model } from "../../../src/spec/model.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
 
 const MODULES = { dscheck, immutable };
 

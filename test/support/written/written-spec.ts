@@ -4,7 +4,7 @@
  * and checked by `npx dscheck FILE`; tables.ts has other variables, and more ways to change them.
  */
 import type { NetworkKind } from "../../../src/index.ts";
-import { TEMPORAL_KINDS } from "../../../src/spec/definitions.ts";
+import { TEMPORAL_KINDS } from "../../../src/spec/model/definitions.ts";
 import { Dice } from "./dice.ts";
 import { amount, type Design, effect, isFifo, type Scope, test } from "./phrases.ts";
 

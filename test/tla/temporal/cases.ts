@@ -1,5 +1,5 @@
 /** Small models with temporal formulas, action constraints and views. TLC's results for them are in recorded.json. */
-import type { Model } from "../../../src/spec/model.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
 import { specOfTla } from "../../../src/tla/spec.ts";
 
 export interface TlaCase {

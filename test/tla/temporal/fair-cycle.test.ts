@@ -1,6 +1,6 @@
 /** The search for a run that satisfies a formula, against trying all short runs of random graphs. */
 import { expect, test } from "vitest";
-import type { StateGraph } from "../../../src/spec/dialect.ts";
+import type { StateGraph } from "../../../src/spec/model/front-end.ts";
 import { runSatisfying } from "../../../src/tla/temporal/fair-cycle.ts";
 import {
   type Atom,

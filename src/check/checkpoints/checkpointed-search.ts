@@ -1,0 +1,51 @@
+/** Prepares a search that keeps a checkpoint. */
+import type { CheckpointOptions, SearchHooks } from "../../search/result.ts";
+import { variablesRead } from "../content-hash.ts";
+import { oneLine } from "../errors.ts";
+import type { Bundle } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { upgrade } from "../upgrade/upgrade.ts";
+import { ownDirectory } from "../upgrade/versions.ts";
+import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "./checkpoints.ts";
+import { searchedSpec } from "./same-spec.ts";
+
+/** Decides whether the search resumes from the checkpoint or begins anew. Throws a UserError if it may do neither. */
+export async function keeping(
+  path: string,
+  bundled: Bundle,
+  options: CheckedOptions,
+  checkpoint: CheckpointOptions,
+): Promise<{ readonly hooks: SearchHooks; readonly checkpoint: CheckpointOptions }> {
+  const { directory, isDisk } = checkpoint;
+  const own = ownDirectory(directory);
+  // These are the files as they are now. If they change later, that is another spec.
+  const about = { ...(await searchedSpec(path, bundled, options)), isDisk };
+  const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
+  const onBegunAnew = (why: string): void =>
+    say(`the checkpoint in ${directory} ${why}; the search begins anew with the same options`);
+  const found = checkpoint.resume ? checkpointIn(directory) : null;
+  let resume = found !== null;
+  if (found === null) expectNoCheckpoint(directory, about);
+  else if (found.place === own) expectSameSearch(own, found.about, about);
+  else {
+    const { continues, lines } = upgrade(directory, found, { about, inputs: bundled.inputs });
+    for (const line of lines) say(line);
+    resume = continues;
+  }
+  const readBefore = resume ? (found!.about.variablesRead ?? []) : [];
+  const hooks: SearchHooks = {
+    aboutCheckpoint: {
+      ...writtenIn(own, about),
+      // An action may read a variable late in the search, so each checkpoint asks again.
+      get variablesRead() {
+        return [...new Map([...readBefore, ...variablesRead(bundled)])];
+      },
+    },
+    onBegunAnew,
+    onCheckpointFailed: (why, isOver) =>
+      say(
+        `${isOver ? "what was found since the last checkpoint is lost" : "no checkpoint was written, and the search goes on"}: ${oneLine(why)}`,
+      ),
+  };
+  return { hooks, checkpoint: { ...checkpoint, directory: own, resume } };
+}

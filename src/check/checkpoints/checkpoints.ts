@@ -1,0 +1,138 @@
+/**
+ * Which search a checkpoint belongs to, and what becomes of it. A directory is the one that the user named; upgrade/versions.ts
+ * says where in it each version has its files.
+ */
+import { rmdirSync } from "node:fs";
+import { relative, resolve } from "node:path";
+import { grouped } from "../../report/layout.ts";
+import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
+import {
+  damageIn,
+  hasAllFiles,
+  type Manifest,
+  prepareDirectory,
+  readManifest,
+  removeCheckpoint,
+} from "../../search/checkpoint/checkpoint-file.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { displayPath } from "../load/bundle.ts";
+import { shellCommand } from "../system/shell.ts";
+import { otherSearches, ownDirectory, resumedDirectory } from "../upgrade/versions.ts";
+import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
+
+/** The search that a checkpoint belongs to. */
+export interface CheckpointAbout extends SearchedSpec {
+  /** Whether states for which memory had no room are stored there. */
+  readonly isDisk: boolean;
+}
+
+/**
+ * Returns what a checkpoint in this directory stores. The path is relative to the directory, so it still leads to the
+ * spec if both are moved together.
+ */
+export function writtenIn(directory: string, about: CheckpointAbout): CheckpointAbout {
+  return { ...about, path: relative(resolve(directory), about.path).replaceAll("\\", "/") };
+}
+
+/** Returns what a manifest says of its search. One of format 1 has an absolute path, and less to compare. */
+export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
+  const stored = about as CheckpointAbout;
+  const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
+  return { ...stored, settings, environment, readers, engine, path: resolve(directory, stored.path) };
+}
+
+export interface FoundCheckpoint {
+  /** Where its files are. */
+  readonly place: string;
+  readonly manifest: Manifest;
+  readonly about: CheckpointAbout;
+}
+
+/** Returns the checkpoint that `resume` reads. Throws a UserError if there is none. */
+export function checkpointIn(directory: string): FoundCheckpoint {
+  const place = resumedDirectory(directory);
+  const manifest = wrong(() => readManifest(place));
+  if (manifest === null)
+    throw new UserError(
+      EXIT.option,
+      `${directory}: there is no checkpoint; dscheck SPEC --checkpoint ${directory} writes one`,
+    );
+  return { place, manifest, about: aboutIn(place, manifest) };
+}
+
+/**
+ * Checks the directory of a search that begins. Throws a UserError if the search would write over the checkpoint of
+ * another one, cannot write there, or could not be resumed later. A search that only needs the disk for its states may
+ * begin even if it cannot be resumed.
+ */
+export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
+  const reader = now.isDisk ? null : readerOf(now);
+  if (reader !== null)
+    throw new UserError(EXIT.option, `--checkpoint cannot keep a search of a spec ${reader}; ${IMPORT_DATA}`);
+  if (wrong(() => readManifest(resumedDirectory(directory))) !== null) {
+    const { place, manifest, about } = checkpointIn(directory);
+    const damage = damageIn(place, manifest);
+    if (damage !== null) throw new UserError(EXIT.option, damage.message);
+    const command = shellCommand([displayPath(about.path), ...about.words]);
+    throw new UserError(
+      EXIT.option,
+      `${directory} has a checkpoint of ${command} with ${grouped(manifest.states)} states; go on with ${shellCommand(["resume", directory])}, or remove it`,
+    );
+  }
+  prepareCheckpoint(directory);
+}
+
+/** Makes the directory. Throws a UserError if nothing can be written there. */
+export function prepareCheckpoint(directory: string): void {
+  wrong(() => prepareDirectory(directory));
+}
+
+/** Throws a UserError that names the difference if the checkpoint is of another search. */
+export function expectSameSearch(directory: string, about: SearchedSpec, now: SearchedSpec): void {
+  const difference = differenceFrom(about, now);
+  if (difference === null) return;
+  const [what, remedy] = difference;
+  throw new UserError(
+    EXIT.option,
+    `the checkpoint in ${directory} ${what}; ${remedy}, or remove it and begin anew`,
+  );
+}
+
+/**
+ * Called after the result was reported. Removes this version's checkpoint if the search has come to its end. Returns a line
+ * about what is left in the directory; null if there is nothing to say.
+ */
+export function settleCheckpoint(directory: string, result: SearchResult, keepGoing: boolean): string | null {
+  const own = ownDirectory(directory);
+  if (!isResumable(result, keepGoing)) {
+    removeCheckpoint(own);
+    removeIfEmpty(directory);
+    const [other] = otherSearches(directory);
+    return other === undefined || result.failure !== null
+      ? null
+      : `${directory} still has the search of dscheck ${other.version}; remove the directory if you do not need that`;
+  }
+  if (result.failure?.isCheckpointUnusable === true) return null;
+  const manifest = readManifest(own);
+  return manifest === null || !hasAllFiles(own, manifest)
+    ? null
+    : `${grouped(manifest.states)} states are kept; go on with: ${shellCommand(["resume", directory])}`;
+}
+
+function removeIfEmpty(directory: string): void {
+  try {
+    rmdirSync(directory);
+  } catch {
+    // It holds other files, or is gone.
+  }
+}
+
+function wrong<Given>(read: () => Given): Given {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof CheckpointError) throw new UserError(EXIT.option, error.message);
+    throw error;
+  }
+}

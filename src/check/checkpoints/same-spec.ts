@@ -1,0 +1,182 @@
+/**
+ * Tells whether something stored belongs to the same search: of the same spec, with the options that decide the result.
+ * It compares source files, and not the bundle, which depends on the build of dscheck.
+ *
+ * Within one build of dscheck it compares bundles as well: they are equal if only comments differ.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, extname, join, relative } from "node:path";
+import { ENGINE } from "../../formats.ts";
+import {
+  changedVariable,
+  codeHash,
+  environmentHashes,
+  hashOf,
+  toolHash,
+  type VariablesRead,
+  variablesRead,
+} from "../content-hash.ts";
+import { type BundleFile, displayPath } from "../load/bundle.ts";
+import { dataFiles } from "../load/data-files.ts";
+import { isTla, storedFiles } from "../load/tla-files.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { shellCommand } from "../system/shell.ts";
+import { packageVersion } from "../version.ts";
+
+/** The search that a stored result or checkpoint belongs to. */
+export interface SearchedSpec {
+  /** The version of dscheck. */
+  readonly version: string;
+  /** The hash of this very build of dscheck. */
+  readonly tool: string;
+  /** See src/formats.ts. */
+  readonly engine: number;
+  /** The absolute path of the spec's file. */
+  readonly path: string;
+  /** The hash of the bundle, without comments. */
+  readonly code: string;
+  /** Source files, relative to the spec's directory, with their hashes. */
+  readonly files: readonly (readonly [name: string, hash: string])[];
+  /** The hash of what else decides the bundle: where imports lead, and `tsconfig.json`. Empty if it is not known. */
+  readonly settings: string;
+  /** Environment variables that the spec may ask for, with hashes of their values. */
+  readonly environment: readonly (readonly [name: string, hash: string])[];
+  /** The environment variables and files that the search has read. */
+  readonly variablesRead?: VariablesRead;
+  /**
+   * Source files that import modules which read files or the network. What they read is in no hash, and may have
+   * changed.
+   */
+  readonly readers: readonly string[];
+  /** The words that the command takes after the file for the same result. */
+  readonly words: readonly string[];
+}
+
+export async function searchedSpec(
+  path: string,
+  bundled: BundleFile,
+  options: CheckedOptions,
+): Promise<SearchedSpec> {
+  const words = wordsFor(
+    { ...options, given: { ...options.given, ...storedFiles(path, options.files) } },
+    false,
+  );
+  if (options.expect !== null) words.push("--expect", options.expect.text);
+  const directory = dirname(path);
+  return {
+    version: packageVersion(),
+    tool: toolHash(),
+    engine: ENGINE,
+    path,
+    code: await codeHash(bundled),
+    files: bundled.inputs.map((file) => [nameFrom(directory, file), hashOf(contentOf(file))]),
+    settings: hashOf(JSON.stringify([linksOf(directory, bundled), compilerSettings(bundled)])),
+    environment: environmentHashes(bundled),
+    variablesRead: variablesRead(bundled),
+    readers: bundled.readers.map((file) => nameFrom(directory, file)),
+    words,
+  };
+}
+
+/**
+ * Returns the name of a file relative to a directory. For a file of a package the name begins at `node_modules`,
+ * wherever that is.
+ */
+function nameFrom(directory: string, file: string): string {
+  const name = relative(directory, file).replaceAll("\\", "/");
+  const inPackage = name.lastIndexOf("node_modules/");
+  return inPackage < 0 ? name : name.slice(inPackage);
+}
+
+const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg", ".launch"];
+
+/** Git may change how lines end. In code and JSON that means nothing; other files are data. */
+function contentOf(file: string): string | Uint8Array {
+  return TEXTS.includes(extname(file))
+    ? readFileSync(file, "utf8").replaceAll("\r\n", "\n")
+    : readFileSync(file);
+}
+
+function linksOf(directory: string, { links }: BundleFile): string[] {
+  return links.map(({ from, specifier, to }) =>
+    [nameFrom(directory, from), specifier, nameFrom(directory, to)].join(" "),
+  );
+}
+
+/**
+ * Returns the text of the `tsconfig.json` nearest to each source file, and of those that it extends by a relative path.
+ */
+function compilerSettings({ inputs }: BundleFile): string[] {
+  const found = new Map<string, string>();
+  const add = (file: string): void => {
+    if (found.has(file) || !existsSync(file)) return;
+    const text = contentOf(file) as string;
+    found.set(file, text);
+    const [, bases = ""] = /"extends"\s*:\s*(\[[^\]]*\]|"[^"]*")/.exec(text) ?? [];
+    for (const [, base] of bases.matchAll(/"(\.[^"]+)"/g))
+      add(join(dirname(file), extname(base!) === ".json" ? base! : `${base}.json`));
+  };
+  for (const input of inputs.some(isTla) ? [] : inputs) {
+    if (/[\\/]node_modules[\\/]/.test(input)) continue;
+    let directory = dirname(input);
+    while (!existsSync(join(directory, "tsconfig.json")) && directory !== dirname(directory))
+      directory = dirname(directory);
+    add(join(directory, "tsconfig.json"));
+  }
+  return [...found.values()].sort();
+}
+
+/**
+ * Returns why a search cannot go on from a stored one, to follow "the checkpoint", and what to do about it. Returns
+ * null if it can.
+ */
+export function differenceFrom(
+  about: SearchedSpec,
+  now: SearchedSpec,
+): readonly [what: string, remedy: string] | null {
+  const changed =
+    changedFile(about, now) ??
+    dataFiles(about.variablesRead ?? [], now.path).changed.map(displayPath)[0] ??
+    null;
+  if (changed !== null) return [`was written before ${changed} was changed`, "take the change back"];
+  const names = new Map([...about.environment, ...now.environment]).keys();
+  const [before, after] = [new Map(about.environment), new Map(now.environment)];
+  const variable = [...names].find((name) => before.get(name) !== after.get(name));
+  if (variable !== undefined)
+    return [`was written with another value of the environment variable ${variable}`, "set it as it was"];
+  const read = changedVariable(about.variablesRead ?? []);
+  if (read !== null) return [`was written with another value of ${read}`, "set it as it was"];
+  const reader = readerOf(now);
+  if (reader !== null) return [`is of a spec ${reader}`, IMPORT_DATA];
+  if (about.words.join("\n") !== now.words.join("\n"))
+    return [`is of ${shellCommand([displayPath(about.path), ...about.words])}`, "give the same options"];
+  return null;
+}
+
+/** Returns the first source file that is different, or what else differs; null if the spec is the same. */
+export function changedFile(about: SearchedSpec, now: SearchedSpec): string | null {
+  if (about.tool === now.tool && about.code === now.code) return null;
+  const before = new Set(about.files.map((file) => file.join(" ")));
+  const after = new Set(now.files.map((file) => file.join(" ")));
+  const [changed] = [
+    ...now.files.filter((file) => !before.has(file.join(" "))),
+    ...about.files.filter((file) => !after.has(file.join(" "))),
+  ];
+  if (changed !== undefined) return displayPath(join(dirname(now.path), changed[0]));
+  return about.settings === "" || about.settings === now.settings
+    ? null
+    : "tsconfig.json, or what an import leads to,";
+}
+
+export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
+
+/**
+ * Returns why it is not known whether a spec is the same as before, as "that may read files ..."; null if it is known.
+ */
+export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
+  const [first] = readers;
+  if (first === undefined) return null;
+  const place = join(dirname(path), first);
+  return `that may read files, which may change unseen (${displayPath(place)} imports a module of Node.js for that, or one by a computed name)`;
+}

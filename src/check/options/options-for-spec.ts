@@ -1,0 +1,165 @@
+/** Checks options against the spec that they are given for. */
+import type { Spec } from "../../spec/define-spec.ts";
+import { didYouMean } from "../../spec/did-you-mean.ts";
+import { UnsupportedError } from "../../spec/errors.ts";
+import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
+import { SEED, searchedView } from "../../spec/model/front-end.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { ParameterValue } from "../../spec/parameters.ts";
+import type { CheckOptions } from "./check-options.ts";
+import type { GivenParameter } from "./option-table.ts";
+import { type CheckedOptions, labelOf, wrongOption } from "./options.ts";
+
+/** Returns the parameter values that were given, for `Spec.resolve`. */
+export function givenParameters(
+  spec: Spec,
+  options: Pick<CheckedOptions, "parameters" | "caller"> & Partial<Pick<CheckedOptions, "given">>,
+): Record<string, ParameterValue> {
+  const given: Record<string, ParameterValue> = Object.create(null);
+  const from = new Map<string, GivenParameter["by"]>();
+  for (const { name, value, by } of options.parameters) {
+    const parameter = Object.hasOwn(spec.parameters, name) ? spec.parameters[name] : undefined;
+    const label = labelOf(by, options.caller);
+    if (by === "nodes" && parameter === undefined)
+      throw wrongOption(`${label} has no effect: ${spec.name} has no parameter nodes`);
+    if (by === "faults") {
+      const faults = Object.keys(spec.parameters).filter((key) => {
+        const other = spec.parameters[key]!;
+        return other.type === "integer" && other.fault;
+      });
+      const known = [...new Set([...faults, ...STANDARD_FAULT_NAMES])];
+      if (parameter === undefined && !known.includes(name))
+        throw wrongOption(`${label}: ${spec.name} has no fault ${name}${didYouMean(name, known)}`);
+      if (parameter !== undefined && !faults.includes(name))
+        throw wrongOption(
+          `${label}: the parameter ${name} of ${spec.name} is not a fault; use ${labelOf("set", options.caller)}`,
+        );
+    }
+    if (from.has(name))
+      throw wrongOption(
+        `the parameter ${name} is given twice (${labelOf(from.get(name)!, options.caller)}, ${label})`,
+      );
+    from.set(name, by);
+    given[name] = value;
+  }
+  if (Object.hasOwn(spec.parameters, SEED) && options.given?.seed !== undefined)
+    given[SEED] ??= Number(options.given.seed);
+  return given;
+}
+
+/** Checks that the options name parts of the model that exist, and that every option has an effect on it. */
+export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
+  const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
+  const names = [...new Set(model.properties.map((property) => property.name))];
+  for (const name of options.search.properties ?? [])
+    if (!names.includes(name))
+      throw wrongOption(
+        `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
+      );
+  const isUnapplied =
+    model.dialect?.partialSymmetry || model.dialect?.unused.some(({ name }) => name === "SYMMETRY");
+  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !isUnapplied)
+    throw wrongOption(
+      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
+    );
+  const temporal = model.properties.filter(
+    ({ name, kind, role }) =>
+      isTemporal(kind) && role === undefined && (options.search.properties?.includes(name) ?? true),
+  );
+  if (options.search.checkpoint?.isDisk === true && temporal.length > 0)
+    throw wrongOption(
+      `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
+    );
+  const seed = model.dialect?.seed ?? null;
+  const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
+  // `dscheck tlc` takes a seed for any spec, and its checkpoint has that seed.
+  const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
+  if (
+    !takesAny &&
+    options.seed === null &&
+    options.given.seed !== undefined &&
+    Number(options.given.seed) !== seed
+  )
+    throw wrongOption(
+      `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
+    );
+  if (seed === null && model.dialect !== null && options.parameters.some(({ name }) => name === SEED))
+    throw wrongOption(`${SEED} has no effect${drawsNothing}`);
+  checkDialect(spec, model, options);
+  checkExpectation(spec, model, options, label("expect"));
+}
+
+/** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
+function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
+  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  const { dialect } = model;
+  if (search.trustsView === true && dialect?.view == null)
+    throw wrongOption(
+      `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
+    );
+  if (search.split === false && dialect !== null)
+    throw wrongOption(`${label("split")} has no effect on a spec in TLA+; remove it`);
+  if (search.trustsSymmetry && dialect?.partialSymmetry)
+    throw new UnsupportedError(
+      `a SYMMETRY that has only some permutations of its sets cannot be applied; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
+      dialect.partialSymmetry,
+    );
+  if (search.trustsSymmetry && (dialect === null || model.idSets.every((set) => set.ordered)))
+    throw wrongOption(
+      `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
+    );
+  if ((seed !== null || search.walks) && dialect?.modeAskedAt)
+    throw new UnsupportedError(
+      `TLCGet("config").mode is not supported with ${search.walks ? "-simulate" : label("simulate")}; remove one`,
+      dialect.modeAskedAt,
+    );
+  if ((search.walks || search.dump) && dialect?.hasBehaviour === false)
+    throw wrongOption(
+      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} has no behaviour; remove it`,
+    );
+  const order = dialect?.run.order;
+  if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)
+    throw new UnsupportedError(
+      `${order.name} depends on the order of the search, which a checkpoint does not keep; leave out ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
+      order.location,
+    );
+  const view = searchedView(dialect, search.trustsView);
+  if (view !== null && search.checkpoint?.isDisk === true)
+    throw wrongOption(
+      `${label("disk")}: ${view.name === dialect?.view?.name ? "VIEW " : ""}${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
+    );
+  if (expect?.outcome === "deadlock" && dialect?.checksDeadlock === false)
+    throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
+  for (const { name, refusal } of model.checkedProperties(search.properties))
+    if (refusal !== undefined)
+      throw new UnsupportedError(
+        `${refusal.message}, so ${name} cannot be decided; name the other properties with ${label("properties")}`,
+        refusal.at,
+      );
+}
+
+function checkExpectation(spec: Spec, model: Model, { expect, search }: CheckedOptions, label: string): void {
+  if (expect === null) return;
+  const selected = model.checkedProperties(search.properties);
+  const reachables = selected.filter((p) => p.kind === "reachable").map((p) => p.name);
+  const failing = [
+    ...selected.filter((p) => p.kind !== "reachable").map((p) => p.name),
+    // A failed assertion is reported under the name of its action.
+    ...model.actions.map((action) => action.name),
+  ];
+  const known = expect.outcome === "unreached" ? reachables : failing;
+  if (expect.outcome === "unreached" && known.length === 0)
+    throw wrongOption(
+      `${label} ${expect.text} cannot be met: ${spec.name} declares nothing reachable that is checked`,
+    );
+  if (expect.name !== null && !known.includes(expect.name)) {
+    const unselected =
+      model.properties.some((p) => p.name === expect.name) && !selected.some((p) => p.name === expect.name);
+    throw wrongOption(
+      unselected
+        ? `${label} ${expect.text} cannot be met: ${expect.name} is not among the properties that are checked`
+        : `${label} ${expect.text}: ${spec.name} has nothing named ${expect.name} that can be ${expect.outcome}${didYouMean(expect.name, known)}`,
+    );
+  }
+}

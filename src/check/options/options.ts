@@ -1,0 +1,299 @@
+/**
+ * The options of a check, from text (the command line) or data (`check()`), checked before anything runs.
+ * An option that is unknown, has no value that it could take, or would have no effect is an error: a run
+ * that ignores what it was told gives a verdict on another question.
+ */
+
+import type { TlaFiles } from "../../report/run-info.ts";
+import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
+import { didYouMean } from "../../spec/did-you-mean.ts";
+import { positiveNumber, wholeNumber } from "../../spec/numbers.ts";
+import type { ParameterValue } from "../../spec/parameters.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { type Expectation, OUTCOMES } from "../exit-code.ts";
+import { defaultShare, memoryLimitBytes, parseMemory } from "../system/memory.ts";
+import { processorCount } from "../system/processors.ts";
+import type { CheckOptions } from "./check-options.ts";
+import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
+
+/** Defaults for a simulation, which may have no end of its own. */
+const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
+const SEED_MAX = 2 ** 31 - 1;
+
+/** Minutes between two checkpoints, unless given. */
+const CHECKPOINT_MINUTES = 10;
+
+/** Whether the options are from the command line or from a program. Messages name them accordingly. */
+export type Caller = "command" | "program";
+
+/** Options as they are given: numbers may still be text, and nothing has been checked. */
+export type RawOptions = { readonly [K in keyof CheckOptions]?: unknown };
+
+export interface CheckedOptions {
+  readonly caller: Caller;
+  readonly search: SearchOptions;
+  readonly parameters: readonly GivenParameter[];
+  readonly files: TlaFiles;
+  /** The other options as they were given, but for those that are functions or signals. */
+  readonly given: GivenOptions;
+  readonly fullStates: boolean;
+  readonly expect: Expectation | null;
+  /** The seed of a simulation; null for a complete search. */
+  readonly seed: number | null;
+  /** The command that repeats the run, if the options do not give it. */
+  readonly command?: string;
+}
+
+type By = GivenParameter["by"];
+type GivenOptions = Omit<RawOptions, By | "onProgress" | "signal">;
+
+export function wrongOption(message: string): UserError {
+  return new UserError(EXIT.option, message);
+}
+
+/** Checks what can be checked without the spec. */
+export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
+  for (const key of Object.keys(raw))
+    if (!Object.hasOwn(OPTION_TABLE, key))
+      throw wrongOption(`check() has no option ${key}${didYouMean(key, Object.keys(OPTION_TABLE))}`);
+  const reader = new Reader(raw, caller);
+  const properties = reader.names("properties");
+  const isSimulated = reader.flag("simulate", false);
+  const seed = reader.count("seed", 0, SEED_MAX);
+  const checkpoint = reader.checkpoint();
+  if (checkpoint !== null && isSimulated)
+    throw wrongOption(
+      `${reader.label(checkpoint.isDisk ? "disk" : "checkpoint")} has no effect with ${reader.label("simulate")}; remove one`,
+    );
+  if (isSimulated && !reader.flag("split", true))
+    throw wrongOption(`${reader.label("split")} has no effect with ${reader.label("simulate")}; remove one`);
+  const trustsSymmetry = reader.flag("trustSymmetry", false);
+  if (trustsSymmetry && !reader.flag("symmetry", true))
+    throw wrongOption(
+      `${reader.label("trustSymmetry")} has no effect with ${reader.label("symmetry")}; remove one`,
+    );
+  if (trustsSymmetry && raw.audit !== undefined && raw.audit !== false)
+    throw wrongOption(
+      `${reader.label("trustSymmetry")} switches the audit off; remove it, or the option for the audit`,
+    );
+  const { nodes: _nodes, set: _set, faults: _faults, onProgress: _told, signal: _signal, ...given } = raw;
+  const options: CheckedOptions = {
+    caller,
+    search: {
+      workers: reader.count("workers", 1, 1024) ?? processorCount(),
+      symmetry: reader.flag("symmetry", true),
+      deadlock: reader.flag("deadlock", true),
+      properties,
+      statesMax: reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER),
+      depthMax:
+        reader.count("maxDepth", 0, Number.MAX_SAFE_INTEGER) ?? (isSimulated ? SIMULATED.depthMax : null),
+      secondsMax: reader.seconds("maxSeconds") ?? (isSimulated ? SIMULATED.secondsMax : null),
+      memoryBytesMax: reader.memory("maxMemory"),
+      keepGoing: reader.flag("continue", false),
+      audit: !trustsSymmetry && reader.audit(),
+      ...(reader.flag("split", true) ? {} : { split: false }),
+      ...(reader.flag("trustView", false) ? { trustsView: true } : {}),
+      ...(trustsSymmetry && { trustsSymmetry, secondOpinion: false }),
+      ...(checkpoint === null ? {} : { checkpoint }),
+    },
+    parameters: reader.parameters(),
+    files: reader.files(),
+    given: isSimulated ? { ...given, seed: seed ?? SIMULATED.seed } : given,
+    fullStates: reader.flag("fullStates", false),
+    expect: reader.expectation("expect"),
+    seed: isSimulated ? (seed ?? SIMULATED.seed) : null,
+  };
+  if (options.expect?.outcome === "deadlock" && !options.search.deadlock)
+    throw wrongOption(
+      `${reader.label("expect")} deadlock cannot be met with ${reader.label("deadlock")}; remove one`,
+    );
+  return options;
+}
+
+export function labelOf(key: keyof CheckOptions, caller: Caller): string {
+  return caller === "command" ? flagOf(key) : key;
+}
+
+/** Reads single options. Each method returns the value, or the default if the option is not given. */
+class Reader {
+  readonly #raw: RawOptions;
+  readonly #caller: Caller;
+
+  constructor(raw: RawOptions, caller: Caller) {
+    this.#raw = raw;
+    this.#caller = caller;
+  }
+
+  label(key: keyof CheckOptions): string {
+    return labelOf(key, this.#caller);
+  }
+
+  flag(key: keyof CheckOptions, fallback: boolean): boolean {
+    const given = this.#raw[key];
+    if (given === undefined) return fallback;
+    if (typeof given !== "boolean")
+      throw wrongOption(`${this.label(key)}: ${show(given)} is neither true nor false`);
+    return given;
+  }
+
+  audit(): SearchOptions["audit"] {
+    const given = this.#raw.audit;
+    if (given === "full" || given === "sample") return given;
+    if (this.#caller === "program" || typeof given !== "string") return this.flag("audit", true);
+    throw wrongOption(
+      `--audit: there is no ${show(given)}; write --audit full, --audit sample, or --no-audit`,
+    );
+  }
+
+  count(key: keyof CheckOptions, min: number, max: number): number | null {
+    const given = this.#raw[key];
+    if (given === undefined) return null;
+    const number = typeof given === "string" ? wholeNumber(given) : given;
+    if (typeof number !== "number" || !Number.isInteger(number))
+      throw wrongOption(`${this.label(key)}: ${show(given)} is not a whole number`);
+    if (number < min || number > max) {
+      const range = max === Number.MAX_SAFE_INTEGER ? `${min} or more` : `${min} to ${max}`;
+      throw wrongOption(`${this.label(key)}: ${number} is out of range; choose ${range}`);
+    }
+    return number;
+  }
+
+  seconds(key: keyof CheckOptions): number | null {
+    const given = this.#raw[key];
+    if (given === undefined) return null;
+    const number = typeof given === "string" ? positiveNumber(given) : given;
+    if (typeof number !== "number" || !Number.isFinite(number) || number <= 0)
+      throw wrongOption(`${this.label(key)}: ${show(given)} is not a number of seconds above 0`);
+    return number;
+  }
+
+  checkpoint(): CheckpointOptions | null {
+    const isDisk = this.#raw.disk !== undefined;
+    if (isDisk && this.#raw.checkpoint !== undefined)
+      throw wrongOption(
+        `${this.label("disk")} keeps the search as ${this.label("checkpoint")} does; remove that one`,
+      );
+    const directory = isDisk ? this.#raw.disk : this.#raw.checkpoint;
+    const minutes = this.#minutes("checkpointMinutes");
+    const resume = this.flag("resume", false);
+    if (directory === undefined) {
+      const idle = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
+      if (idle === null) return null;
+      throw wrongOption(
+        `${this.label(idle)} has no effect without ${this.label("checkpoint")} or ${this.label("disk")}`,
+      );
+    }
+    if (typeof directory !== "string" || directory === "")
+      throw wrongOption(`${this.label(isDisk ? "disk" : "checkpoint")}: ${show(directory)} is no directory`);
+    return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };
+  }
+
+  #minutes(key: keyof CheckOptions): number | null {
+    const given = this.#raw[key];
+    if (given === undefined) return null;
+    const number = typeof given === "string" ? positiveNumber(given) : given;
+    if (typeof number !== "number" || !Number.isFinite(number) || number < 0)
+      throw wrongOption(`${this.label(key)}: ${show(given)} is not a number of minutes`);
+    return number;
+  }
+
+  memory(key: keyof CheckOptions): number {
+    const limitBytes = memoryLimitBytes();
+    const given = this.#raw[key];
+    if (given === undefined) return Math.floor(limitBytes * defaultShare());
+    const bytes =
+      typeof given === "number" || typeof given === "string" ? parseMemory(String(given), limitBytes) : null;
+    if (bytes === null)
+      throw wrongOption(
+        `${this.label(key)}: ${show(given)} is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes`,
+      );
+    if (bytes === 0) throw wrongOption(`${this.label(key)}: ${show(given)} leaves no memory to run in`);
+    if (bytes > limitBytes)
+      throw wrongOption(
+        `${this.label(key)}: ${show(given)} is more than the ${Math.floor(limitBytes / 2 ** 20)} MiB that this process may use`,
+      );
+    return bytes;
+  }
+
+  names(key: keyof CheckOptions): readonly string[] | null {
+    const given = this.#raw[key];
+    if (given === undefined) return null;
+    if (!Array.isArray(given) || given.some((name) => typeof name !== "string"))
+      throw wrongOption(`${this.label(key)}: ${show(given)} is not a list of names`);
+    const names = given as string[];
+    const repeated = names.find((name, at) => names.indexOf(name) !== at);
+    if (repeated !== undefined) throw wrongOption(`${this.label(key)} ${repeated} is given twice`);
+    return names;
+  }
+
+  files(): TlaFiles {
+    const { config } = this.#raw;
+    if (config !== undefined && (typeof config !== "string" || config === ""))
+      throw wrongOption(`${this.label("config")}: ${show(config)} is not the name of a file`);
+    const library = this.names("library");
+    return { ...(config === undefined ? {} : { config }), ...(library === null ? {} : { library }) };
+  }
+
+  parameters(): CheckedOptions["parameters"] {
+    const found: GivenParameter[] = [];
+    const { nodes } = this.#raw;
+    if (nodes !== undefined)
+      found.push({ name: "nodes", value: this.#parameterValue("nodes", "nodes", nodes), by: "nodes" });
+    for (const by of ["set", "faults"] as const)
+      for (const [name, value] of this.#entries(by))
+        found.push({ name, value: this.#parameterValue(by, name, value), by });
+    return found;
+  }
+
+  #parameterValue(by: By, name: string, value: unknown): ParameterValue {
+    if (typeof value === "number" || typeof value === "boolean" || typeof value === "string") return value;
+    throw wrongOption(`${this.label(by)}: ${show(value)} is not a value for ${name}`);
+  }
+
+  /** Returns the `name=value` texts of the command line, or the entries of a plain object, as pairs. */
+  #entries(key: "set" | "faults"): [string, unknown][] {
+    const given = this.#raw[key];
+    if (given === undefined) return [];
+    if (this.#caller === "program") {
+      if (typeof given !== "object" || given === null || Array.isArray(given))
+        throw wrongOption(`${this.label(key)}: ${show(given)} is not an object of values by name`);
+      return Object.entries(given);
+    }
+    const texts = given as readonly string[];
+    const pairs = key === "faults" ? texts.flatMap((text) => text.split(",")) : texts;
+    return pairs.map((pair) => {
+      const at = pair.indexOf("=");
+      const name = pair.slice(0, Math.max(0, at)).trim();
+      if (name === "" || pair.slice(at + 1).trim() === "")
+        throw wrongOption(
+          `${this.label(key)} ${pair}: write ${key === "set" ? "name=value" : "fault=count, or several with commas"}`,
+        );
+      return [name, pair.slice(at + 1)];
+    });
+  }
+
+  expectation(key: keyof CheckOptions): Expectation | null {
+    const given = this.#raw[key];
+    if (given === undefined) return null;
+    const [word, ...rest] = String(given).split(":");
+    const outcome = OUTCOMES.find((known) => known === word);
+    const name = rest.length === 0 ? null : rest.join(":");
+    if (outcome === undefined)
+      throw wrongOption(
+        `${this.label(key)}: there is no outcome ${show(word)}${didYouMean(word!, OUTCOMES)}`,
+      );
+    if (name === "" || (name !== null && outcome !== "violated" && outcome !== "unreached"))
+      throw wrongOption(
+        `${this.label(key)} ${given}: write ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,
+      );
+    return { outcome, name, text: String(given) };
+  }
+}
+
+function show(value: unknown): string {
+  try {
+    return JSON.stringify(value) ?? String(value);
+  } catch {
+    return String(value);
+  }
+}

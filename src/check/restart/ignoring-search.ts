@@ -1,0 +1,33 @@
+/**
+ * A search that begins anew, without `m.ignore` on some networks, when the workers find that the reduction could change a
+ * verdict (engine/ignore/ignore-off.ts). Each repetition has fewer reduced networks, so there are few.
+ */
+import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import { anew } from "./restarted-search.ts";
+
+export async function ignoringSearch(
+  options: SearchOptions,
+  given: SearchHooks,
+  search: (options: SearchOptions, hooks: SearchHooks) => Promise<SearchResult>,
+): Promise<SearchResult> {
+  const hooks = { startedAt: performance.now(), ...given };
+  for (let now = await resumed(options); ; ) {
+    const found = await search(now, hooks);
+    const { ignoreOff = [] } = now;
+    const wanted = found.failure?.ignoreOff;
+    if (wanted === undefined) return ignoreOff.length === 0 ? found : { ...found, ignoreOff };
+    now = {
+      ...(await anew(now, hooks, "lacks ignored messages that the check needs")),
+      ignoreOff: [...ignoreOff, ...wanted],
+    };
+  }
+}
+
+/** Returns the options with the networks on which the search of the checkpoint kept ignored messages. */
+async function resumed(options: SearchOptions): Promise<SearchOptions> {
+  const { checkpoint } = options;
+  if (checkpoint?.resume !== true) return options;
+  const { readManifest } = await import("../../search/checkpoint/checkpoint-file.ts");
+  const ignoreOff = readManifest(checkpoint.directory)?.search?.model.ignoreOff;
+  return ignoreOff === undefined ? options : { ...options, ignoreOff };
+}

@@ -1,0 +1,21 @@
+/** A search that begins again within one check. */
+import type { SearchHooks, SearchOptions } from "../../search/result.ts";
+
+/**
+ * Returns the options of a search that begins where another may have left a checkpoint. `why`: what is wrong with a
+ * checkpoint that was resumed.
+ */
+export async function anew(
+  options: SearchOptions,
+  { onBegunAnew }: SearchHooks,
+  why = "has Sets or Maps that must be stored in another way",
+): Promise<SearchOptions> {
+  const { checkpoint } = options;
+  if (checkpoint === undefined) return options;
+  if (checkpoint.resume) onBegunAnew?.(why);
+  const { lastStateFile, prepareDirectory } = await import("../../search/checkpoint/checkpoint-file.ts");
+  // A search that wrote nothing has removed its directory.
+  prepareDirectory(checkpoint.directory);
+  const filesBefore = lastStateFile(checkpoint.directory);
+  return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };
+}

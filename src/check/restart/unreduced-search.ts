@@ -1,0 +1,29 @@
+/** A search of a spec in TLA+ that begins anew without symmetry reduction if the spec turns out not to be symmetric. */
+import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import type { Remark } from "../../spec/model/front-end.ts";
+import { anew } from "./restarted-search.ts";
+
+export async function unreducedIfAsymmetric(
+  options: SearchOptions,
+  given: SearchHooks,
+  search: (options: SearchOptions, hooks: SearchHooks) => Promise<SearchResult>,
+): Promise<SearchResult> {
+  const hooks = { startedAt: performance.now(), ...given };
+  const unreduced = async (now: SearchOptions, symmetryOff: Remark): Promise<SearchResult> => {
+    // Without the reason in its checkpoints, a resumed search would try symmetry again.
+    const checkpoint = now.checkpoint && { checkpoint: { ...now.checkpoint, symmetryOff } };
+    return { ...(await search({ ...now, ...checkpoint, symmetry: false }, hooks)), symmetryOff };
+  };
+  if (options.checkpoint?.resume === true) {
+    const { readManifest } = await import("../../search/checkpoint/checkpoint-file.ts");
+    const known = readManifest(options.checkpoint.directory)?.symmetryOff;
+    if (known !== undefined) return unreduced(options, known);
+  }
+  const found = await search(options, hooks);
+  const why = found.failure?.symmetryOff;
+  if (why === undefined) return found;
+  // A trusted SYMMETRY is given up only if it cannot be applied, as when a counterexample cannot be followed.
+  const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
+  const again = await anew(options, hooks, "rests on a SYMMETRY that the spec does not have");
+  return unreduced(again, { ...why, message });
+}

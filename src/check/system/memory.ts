@@ -1,0 +1,51 @@
+/** How much memory this process may use: that of the machine, or of its container if that is less. */
+import { totalmem } from "node:os";
+import { positiveNumber } from "../../spec/numbers.ts";
+import { controlGroups } from "./control-groups.ts";
+
+/**
+ * The share of the limit that a search uses if the user names no amount. The rest is for other processes and the
+ * system.
+ */
+export function defaultShare(platform = process.platform): number {
+  return commitsAtOnce(platform) ? 0.1 : 0.75;
+}
+
+/**
+ * Whether the system charges memory to RAM and page file when it is reserved, and not when it is first touched. A search
+ * reserves over four times its limit, and there all of that must fit.
+ */
+export function commitsAtOnce(platform = process.platform): boolean {
+  return platform === "win32";
+}
+
+/** Returns the bytes that the machine or the innermost limiting control group allows. `root` is for tests. */
+export function memoryLimitBytes(machineBytes = totalmem(), root = "/"): number {
+  const limits = controlGroups("memory", root).flatMap(({ version, read }) => {
+    const text = read(version === 2 ? "memory.max" : "memory.limit_in_bytes");
+    // "max" (version 2) and a number near 2^63 (version 1) both say that there is no limit.
+    const bytes = Number(text?.trim());
+    return text !== null && Number.isFinite(bytes) && bytes > 0 ? [bytes] : [];
+  });
+  return Math.min(machineBytes, ...limits);
+}
+
+const UNITS: Readonly<Record<string, number>> = {
+  "": 1,
+  b: 1,
+  kib: 2 ** 10,
+  mib: 2 ** 20,
+  gib: 2 ** 30,
+  tib: 2 ** 40,
+};
+
+/** Returns the bytes of `4GiB`, `512MiB`, `75%` (of the limit) or a plain number; null if the text is none of these. */
+export function parseMemory(text: string, limitBytes: number): number | null {
+  const match = /^([\d_]+(?:\.\d+)?(?:e\+?\d+)?)\s*(%|[a-z]*)$/i.exec(text.trim());
+  if (match === null) return null;
+  const amount = positiveNumber(match[1]!);
+  if (amount === null) return null;
+  if (match[2] === "%") return amount > 100 ? null : Math.floor((limitBytes * amount) / 100);
+  const unit = UNITS[match[2]!.toLowerCase()];
+  return unit === undefined ? null : Math.floor(amount * unit);
+}

@@ -1,0 +1,47 @@
+/**
+ * Directories for temporary files. The code that makes one removes it; those that are left are removed when the process
+ * or thread exits.
+ */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { EXIT, UserError } from "../errors.ts";
+import { realPath } from "./paths.ts";
+
+const directories = new Set<string>();
+let root: string | null = null;
+
+process.once("exit", () => {
+  for (const directory of directories) removeDirectory(directory);
+});
+
+/** Makes further directories in this one, for a thread or process that may be ended before it removes them. */
+export function useTemporaryRoot(directory: string): void {
+  root = directory;
+}
+
+/** Makes a directory whose name begins with `name`. Throws a UserError if nothing can be written there. */
+export function temporaryDirectory(name: string): string {
+  const parent = root ?? tmpdir();
+  try {
+    const directory = realPath(mkdtempSync(join(parent, `${name}-`)));
+    directories.add(directory);
+    return directory;
+  } catch (error) {
+    throw new UserError(
+      EXIT.system,
+      `cannot make a directory in ${parent}: ${(error as Error).message}; set ${process.platform === "win32" ? "TEMP" : "TMPDIR"} to one that can be written to`,
+    );
+  }
+}
+
+/** Never throws: a temporary file that is left must not cost the result of a search. */
+export function removeDirectory(directory: string): void {
+  try {
+    // On Windows a virus scanner, or a process that was just killed, may still have a file open.
+    rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+    directories.delete(directory);
+  } catch {
+    // The handler of "exit" tries again.
+  }
+}

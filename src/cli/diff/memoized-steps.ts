@@ -1,0 +1,192 @@
+/**
+ * Takes the steps of a model as the Stepper does, with memory, to explore every state. The outcomes of an action are
+ * remembered under the parts that it read, and the result of an operation under the part. States are lists of numbers,
+ * one for the value of each part; equal lists are equal states. On Raft this is about four times as fast as the
+ * Stepper. Nothing is ever forgotten, so it is for models of some 100,000 states. Single-threaded.
+ */
+
+import { NotDeterministicError } from "../../engine/evaluation/decision-tree.ts";
+import type { RunOutcome } from "../../engine/evaluation/error-places.ts";
+import { runAction } from "../../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
+import { Recorder } from "../../engine/evaluation/observe.ts";
+import { IgnoreOffWanted, offForAction } from "../../engine/ignore/ignore-off.ts";
+import { droppedFrom } from "../../engine/ignore/ignored.ts";
+import { RuleError } from "../../spec/errors.ts";
+import type { Operation } from "../../spec/state/state.ts";
+import { Disabled } from "../../spec/state/state-variable.ts";
+import { actionText, messageToItf } from "../../walk/step-text.ts";
+import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
+import type { TraceMessage } from "../../walk/trace.ts";
+import { FEW, ReadTree, type TreeLeaf, type TreeNode } from "./read-tree.ts";
+
+/** A state: the number of the part at each location. */
+export type Numbers = readonly number[];
+
+export interface NumberedSuccessor extends Successor {
+  readonly numbers: Numbers;
+}
+
+/** An instance does this in all states in which it reads the same values. */
+interface Remembered {
+  readonly outcomes: readonly (RunOutcome & { readonly text: string })[];
+  /** Whether a bound refused something. */
+  readonly isCut: boolean;
+}
+
+const NOT_POSSIBLE = -1;
+const BUDGET_SPENT = -2;
+
+export class RememberedSteps {
+  readonly #stepper: Stepper;
+  /** Values by number, and their numbers by canonical encoding. */
+  readonly #values: unknown[] = [];
+  readonly #numbers = new Map<string, number>();
+  /** By instance. */
+  readonly #trees: readonly ReadTree<Remembered>[];
+  /** By the numbers of a link and its receiver: the link without ignored messages, and those messages. */
+  readonly #left = new Map<string, { readonly number: number; readonly ignored: readonly TraceMessage[] }>();
+  readonly #applied = new WeakMap<Operation, Map<number, number>>();
+
+  constructor(stepper: Stepper) {
+    this.#stepper = stepper;
+    this.#trees = stepper.instances.map(() => new ReadTree<Remembered>());
+  }
+
+  numbersOf(parts: Parts): Numbers {
+    return parts.map((part) => this.#numberOf(part));
+  }
+
+  partsOf(numbers: Numbers): Parts {
+    return numbers.map((number) => this.#values[number]);
+  }
+
+  /**
+   * Returns the successors that `Stepper.expand` returns, in its order, and whether a bound or a budget prevented a
+   * step. An action that throws has no outcomes. Throws a RuleError if the spec breaks a rule, and an IgnoreOffWanted
+   * if an action depends on ignored messages.
+   */
+  expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
+    const successors: NumberedSuccessor[] = [];
+    const from = this.partsOf(numbers);
+    let cut = false;
+    for (const instance of this.#stepper.instances) {
+      const { outcomes, isCut } = this.#outcomesOf(instance, numbers);
+      cut ||= isCut;
+      for (const outcome of outcomes) {
+        const applied = this.#apply(numbers, outcome.operations);
+        if (applied === BUDGET_SPENT) cut = true;
+        else if (applied !== NOT_POSSIBLE) {
+          const ignored = this.#dropIgnored(applied);
+          const parts = this.partsOf(applied);
+          successors.push({ from, instance, ...outcome, numbers: applied, parts, ignored });
+        }
+      }
+    }
+    return { successors, cut };
+  }
+
+  #outcomesOf(instance: Instance, numbers: Numbers): Remembered {
+    const tree = this.#trees[instance.ordinal]!;
+    let node = tree.root;
+    while (node !== null && node.at !== -1) {
+      const { at, few, many } = node as TreeNode<Remembered>;
+      const id = numbers[at]!;
+      node = (id < FEW ? few[id] : many.get(id)) ?? null;
+    }
+    if (node !== null) return (node as TreeLeaf<Remembered>).result;
+    const recorder = new Recorder();
+    const made = this.#run(instance, numbers, recorder);
+    const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
+    if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
+    const reads = recorder.reads.map(({ location }) => location);
+    try {
+      tree.add(reads, (at) => numbers[at]!, made);
+    } catch (error) {
+      if (!(error instanceof NotDeterministicError)) throw error;
+      throw new RuleError(
+        `action ${instance.action.name} reads different things in the same state; actions must be pure`,
+      );
+    }
+    return made;
+  }
+
+  #run(instance: Instance, numbers: Numbers, recorder: Recorder): Remembered {
+    const outcomes: Remembered["outcomes"][number][] = [];
+    let isCut = false;
+    const partAt = (location: number): unknown => this.#values[numbers[location]!];
+    if (instance.action.receive !== null) recorder.note(0, instance.location, null);
+    for (const message of messagesFor(instance, partAt)) {
+      const run = runAction(instance, message, partAt, recorder);
+      isCut ||= run.boundsHit.length > 0;
+      for (const outcome of run.outcomes)
+        outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });
+    }
+    return { outcomes, isCut };
+  }
+
+  #apply(
+    numbers: Numbers,
+    operations: readonly Operation[],
+  ): number[] | typeof NOT_POSSIBLE | typeof BUDGET_SPENT {
+    const made = [...numbers];
+    let isSpent = false;
+    for (const operation of operations) {
+      const number = this.#applyOne(operation, made[operation.location]!);
+      if (number === NOT_POSSIBLE) return NOT_POSSIBLE;
+      if (number === BUDGET_SPENT) isSpent = true;
+      else made[operation.location] = number;
+    }
+    return isSpent ? BUDGET_SPENT : made;
+  }
+
+  /** Removes ignored messages from the links, and returns them. */
+  #dropIgnored(numbers: number[]): readonly TraceMessage[] {
+    const all: TraceMessage[] = [];
+    for (const link of this.#stepper.ignoringLinks) {
+      const key = `${link.network.ordinal} ${numbers[link.location]} ${numbers[link.receiver]}`;
+      let known = this.#left.get(key);
+      if (known === undefined) {
+        const dropped = droppedFrom(link, (location) => this.#values[numbers[location]!]);
+        known = {
+          number: dropped === null ? numbers[link.location]! : this.#numberOf(dropped.left),
+          ignored: (dropped?.messages ?? []).map((message) => messageToItf(link.network, message)),
+        };
+        this.#left.set(key, known);
+      }
+      numbers[link.location] = known.number;
+      all.push(...known.ignored);
+    }
+    return all;
+  }
+
+  /** Returns the number of the part that an operation makes of a part. */
+  #applyOne(operation: Operation, number: number): number {
+    let known = this.#applied.get(operation);
+    if (known === undefined) {
+      known = new Map();
+      this.#applied.set(operation, known);
+    }
+    let made = known.get(number);
+    if (made === undefined) {
+      const part = this.#stepper.applied(this.#values[number], operation);
+      if (!(part instanceof Disabled)) made = this.#numberOf(part);
+      else made = part.budget === null ? NOT_POSSIBLE : BUDGET_SPENT;
+      known.set(number, made);
+    }
+    return made;
+  }
+
+  #numberOf(part: unknown): number {
+    const encoded = this.#stepper.codec.encode(part);
+    const key = Buffer.from(encoded).toString("latin1");
+    let number = this.#numbers.get(key);
+    if (number === undefined) {
+      number = this.#values.length;
+      this.#numbers.set(key, number);
+      // The spec gets the decoded value, so that it depends on the content alone, and not on which code built it first.
+      this.#values.push(this.#stepper.codec.decode(encoded));
+    }
+    return number;
+  }
+}

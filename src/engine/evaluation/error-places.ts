@@ -1,0 +1,85 @@
+/**
+ * Finds the lines of a spec that made wrong states. Stacks are slow, so a function runs without them, and once more
+ * with the stack of each call if it did something wrong or suspicious.
+ */
+
+import { callSite, type SourceLocation } from "../../spec/call-site.ts";
+import { RuleError } from "../../spec/errors.ts";
+import type { FaultKind } from "../../spec/faults/kinds.ts";
+import { saysUndefined } from "../../spec/source-facts.ts";
+import { type Call, type Operation, State } from "../../spec/state/state.ts";
+import { mapped } from "../mapped.ts";
+import type { ObservedSource } from "./observe.ts";
+
+export type Calls = Map<Operation, Call>;
+
+/** One outcome of a function that makes states: the operations on the parts. */
+export interface RunOutcome {
+  readonly operations: readonly Operation[];
+  readonly fault: FaultKind | null;
+  /** The argument of the action: bindings by name, or the message. */
+  readonly argument: unknown;
+}
+
+/** The outcomes of a run, and the state that they were made from, which can still be read. */
+export interface Made {
+  readonly source: ObservedSource;
+  readonly outcomes: readonly RunOutcome[];
+}
+
+export type Store<Stored> = (outcome: RunOutcome, source: ObservedSource) => Stored;
+
+/** Returns the call whose state a function threw away, or null. */
+export function placeThrownAway({ source }: Made): SourceLocation | null {
+  const lost = source.discarded?.find(({ made }) => !State.isUsed(made));
+  return lost === undefined ? null : callSite(lost.stack);
+}
+
+/**
+ * Returns the call that sets a variable to `undefined` without writing it, as with the result of a function that has no
+ * `return`. A variable that starts as `undefined` may be set to it. Null if there is no such call.
+ */
+export function placeUndefined(
+  { outcomes }: Made,
+  again: (calls: Calls) => Made,
+): { readonly variable: string; readonly place: SourceLocation | null } | null {
+  const isSuspect = ({ code, operand, kind }: Operation): boolean =>
+    code === "assign" && operand === undefined && !kind.holdsUndefined;
+  if (!outcomes.some(({ operations }) => operations.some(isSuspect))) return null;
+  const calls: Calls = new Map();
+  for (const { operations } of again(calls).outcomes)
+    for (const operation of operations.filter(isSuspect)) {
+      const call = calls.get(operation);
+      const place = call === undefined ? null : callSite(call.stack);
+      if (!saysUndefined(place)) return { variable: operation.kind.name, place };
+    }
+  return null;
+}
+
+/** Stores outcomes. If a value is refused, the error names the call that put it into the state. */
+export function storeAll<Stored>(
+  { outcomes, source }: Made,
+  store: Store<Stored>,
+  again: (calls: Calls) => Made,
+): Stored[] {
+  try {
+    return mapped(outcomes, (outcome) => store(outcome, source));
+  } catch (error) {
+    if (!(error instanceof RuleError)) throw error;
+    throw new RuleError(error.message, error.culprit, placeRefused(store, again) ?? error.place);
+  }
+}
+
+function placeRefused<Stored>(store: Store<Stored>, again: (calls: Calls) => Made): SourceLocation | null {
+  const calls: Calls = new Map();
+  const { outcomes, source } = again(calls);
+  for (const outcome of outcomes)
+    for (const operation of outcome.operations)
+      try {
+        store({ ...outcome, operations: [operation] }, source);
+      } catch {
+        const call = calls.get(operation);
+        return call === undefined ? null : callSite(call.stack);
+      }
+  return null;
+}

@@ -1,0 +1,81 @@
+/**
+ * Static instances: an action with fixed bindings or, for a delivery, with a receiver; and the messages that an
+ * instance is run for in a state. run-spec.ts runs them.
+ */
+import { Set as ImmutableSet, List } from "immutable";
+import type { ActionDefinition, Binding } from "../../spec/model/definitions.ts";
+import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
+import { argumentsOf, isPlainObject, value } from "../../spec/values/value.ts";
+import type { PartAt } from "./observe.ts";
+
+export interface Instance {
+  readonly action: ActionDefinition;
+  readonly ordinal: number;
+  /** Values of the static bindings by name; for a delivery the owners of the mailbox or channel. */
+  readonly bound: Readonly<Record<string, unknown>>;
+  /** Location of the mailbox or channel of a delivery, or of the bucket for whose members it runs; else -1. */
+  readonly location: number;
+  /** The kind and the owners of that bucket. */
+  readonly bucket?: List<unknown>;
+  /** Its ordinal in the model as it is declared, where an action has no instances for buckets. */
+  readonly declared: number;
+}
+
+export function productOf(bindings: readonly Binding[]): Record<string, unknown>[] {
+  let rows = [argumentsOf({})];
+  for (const { name, values } of bindings)
+    rows = rows.flatMap((row) => values.map((bound) => argumentsOf({ ...row, [name]: bound })));
+  return rows;
+}
+
+/** All static instances in a fixed order: actions as declared, bindings in the order of their values. */
+export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
+  const instances: Instance[] = [];
+  let declared = 0;
+  for (const action of actions)
+    for (const bound of productOf(action.bindings)) {
+      const location = action.receive?.network.locate(Object.values(bound) as never) ?? -1;
+      const places = action.members?.buckets.flatMap((kind) =>
+        kind.locations.map((at) => ({ location: at, bucket: List([kind.ordinal, ...kind.ownerIds(at)]) })),
+      );
+      for (const place of places ?? [{ location }])
+        instances.push({ action, ordinal: instances.length, bound, declared, ...place });
+      declared++;
+    }
+  return instances;
+}
+
+/**
+ * Returns the messages that an instance may receive in a state; it runs once for each. If its action receives none, the
+ * result is one null, so that it runs once.
+ */
+export function messagesFor({ action, location }: Instance, partAt: PartAt): unknown[] {
+  if (action.receive === null) return [null];
+  const { network, type, delivered } = action.receive;
+  const queue = partAt(location);
+  let messages: unknown[];
+  if (network.role === "channel") messages = (queue as Channel).take(1).toArray();
+  else
+    messages = [...(queue as Mailbox).entries()]
+      .filter(([, count]) => count > 0 || delivered)
+      .map(([message]) => message);
+  return type === null ? messages : messages.filter((m) => (m as { type?: unknown }).type === type);
+}
+
+/**
+ * Returns the value of a parameter in a form that can be encoded. Ranges and computed sets may have subsets of ids,
+ * arrays and plain objects as members, which a state may not.
+ */
+export function boundValue(bound: unknown, ofArray: (items: unknown[]) => unknown = List): unknown {
+  if (bound instanceof Unordered) {
+    const items = Unordered.itemsOf(bound).map((item) => boundValue(item, ofArray));
+    const set = ImmutableSet(items);
+    return set.size === items.length ? set : ofArray(items);
+  }
+  if (Array.isArray(bound)) return ofArray(bound.map((item) => boundValue(item, ofArray)));
+  if (!isPlainObject(bound)) return bound;
+  return value(
+    Object.fromEntries(Object.entries(bound).map(([field, item]) => [field, boundValue(item, ofArray)])),
+  );
+}

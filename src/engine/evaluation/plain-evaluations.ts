@@ -1,0 +1,160 @@
+/**
+ * Runs the functions of a model that was compiled from TLA+, without the cost of observing fields and of the audit.
+ *
+ * Such functions are pure, read and assign whole parts, and note every choice by the order of interchangeable ids. A run that
+ * makes such a choice, or throws, is given up here and made in the usual way. So are all runs with `--audit full`, and the
+ * second opinion never comes here.
+ */
+import type { Model } from "../../spec/model/model.ts";
+import { type Outcome, type Source, State } from "../../spec/state/state.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import { plainly, type Question, stateOver } from "./evaluate-spec.ts";
+import type { Instance } from "./instances.ts";
+import type { Read } from "./observe.ts";
+
+/** Ids of numbers and texts that a worker keeps, in characters and 32 more for each. */
+const KEPT_SIZE_MAX = 2 ** 24;
+
+/** The parts of one state. Reads are noted each once, as the location times `step`, plus `first`. */
+class PlainSource implements Source {
+  isProperty = false;
+  discarded = null;
+  onRead = null;
+  readonly calls = null;
+  received = null;
+  looksForReceived = false;
+  readonly #parts: PartStore;
+  /** By location: the list of reads that has it. */
+  readonly #notedIn: (readonly number[] | null)[];
+  readonly #first: number;
+  readonly #step: number;
+  #ids: Int32Array = new Int32Array(0);
+  /**
+   * Set for the second state of a step property: whether the step leaves a part as it is. This is no read, as the answers are
+   * remembered under the locations that change.
+   */
+  isKept: ((location: number) => boolean) | undefined;
+  #reads: number[] = [];
+
+  constructor(parts: PartStore, first: number, step: number) {
+    this.#parts = parts;
+    this.#first = first;
+    this.#step = step;
+    this.#notedIn = Array.from(parts.kindAt, () => null);
+  }
+
+  /** `before`: the state from which a step leads to this one. */
+  stateOf(ids: Int32Array, reads: number[], before?: Int32Array): State {
+    this.isKept = before && ((location) => ids[location] === before[location]);
+    this.#ids = ids;
+    this.#reads = reads;
+    return stateOver(this);
+  }
+
+  read(location: number): unknown {
+    if (this.#notedIn[location] !== this.#reads) {
+      this.#notedIn[location] = this.#reads;
+      this.#reads.push(this.#first + this.#step * location);
+    }
+    return this.#parts.value(this.#parts.kindAt[location]!, this.#ids[location]!);
+  }
+
+  hitBound(): void {}
+
+  assertOpen(): void {}
+}
+
+export class PlainRuns {
+  /** False if every run is to be audited. */
+  isOn = true;
+  readonly #parts: PartStore;
+  readonly #ofAction: PlainSource;
+  readonly #before: PlainSource;
+  readonly #after: PlainSource;
+  /** By kind. */
+  #ids: Map<unknown, number>[] = [];
+  #keptSize = 0;
+
+  static of(model: Model, parts: PartStore): PlainRuns | null {
+    return model.dialect === null ? null : new PlainRuns(parts);
+  }
+
+  constructor(parts: PartStore) {
+    this.#parts = parts;
+    this.#ofAction = new PlainSource(parts, 0, 1);
+    this.#before = new PlainSource(parts, 1, 2);
+    this.#after = new PlainSource(parts, 2, 2);
+  }
+
+  /** Returns the steps of each outcome (see CompiledOutcome), or null. Adds the locations that were read to `reads`. */
+  action({ action, bound }: Instance, ids: Int32Array, reads: number[]): number[][] | null {
+    if (!this.isOn) return null;
+    const state = this.#ofAction.stateOf(ids, reads);
+    const made = plainly("action", action.name, () => [...statesIn(action.run(state, bound))]);
+    return made?.map((next) => this.#stepsTo(next)) ?? null;
+  }
+
+  /** Returns the answer, or null. Adds the reads, numbered as in the decision trees of checks. */
+  answer(
+    question: Question,
+    bound: Record<string, unknown>,
+    before: Int32Array,
+    after: Int32Array,
+    reads: number[],
+  ): boolean | null {
+    if (!this.isOn || question.kind === "premise") return null;
+    const from = this.#before.stateOf(before, reads);
+    return plainly(question.kind, question.of.name, () =>
+      question.kind === "step"
+        ? question.of.step(from, this.#after.stateOf(after, reads, before), bound)
+        : question.of.test(from, bound),
+    );
+  }
+
+  /** Returns the states that an initializer makes of one, or null. It holds one of them at a time as values. */
+  initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
+    return plainly("initial", "m.initial", () =>
+      Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {
+        const made = ids.slice();
+        const steps = this.#stepsTo(state);
+        for (let n = 0; n < steps.length; n += 2) made[steps[n]!] = -1 - steps[n + 1]!;
+        this.#parts.makeRoomIfCrowded();
+        return made;
+      }),
+    );
+  }
+
+  #stepsTo(state: State): number[] {
+    const steps: number[] = [];
+    for (const { location, kind, code, operand } of State.operationsOf(state))
+      steps.push(
+        location,
+        code === "assign"
+          ? -1 - this.#idOf(kind.ordinal, operand)
+          : this.#parts.internOperation(location, code, operand),
+      );
+    return steps;
+  }
+
+  #idOf(kind: number, value: unknown): number {
+    const known = this.#ids[kind]?.get(value);
+    if (known !== undefined) return known;
+    const id = this.#parts.intern(kind, value);
+    this.#keptSize += 32 + (typeof value === "string" ? value.length : typeof value === "object" ? 256 : 0);
+    if (this.#keptSize > KEPT_SIZE_MAX) [this.#ids, this.#keptSize] = [[], 0];
+    this.#ids[kind] ??= new Map();
+    this.#ids[kind].set(value, id);
+    return id;
+  }
+}
+
+function statesIn(outcome: Outcome): Iterable<State> {
+  return outcome instanceof State ? [outcome] : ((outcome || []) as Iterable<State>);
+}
+
+/** Returns the reads of a usual run as a plain run has them: of whole parts, each once. */
+export function wholeReads(reads: readonly Read[]): Read[] {
+  return [
+    ...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values(),
+  ];
+}

@@ -1,0 +1,95 @@
+/**
+ * Notes why an action is enabled in no state: because of its guard, a bound or a budget, or because what it does is
+ * refused. Each run of an action that is not remembered adds its bits to a table that all workers share. Bits are never
+ * removed.
+ */
+import type { ActionDefinition } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { NamedWords } from "../store/savepoint.ts";
+
+/**
+ * Bits that are noted for an action. `ran`: its function was called. `hadOutcome`: a call returned a state, which a
+ * budget or a rule may have refused. `wrote`: such a state was not the one that the function was given. `missed`: see
+ * `missesMessage` in run-spec.ts.
+ */
+const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
+/** Words for each action: the bits above, and the bounds that its runs hit and the budgets that they spent. */
+const WORDS = 2;
+
+export class RefusedActions {
+  readonly #tables: Int32Array;
+  readonly #at: number;
+  readonly #length: number;
+  readonly #limits: readonly { readonly name: string; readonly limit: number; readonly isBudget: boolean }[];
+
+  static tableWords({ actions }: Model): number {
+    return WORDS * actions.length;
+  }
+
+  /** `names`: of the bounds and budgets, in the order of their bits. */
+  constructor({ actions, bounds, kinds }: Model, names: readonly string[], tables: Int32Array, at: number) {
+    this.#tables = tables;
+    this.#at = at;
+    this.#length = WORDS * actions.length;
+    this.#limits = names.map((name) => {
+      const budget = kinds.find((kind) => kind.role === "budget" && kind.name === name);
+      return {
+        name,
+        limit: (budget ?? bounds.find((bound) => bound.name === name)!).limit,
+        isBudget: budget !== undefined,
+      };
+    });
+  }
+
+  /** Words that a process needs to resume the search, two for each action. */
+  get lasting(): NamedWords[] {
+    return [{ name: "action was refused by", at: this.#at, length: this.#length }];
+  }
+
+  /**
+   * `steps`: the steps of each outcome. `limits`: the bounds that the run hit and the budgets that it spent, as bits.
+   */
+  note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
+    const at = this.#at + WORDS * action;
+    const known =
+      KNOWN.ran |
+      (steps.length > 0 ? KNOWN.hadOutcome : 0) |
+      (steps.some(({ length }) => length > 0) ? KNOWN.wrote : 0) |
+      (missesMessage ? KNOWN.missed : 0);
+    // Other workers do not wait for these bits: they are read when the search is over, after a barrier.
+    if ((this.#tables[at]! & known) !== known) Atomics.or(this.#tables, at, known);
+    if ((this.#tables[at + 1]! & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
+  }
+
+  /** Whether an action ever did more than return the state that it was given. */
+  everWrote({ ordinal }: ActionDefinition): boolean {
+    return (this.#tables[this.#at + WORDS * ordinal]! & KNOWN.wrote) !== 0;
+  }
+
+  /** Whether an action ever did something else because the message that it handles was not in the mailbox. */
+  everMissedMessage({ ordinal }: ActionDefinition): boolean {
+    return (this.#tables[this.#at + WORDS * ordinal]! & KNOWN.missed) !== 0;
+  }
+
+  /** Returns why an action was enabled in no state, as the end of a sentence. */
+  reason({ ordinal, receive, computed }: ActionDefinition): string {
+    const at = this.#at + WORDS * ordinal;
+    const known = this.#tables[at]!;
+    const limits = this.#limits.filter((_, bit) => (this.#tables[at + 1]! & (1 << bit)) !== 0);
+    const named = (some: typeof limits): string =>
+      some.map(({ name, limit }) => `${name}=${limit}`).join(", ");
+    if (known === 0)
+      return receive === null
+        ? "its parameters range over nothing"
+        : "no message that it receives came to be delivered";
+    if ((known & KNOWN.hadOutcome) === 0)
+      return limits.length === 0
+        ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or its computed ranges are empty"}`
+        : `it gets no further than the bound ${named(limits)}`;
+    const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
+    if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;
+    return limits.length === 0
+      ? "what it does is refused wherever its guard is true, as sendOnce() of a message that was sent before"
+      : `too little is left of ${named(limits)} wherever its guard is true`;
+  }
+}

@@ -1,0 +1,226 @@
+/**
+ * Warnings about likely mistakes that show in the values of a model: a field that is written in two ways or that some
+ * values lack, messages that no action receives, an action for messages that are never sent. Types are not checked when
+ * a spec is loaded, and none of these mistakes makes an action fail: it is not enabled, or does something else.
+ *
+ * Values are looked at when a search ends, and only in variables with few values, so that it costs nothing; a mistake
+ * shows in a small model too. It may be meant, so it is a warning and no error.
+ */
+import { isCollection, isMap, isRecord } from "immutable";
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { isNear, isProbe } from "../../spec/did-you-mean.ts";
+import type { ActionDefinition } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { placeOfWord } from "../../spec/source-facts.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { isId } from "../../spec/values/ids.ts";
+import { isValueObject } from "../../spec/values/value.ts";
+import { ask, initialPart, supposing } from "./evaluate-spec.ts";
+import { productOf } from "./instances.ts";
+import { partsOf, Recorder } from "./observe.ts";
+
+/** Variables with more values are not looked at. */
+export const VALUES_MAX = 2_000;
+
+export interface SpecWarning {
+  readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
+  /** The variable of the model, or (`outside`) of the module; for `unsent` and `mailbox` the action. */
+  readonly name: string;
+  /** A sentence without its full stop. */
+  readonly message: string;
+  readonly location: SourceLocation | null;
+}
+
+/**
+ * Returns the warnings for a model. `valuesOf`: the values of a variable, or the messages of a network; null if there
+ * are too many. `isRead`: whether an action was seen to look into a network. `missesMessage`: whether an action looked
+ * there for the message that it handled.
+ */
+export function specWarningsIn(
+  model: Model,
+  valuesOf: (kind: PartKind) => readonly unknown[] | null,
+  isRead: (kind: PartKind) => boolean,
+  missesMessage: (action: ActionDefinition) => boolean,
+): SpecWarning[] {
+  const valuesIn = new Map(model.kinds.map((kind) => [kind, kind.role === "budget" ? null : valuesOf(kind)]));
+  const specWarnings = model.kinds.flatMap((kind) => {
+    const values = valuesIn.get(kind)!;
+    if (values === null) return [];
+    if (kind.network === null) return fieldSlips(kind, values);
+    return [...fieldSlips(kind, values), ...messageSlips(model, kind, values, isRead(kind))];
+  });
+  return [
+    ...specWarnings,
+    ...missedFields(model, (kind) => valuesIn.get(kind)!),
+    ...model.actions.filter(missesMessage).map(mailboxSlip),
+  ];
+}
+
+function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
+  const message = `Action ${name} looks into the mailbox from which it takes its message, and depends on that one not being there: a message that is handled has left ${receive!.network.name}`;
+  return { kind: "mailbox", name, message, location };
+}
+
+/**
+ * Fields that a property reads of value objects, and that none of them ever has. To find them, each property is
+ * evaluated once more on the initial values of the variables.
+ */
+function missedFields(model: Model, valuesOf: (kind: PartKind) => readonly unknown[] | null): SpecWarning[] {
+  const starts = model.kinds.filter(({ role }) => role === "cell" || role === "perNode");
+  if (!starts.some((kind) => valuesOf(kind)?.some(isValueObject))) return [];
+  const kindAt = (location: number): PartKind =>
+    model.kinds.find(({ firstLocation, locationCount }) => location < firstLocation + locationCount)!;
+  const parts = partsOf((location) => initialPart(kindAt(location), location));
+  return model.properties.flatMap((of) => {
+    const [bound] = productOf(of.bindings);
+    const recorder = new Recorder();
+    if (bound === undefined) return [];
+    supposing(() => ask({ kind: of.kind, of }, bound, parts, parts, recorder));
+    const missed = recorder.missed.find(
+      ({ location, field }) =>
+        !isProbe(field) &&
+        !(field in Object.prototype) &&
+        valuesOf(kindAt(location))?.every((value) => !isValueObject(value) || !(field in value)),
+    );
+    if (missed === undefined) return [];
+    const { name } = kindAt(missed.location);
+    const message = `${of.name} reads the field ${missed.field} of ${name}, which none of its values ever has`;
+    return [
+      {
+        kind: "field" as const,
+        name,
+        message,
+        location: placeOfWord(missed.field, of.location) ?? of.location,
+      },
+    ];
+  });
+}
+
+// --- fields ------------------------------------------------------------------------------------------
+
+/** Value objects with the same fields at one place, such as `server.log[]`. */
+interface Shape {
+  readonly fields: readonly string[];
+  /** By field: the strings and truth values that it had. If these tell two shapes apart, both shapes are meant. */
+  readonly told: ReadonlyMap<string, Set<unknown>>;
+}
+
+function fieldSlips(kind: PartKind, values: readonly unknown[]): SpecWarning[] {
+  const shapesAt = new Map<string, Map<string, Shape>>();
+  for (const value of values) noteShapes(kind.name, value, shapesAt);
+  const specWarnings: SpecWarning[] = [];
+  for (const place of [...shapesAt.keys()].sort()) {
+    const byFields = shapesAt.get(place)!;
+    const shapes = [...byFields.values()].sort((a, b) => (a.fields.join() < b.fields.join() ? -1 : 1));
+    shapes.forEach((one, at) => {
+      for (const other of shapes.slice(at + 1)) {
+        const warning = slipBetween(one, other);
+        if (warning === null) continue;
+        const location = placeOfWord(warning.word, kind.place) ?? kind.place;
+        specWarnings.push({
+          kind: "field",
+          name: kind.name,
+          message: `${place}: ${warning.message}`,
+          location,
+        });
+      }
+    });
+  }
+  return specWarnings;
+}
+
+function noteShapes(place: string, value: unknown, shapesAt: Map<string, Map<string, Shape>>): void {
+  if (typeof value !== "object" || value === null || isId(value)) return;
+  if (isValueObject(value)) {
+    const fields = Object.keys(value).sort();
+    const of = typeof value.type === "string" ? `${place} ${value.type}` : place;
+    if (!shapesAt.has(of)) shapesAt.set(of, new Map());
+    const shapes = shapesAt.get(of)!;
+    const key = fields.join();
+    if (!shapes.has(key))
+      shapes.set(key, { fields, told: new Map(fields.map((field) => [field, new Set()])) });
+    const { told } = shapes.get(key)!;
+    for (const field of fields) {
+      const item = value[field];
+      if (typeof item === "string" || typeof item === "boolean") told.get(field)!.add(item);
+      noteShapes(`${place}.${field}`, item, shapesAt);
+    }
+  } else if (isRecord(value))
+    for (const [field, item] of Object.entries(value.toObject()))
+      noteShapes(`${place}.${field}`, item, shapesAt);
+  else if (isMap(value))
+    for (const item of [...value.keys(), ...value.values()]) noteShapes(`${place}[]`, item, shapesAt);
+  else if (isCollection(value))
+    for (const item of value as unknown as Iterable<unknown>) noteShapes(`${place}[]`, item, shapesAt);
+}
+
+/** Returns what is suspicious about two shapes at one place, and the word to look for in the spec; or null. */
+function slipBetween(one: Shape, other: Shape): { readonly message: string; readonly word: string } | null {
+  const common = one.fields.filter((field) => other.fields.includes(field));
+  const areTwo = common.some((field) => {
+    const [ours, theirs] = [one.told.get(field)!, other.told.get(field)!];
+    return ours.size > 0 && theirs.size > 0 && [...ours].every((value) => !theirs.has(value));
+  });
+  if (areTwo) return null;
+  const [more, less] = one.fields.length >= other.fields.length ? [one, other] : [other, one];
+  const only = more.fields.filter((field) => !less.fields.includes(field));
+  const [lacked] = less.fields.filter((field) => !more.fields.includes(field));
+  if (lacked === undefined)
+    return {
+      message: `some have no field ${only.join(", ")}, which others have; give them null if that is meant`,
+      word: only[0]!,
+    };
+  if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0]!, lacked)) return null;
+  return { message: `some have a field ${only[0]}, others ${lacked}`, word: lacked };
+}
+
+// --- messages ----------------------------------------------------------------------------------------
+
+function messageSlips(
+  model: Model,
+  kind: PartKind,
+  messages: readonly unknown[],
+  isRead: boolean,
+): SpecWarning[] {
+  const receivers = model.actions.filter(
+    ({ receive, transport }) => receive?.network === kind && transport === null,
+  );
+  if (receivers.length === 0) {
+    const message = `Nobody receives messages on ${kind.name}, though some are sent`;
+    const isLost = messages.length > 0 && !isRead;
+    return isLost ? [{ kind: "unreceived", name: kind.name, message, location: kind.place }] : [];
+  }
+  const received = receivers.map(({ receive }) => receive!.type);
+  const sent = new Set(messages.map((message) => typeOf(message)));
+  const specWarnings = receivers
+    .filter(({ receive }) => receive!.type !== null && !sent.has(receive!.type))
+    .map(
+      ({ name, receive, location }): SpecWarning => ({
+        kind: "unsent",
+        name,
+        message: `Action ${name} is never enabled: no message of type ${receive!.type} is ever sent on ${kind.name}`,
+        location,
+      }),
+    );
+  if (received.includes(null)) return specWarnings;
+  for (const type of [...sent].sort()) {
+    if (received.includes(type)) continue;
+    const near = received.find((one) => type !== null && !sent.has(one) && isNear(one!, type));
+    specWarnings.push({
+      kind: "unreceived",
+      name: kind.name,
+      message:
+        type === null
+          ? `A message without a type is sent on ${kind.name}, where every m.receive() names one: nobody receives it`
+          : `Nobody receives messages of type ${type}, which are sent on ${kind.name}${near === undefined ? "" : `; did you mean ${near}?`}`,
+      location:
+        (type === null ? null : placeOfWord(`type: ${JSON.stringify(type)}`, kind.place)) ?? kind.place,
+    });
+  }
+  return specWarnings;
+}
+
+function typeOf(message: unknown): string | null {
+  const { type } = message as { readonly type?: unknown };
+  return typeof type === "string" ? type : null;
+}

@@ -1,0 +1,97 @@
+/**
+ * Watches the evaluations of a search for a reason to switch `m.ignore` off (ignore-off.ts). It does not depend on the audit.
+ * Each worker has one. Reasons are noted as broken rules, so the first one is the same for any number of workers.
+ */
+
+import type { Model } from "../../spec/model/model.ts";
+import type { IgnoreOff } from "../../spec/state/ignoring.ts";
+import type { BrokenRules } from "../evaluation/spec-errors.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import type { Checks } from "../properties/checks.ts";
+import type { Run, Transitions } from "../transitions/transitions.ts";
+import {
+  handlesMessages,
+  IgnoreOffWanted,
+  offForAction,
+  offForQuestion,
+  offForStep,
+  offForTemporal,
+  reducedNetworks,
+} from "./ignore-off.ts";
+import type { IgnoredMessages } from "./ignored.ts";
+
+/** The first word of a note that an action may change only the links of a network. The audit has the numbers above it. */
+const CHANGES_LINKS = -5;
+
+/** Before all broken rules: a search that begins anew finds these again. */
+const PLACE = -2;
+
+interface Watched {
+  readonly model: Model;
+  readonly parts: PartStore;
+  readonly checks: Checks;
+  readonly transitions: Transitions;
+  readonly ignored: IgnoredMessages;
+}
+
+export class IgnoreWatch {
+  readonly #engine: Watched;
+  readonly #brokenRules: BrokenRules;
+
+  /** `selected`: the names of the properties that are checked; null for all. */
+  constructor(engine: Watched, brokenRules: BrokenRules, selected: readonly string[] | null) {
+    this.#engine = engine;
+    this.#brokenRules = brokenRules;
+    const { model, checks, transitions } = engine;
+    this.#want(offForTemporal(model, selected), PLACE - 1);
+    checks.onReads = ({ question }, reads, listed) =>
+      this.#want(offForQuestion(model, question, reads, listed));
+    transitions.onReads = (action, run) => {
+      this.#want(offForAction(model, model.actions[action]!, run.reads));
+      this.#noteLinks(action, run);
+    };
+  }
+
+  /** Notes the networks that an action changes without spending anything: it may then change only ignored messages. */
+  #noteLinks(action: number, { outcomes }: Run): void {
+    const { model, parts, ignored } = this.#engine;
+    for (const { steps } of outcomes) {
+      const networks: number[] = [];
+      let spends = false;
+      for (let n = 0; n < steps.length; n += 2) {
+        const location = steps[n]!;
+        const kind = parts.kindAt[location]!;
+        if (ignored.receiverAt[location]! >= 0) networks.push(kind);
+        else if (model.kinds[kind]!.role === "budget")
+          spends ||= steps[n + 1] !== parts.internOperation(location, "spend", 0);
+      }
+      if (!spends) for (const network of networks) parts.keepNote([CHANGES_LINKS, network, action]);
+    }
+  }
+
+  /**
+   * Serial, after a level. The search has no step in which only ignored messages change. A step property would fail there
+   * if it fails where nothing changes.
+   */
+  checkSteps(): void {
+    const { model, parts, checks } = this.#engine;
+    const { irreflexive } = checks;
+    if (irreflexive.length === 0) return;
+    const notes = [...parts.notes()].filter(([about]) => about === CHANGES_LINKS);
+    for (const network of reducedNetworks(model)) {
+      const actions = model.actions.filter(
+        (action) =>
+          handlesMessages(action, network) ||
+          notes.some(([, kind, by]) => kind === network.ordinal && by === action.ordinal),
+      );
+      for (const { name, except } of irreflexive) {
+        const action = actions.find(({ ordinal }) => !except.has(ordinal));
+        if (action !== undefined) this.#want(offForStep(network, name, action.name));
+      }
+    }
+  }
+
+  #want(wanted: readonly IgnoreOff[], place = PLACE): void {
+    if (wanted.length > 0) this.#brokenRules.note(place, new IgnoreOffWanted(wanted));
+  }
+}

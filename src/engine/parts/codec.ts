@@ -1,0 +1,468 @@
+/**
+ * The canonical encoding of values: two values are the same part of a state exactly if their encodings
+ * are equal bytes.
+ *
+ * Unordered collections are sorted by the encoding of their members, record types are named, and nothing
+ * depends on who built a value or in which order. Immutable's own equality is not used: it calls records
+ * of different types with equal fields equal. Model values are written through a naming, which is how
+ * symmetry renames them and how signatures make them anonymous. Single-threaded.
+ */
+import {
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  isAssociative,
+  isCollection,
+  isList,
+  isMap,
+  isOrdered,
+  isRecord,
+  isSeq,
+  isSet,
+  isStack,
+  List,
+  OrderedMap,
+  OrderedSet,
+  Stack,
+} from "immutable";
+import { RuleError, ValueError } from "../../spec/errors.ts";
+import { fieldNamesOf } from "../../spec/values/field-names.ts";
+import { type Id, type IdSet, ModelValue, membersOf, OrderedId } from "../../spec/values/ids.ts";
+import { factoryOfCopy, findRecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { isPlainObject, isValueObject, unfinishedValue } from "../../spec/values/value.ts";
+
+const TAG = {
+  null: 0,
+  false: 1,
+  true: 2,
+  undefined: 3,
+  integer: 4,
+  double: 5,
+  string: 6,
+  modelValue: 7,
+  list: 8,
+  set: 9,
+  map: 10,
+  record: 11,
+  object: 12,
+  orderedSet: 13,
+  orderedMap: 14,
+  stack: 15,
+  bigint: 16,
+  orderedId: 17,
+} as const;
+
+/** Returns the number to write for a model value: its own position, a renamed one, or a colour. */
+export type Naming = (setOrdinal: number, index: number) => number;
+
+const utf8 = new TextEncoder();
+/** A byte order mark at the beginning is part of the text, so it is kept. */
+const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+
+const LONE_SURROGATE = /\p{Surrogate}/u;
+
+/**
+ * Field names and string constants recur, so both directions are cached: up to STRINGS_MAX strings of up to
+ * STRING_LENGTH_MAX characters.
+ */
+const STRINGS_MAX = 10_000;
+export const STRING_LENGTH_MAX = 256;
+const bytesOfString = new Map<string, Uint8Array>();
+const stringsByHash = new Map<number, { readonly bytes: Uint8Array; readonly text: string }>();
+
+function encodeString(text: string): Uint8Array {
+  let bytes = bytesOfString.get(text);
+  if (bytes === undefined) {
+    // UTF-8 has one replacement for all halves of surrogate pairs, so different texts would have one encoding.
+    if (LONE_SURROGATE.test(text))
+      throw new ValueError("is a text with half a surrogate pair, which cannot be part of a state");
+    bytes = utf8.encode(text);
+    if (text.length <= STRING_LENGTH_MAX && bytesOfString.size < STRINGS_MAX) bytesOfString.set(text, bytes);
+  }
+  return bytes;
+}
+
+function decodeString(bytes: Uint8Array, from: number, length: number): string {
+  if (length > STRING_LENGTH_MAX) return fromUtf8.decode(bytes.subarray(from, from + length));
+  let hash = length;
+  for (let at = from; at < from + length; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
+  const known = stringsByHash.get(hash);
+  if (known !== undefined && known.bytes.length === length) {
+    let at = 0;
+    while (at < length && known.bytes[at] === bytes[from + at]) at++;
+    if (at === length) return known.text;
+  }
+  const own = bytes.slice(from, from + length);
+  const text = fromUtf8.decode(own);
+  if (stringsByHash.size < STRINGS_MAX) stringsByHash.set(hash, { bytes: own, text });
+  return text;
+}
+
+/** Larger integers are written as doubles: the encoding doubles an integer, and twice their size would not be exact. */
+const INTEGER_MAX = 2 ** 51;
+
+/** Values are written, read and printed by recursion, so their depth is limited. */
+const NESTING_MAX = 1000;
+
+export function compareBytes(a: Uint8Array, b: Uint8Array): number {
+  const length = Math.min(a.length, b.length);
+  for (let at = 0; at < length; at++) {
+    const difference = a[at]! - b[at]!;
+    if (difference !== 0) return difference;
+  }
+  return a.length - b.length;
+}
+
+/** Returns an error about a value as one about the value that contains it at `path`. */
+export function atPath(path: string, error: unknown): unknown {
+  if (!(error instanceof ValueError)) return error;
+  const { message } = error;
+  return new ValueError(
+    message.startsWith("at ") ? `at ${path}.${message.slice(3)}` : `at ${path}: ${message}`,
+  );
+}
+
+export class Codec {
+  readonly #sets: readonly IdSet[];
+  readonly #ordinals = new Map<string, number>();
+  #bytes = new Uint8Array(256);
+  #length = 0;
+  #nesting = 0;
+  #isWriting = false;
+  #naming: Naming | null = null;
+  readonly #double = new DataView(new ArrayBuffer(8));
+
+  readonly #isOfCopy: boolean;
+
+  /** `isOfCopy`: records are decoded for the second copy of the spec. */
+  constructor(sets: readonly IdSet[], isOfCopy = false) {
+    this.#isOfCopy = isOfCopy;
+    this.#sets = sets;
+    for (const set of sets) this.#ordinals.set(set.name, set.ordinal);
+  }
+
+  /** Returns the canonical bytes of a value. Throws a ValueError with the path to what cannot be encoded. */
+  encode(value: unknown, naming: Naming | null = null): Uint8Array {
+    // A view within the value is read while it is written, and may have a key encoded for that.
+    if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
+    this.#length = 0;
+    this.#nesting = 0;
+    this.#naming = naming;
+    this.#isWriting = true;
+    try {
+      this.#write(value);
+    } finally {
+      this.#isWriting = false;
+    }
+    return this.#bytes.slice(0, this.#length);
+  }
+
+  /** Returns the value of an encoding. `reversed`: unordered collections are filled in the opposite order. */
+  decode(bytes: Uint8Array, reversed = false): unknown {
+    return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
+  }
+
+  #byte(byte: number): void {
+    if (this.#length === this.#bytes.length) {
+      const larger = new Uint8Array(this.#bytes.length * 2);
+      larger.set(this.#bytes);
+      this.#bytes = larger;
+    }
+    this.#bytes[this.#length++] = byte;
+  }
+
+  #varint(number: number): void {
+    let rest = number;
+    while (rest >= 0x80) {
+      this.#byte((rest % 0x80) | 0x80);
+      rest = Math.floor(rest / 0x80);
+    }
+    this.#byte(rest);
+  }
+
+  #raw(bytes: Uint8Array): void {
+    for (let at = 0; at < bytes.length; at++) this.#byte(bytes[at]!);
+  }
+
+  #string(text: string): void {
+    const bytes = encodeString(text);
+    this.#varint(bytes.length);
+    this.#raw(bytes);
+  }
+
+  #write(value: unknown): void {
+    switch (typeof value) {
+      case "boolean":
+        return this.#byte(value ? TAG.true : TAG.false);
+      case "undefined":
+        return this.#byte(TAG.undefined);
+      case "number":
+        return this.#number(value);
+      case "string":
+        this.#byte(TAG.string);
+        return this.#string(value);
+      case "bigint":
+        this.#byte(TAG.bigint);
+        return this.#string(value.toString());
+      case "object":
+        if (value === null) return this.#byte(TAG.null);
+        // This is no ValueError, as that would name the whole path to the value, of a thousand steps.
+        if (++this.#nesting > NESTING_MAX)
+          throw new RuleError(
+            `is nested more than ${NESTING_MAX} levels deep; use a List for what is a list`,
+          );
+        this.#object(value);
+        this.#nesting--;
+        return;
+      default:
+        throw new ValueError(`is a ${typeof value}, which cannot be part of a state`);
+    }
+  }
+
+  #number(number: number): void {
+    if (Number.isSafeInteger(number) && Math.abs(number) <= INTEGER_MAX) {
+      this.#byte(TAG.integer);
+      return this.#varint(number >= 0 ? number * 2 : -number * 2 - 1);
+    }
+    if (Number.isNaN(number)) throw new ValueError("is NaN, which cannot be part of a state");
+    this.#byte(TAG.double);
+    this.#double.setFloat64(0, number);
+    for (let at = 0; at < 8; at++) this.#byte(this.#double.getUint8(at));
+  }
+
+  #object(value: object): void {
+    if (value instanceof ModelValue) return this.#modelValue(value);
+    if (value instanceof OrderedId) {
+      this.#byte(TAG.orderedId);
+      this.#varint(this.#ordinalOf(value));
+      return this.#varint(value.number - 1);
+    }
+    if (isValueObject(value)) {
+      if (Object.getOwnPropertySymbols(value).length > 0)
+        throw new ValueError("has a field named by a symbol, which cannot be part of a state");
+      return this.#fields(TAG.object, "", fieldNamesOf(value), value);
+    }
+    if (isRecord(value)) {
+      const type = recordTypeOf(value as never);
+      return this.#fields(TAG.record, type.name, type.fields, value.toObject());
+    }
+    if (isSeq(value)) throw new ValueError("is a lazy sequence; make it a List, Set or Map");
+    if (isCollection(value)) return this.#collection(value);
+    if (isPlainObject(value))
+      throw new ValueError("is a plain object; wrap it as value({...}) or use a Record");
+    if (Array.isArray(value)) throw new ValueError("is an array; use a List of Immutable.js");
+    if (typeof (value as { then?: unknown }).then === "function") throw new ValueError("is a promise");
+    const name = value.constructor?.name ?? "class";
+    const instead = value instanceof Set || value instanceof Map ? `; use the ${name} of Immutable.js` : "";
+    throw new ValueError(`is a ${name} object, which cannot be part of a state${instead}`);
+  }
+
+  #modelValue(value: ModelValue): void {
+    const ordinal = this.#ordinalOf(value);
+    const index = ModelValue.indexOf(value);
+    this.#byte(TAG.modelValue);
+    this.#varint(ordinal);
+    this.#varint(this.#naming === null ? index : this.#naming(ordinal, index));
+  }
+
+  #ordinalOf(id: Id): number {
+    const ordinal = this.#ordinals.get(id.set);
+    if (ordinal === undefined) throw new ValueError(`is a member of ${id.set}, an id set of another model`);
+    return ordinal;
+  }
+
+  #fields(tag: number, name: string, fields: readonly string[], value: Record<string, unknown>): void {
+    this.#byte(tag);
+    if (tag === TAG.record) this.#string(name);
+    this.#varint(fields.length);
+    for (const field of fields) {
+      this.#string(field);
+      this.#within(field, value[field]);
+    }
+  }
+
+  #within(path: string, value: unknown): void {
+    try {
+      this.#write(value);
+    } catch (error) {
+      throw atPath(path, error);
+    }
+  }
+
+  #collection(value: object): void {
+    if (isList(value) || isStack(value)) {
+      const items = value as unknown as List<unknown>;
+      this.#byte(isList(value) ? TAG.list : TAG.stack);
+      this.#varint(items.size);
+      let at = 0;
+      for (const item of items) this.#within(String(at++), item);
+    } else if (isSet(value)) {
+      const ordered = isOrdered(value);
+      this.#byte(ordered ? TAG.orderedSet : TAG.set);
+      this.#members(ordered, value as unknown as Iterable<unknown>, (item) => this.#write(item));
+    } else if (isMap(value)) {
+      const ordered = isOrdered(value);
+      this.#byte(ordered ? TAG.orderedMap : TAG.map);
+      this.#members(ordered, value as unknown as Iterable<unknown>, (entry) => {
+        const [key, item] = entry as [unknown, unknown];
+        this.#write(key);
+        this.#within("value", item);
+      });
+    } else {
+      throw new ValueError(
+        `is an Immutable collection that is not a value${isAssociative(value) ? " (a view)" : ""}`,
+      );
+    }
+  }
+
+  /** Writes members one after the other, sorted by their encodings unless the collection is ordered. */
+  #members(ordered: boolean, members: Iterable<unknown>, write: (member: unknown) => void): void {
+    const start = this.#length;
+    const encoded: Span[] = [];
+    for (const member of members) {
+      const from = this.#length;
+      write(member);
+      encoded.push({ from, to: this.#length });
+    }
+    const end = this.#length;
+    if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
+    // This appends the count and the sorted members, and then moves both over the unsorted ones.
+    this.#varint(encoded.length);
+    for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]!);
+    const bytes = this.#bytes;
+    const length = this.#length - end;
+    for (let at = 0; at < length; at++) bytes[start + at] = bytes[end + at]!;
+    this.#length = start + length;
+  }
+}
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** As `compareBytes`, for two pieces of one array. */
+function compareSpans(bytes: Uint8Array, a: Span, b: Span): number {
+  const length = Math.min(a.to - a.from, b.to - b.from);
+  for (let at = 0; at < length; at++) {
+    const difference = bytes[a.from + at]! - bytes[b.from + at]!;
+    if (difference !== 0) return difference;
+  }
+  return a.to - a.from - (b.to - b.from);
+}
+
+class Reader {
+  readonly #bytes: Uint8Array;
+  readonly #sets: readonly IdSet[];
+  readonly #reversed: boolean;
+  readonly #isOfCopy: boolean;
+  #at = 0;
+
+  constructor(bytes: Uint8Array, sets: readonly IdSet[], reversed: boolean, isOfCopy: boolean) {
+    this.#isOfCopy = isOfCopy;
+    this.#bytes = bytes;
+    this.#sets = sets;
+    this.#reversed = reversed;
+  }
+
+  read(): unknown {
+    const tag = this.#bytes[this.#at++];
+    switch (tag) {
+      case TAG.null:
+        return null;
+      case TAG.false:
+        return false;
+      case TAG.true:
+        return true;
+      case TAG.undefined:
+        return undefined;
+      case TAG.integer: {
+        const coded = this.#varint();
+        return coded % 2 === 0 ? coded / 2 : -(coded + 1) / 2;
+      }
+      case TAG.double: {
+        const view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset + this.#at, 8);
+        this.#at += 8;
+        return view.getFloat64(0);
+      }
+      case TAG.string:
+        return this.#string();
+      case TAG.bigint:
+        return BigInt(this.#string());
+      case TAG.modelValue:
+      case TAG.orderedId: {
+        const set = this.#sets[this.#varint()]!;
+        return membersOf(set)[this.#varint()];
+      }
+      case TAG.list:
+        return List(this.#items());
+      case TAG.stack:
+        return Stack(this.#items());
+      case TAG.set:
+        return ImmutableSet(this.#unordered(this.#items()));
+      case TAG.orderedSet:
+        return OrderedSet(this.#items());
+      case TAG.map:
+        return ImmutableMap(this.#unordered(this.#entries()));
+      case TAG.orderedMap:
+        return OrderedMap(this.#entries());
+      case TAG.record: {
+        const name = this.#string();
+        // An object without a prototype, so that __proto__ is a field like others.
+        const fields = this.#named(Object.create(null));
+        const type = findRecordType(name, Object.keys(fields));
+        if (type === undefined)
+          throw new ValueError(
+            `the record type ${name} is not known; call Record() while the spec is loaded, not in an action`,
+          );
+        return (this.#isOfCopy ? factoryOfCopy(type) : type.make)(fields);
+      }
+      case TAG.object:
+        return Object.freeze(this.#named(unfinishedValue()));
+      default:
+        throw new Error(`not an encoding: tag ${String(tag)} at byte ${this.#at - 1}`);
+    }
+  }
+
+  #varint(): number {
+    let number = 0;
+    let scale = 1;
+    for (;;) {
+      const byte = this.#bytes[this.#at++]!;
+      number += (byte & 0x7f) * scale;
+      if (byte < 0x80) return number;
+      scale *= 0x80;
+    }
+  }
+
+  #string(): string {
+    const length = this.#varint();
+    const text = decodeString(this.#bytes, this.#at, length);
+    this.#at += length;
+    return text;
+  }
+
+  #unordered<T>(members: T[]): T[] {
+    return this.#reversed ? members.reverse() : members;
+  }
+
+  #items(): unknown[] {
+    const items: unknown[] = [];
+    for (let left = this.#varint(); left > 0; left--) items.push(this.read());
+    return items;
+  }
+
+  #entries(): [unknown, unknown][] {
+    const entries: [unknown, unknown][] = [];
+    for (let left = this.#varint(); left > 0; left--) entries.push([this.read(), this.read()]);
+    return entries;
+  }
+
+  #named(fields: Record<string, unknown>): Record<string, unknown> {
+    const count = this.#varint();
+    for (let at = 0; at < count; at++) {
+      const field = this.#string();
+      fields[field] = this.read();
+    }
+    return fields;
+  }
+}

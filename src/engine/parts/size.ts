@@ -1,0 +1,43 @@
+/** Refuses models that are too large, before any memory is reserved for them. */
+
+import { SpecError } from "../../spec/errors.ts";
+import type { Binding } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+
+/** Largest number of instances of all actions, or of all properties. */
+const INSTANCES_MAX = 2 ** 20;
+
+/**
+ * Largest product of the number of action instances and the number of parts of a state. The engine notes which instance
+ * reads which part, in half a byte each. A network has a part for each link, and an action that receives has an
+ * instance for each.
+ */
+const READS_MAX = 2 ** 30;
+
+/** Throws a SpecError, one line, for a model that fits into no memory. */
+export function refuseTooLarge({ actions, properties, locationCount }: Model): void {
+  const instances = refuseMany("actions", actions);
+  refuseMany("properties", properties);
+  if (instances * locationCount > READS_MAX)
+    throw new SpecError(
+      `the model is too large: it has ${grouped(instances)} instances of actions and ${grouped(locationCount)} parts of a state (a network has one for each link), and their product may be ${grouped(READS_MAX)} at most. Use fewer nodes`,
+    );
+}
+
+function refuseMany(
+  what: string,
+  all: readonly { readonly name: string; readonly bindings: readonly Binding[] }[],
+): number {
+  const counts = all.map(({ bindings }) => bindings.reduce((count, { values }) => count * values.length, 1));
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  if (total <= INSTANCES_MAX) return total;
+  const largest = Math.max(...counts);
+  const { name } = all[counts.indexOf(largest)]!;
+  throw new SpecError(
+    `the model is too large: its ${what} have ${grouped(total)} instances, ${name} alone ${grouped(largest)}, and there may be ${grouped(INSTANCES_MAX)} at most. Use fewer nodes, or fewer values for their parameters`,
+  );
+}
+
+function grouped(count: number): string {
+  return count.toLocaleString("en-US");
+}

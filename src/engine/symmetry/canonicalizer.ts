@@ -1,0 +1,334 @@
+/**
+ * Canonicalizes states under symmetry: all renamings of a state give the same representative.
+ *
+ * Each name has a signature, the sum of how it occurs in every part, which does not change under renaming.
+ * Names of a scalarset are ordered by signature. Where signatures differ that is the whole work. Names
+ * with equal signatures are mostly truly interchangeable: if swapping neighbours leaves the state as it
+ * is, any order gives the same state. What other ties there are is broken in tie-breaker.ts.
+ * Nothing depends on ids of parts, so representatives are the same in every run.
+ */
+
+import type { Model } from "../../spec/model/model.ts";
+import { EMPTY_LINK, type PartStore } from "../parts/part-store.ts";
+import { ColouredSignatures } from "./coloured-signatures.ts";
+import type { Permutation } from "./permutation.ts";
+import { TieBreaker } from "./tie-breaker.ts";
+
+/** Places of parts under renamings that a worker keeps, over all renamings. */
+const PERMUTED_PLACES_MAX = 2 ** 22;
+
+/**
+ * Parts of a kind have a place for each of their renamings as long as these are so many words; others share a cache of
+ * so many slots.
+ */
+const PLACES_MAX = 2 ** 23;
+const CACHE_SLOTS = 2 ** 18;
+
+/** Words of a slot of the cache: kind, part, rank of the renaming, the renamed part. */
+const SLOT_WORDS = 4;
+
+export interface CachedPermutation extends Permutation {
+  /** Where the part at each location goes. */
+  readonly locations: Int32Array;
+}
+
+export class Canonicalizer {
+  readonly nameCount: number;
+  readonly #parts: PartStore;
+  /** For a spec in TLA+, whose parts take long to sign; else null. */
+  readonly #coloured: ColouredSignatures | null;
+  readonly #model: Model;
+  readonly #starts: number[];
+  readonly #sizes: number[];
+  readonly #order: Int32Array;
+  readonly #to: Int32Array;
+  readonly #permutations = new Map<number, CachedPermutation>();
+  readonly #swaps: (CachedPermutation | undefined)[] = [];
+  /** By kind: the renamings of its parts, rank after rank, plus 1, or 0; see `rename`. */
+  readonly renamed: Int32Array[];
+  /** Renamings that were needed last, of parts without a place. A slot holds one, whatever was there before. */
+  #cache: Int32Array = new Int32Array(0);
+  /** By location: the greatest part up to which none holds a name: all of a budget's, and an empty link. */
+  readonly namelessUpTo: Int32Array;
+  /** States for which more than one order was tried, and how many orders in all, for the benchmark. */
+  tiesSeen = 0;
+  ordersTried = 0;
+
+  constructor(model: Model, parts: PartStore) {
+    const { names } = parts;
+    this.#model = model;
+    this.#parts = parts;
+    this.#coloured = model.dialect && new ColouredSignatures(parts);
+    this.nameCount = names.nameCount;
+    this.#starts = [...names.starts];
+    this.#sizes = [...names.sizes];
+    this.#order = new Int32Array(names.nameCount);
+    this.#to = new Int32Array(names.nameCount);
+    this.renamed = model.kinds.map(() => new Int32Array(0));
+    this.namelessUpTo = Int32Array.from(parts.kindAt, (kind) => {
+      const { role, rules } = model.kinds[kind]!;
+      return role === "budget" ? 2 ** 31 - 1 : rules !== null ? EMPTY_LINK : -1;
+    });
+  }
+
+  /** The signatures of all names in a state, added into `sums` from `at` on. */
+  sign(ids: Int32Array, arena: Int32Array, sums: Int32Array, at: number): void {
+    const { nameCount } = this;
+    sums.fill(0, at, at + nameCount);
+    for (let location = 0; location < ids.length; location++) {
+      const id = ids[location]!;
+      // A part that holds no name, and belongs to none, says the same of all.
+      if (id <= this.namelessUpTo[location]!) continue;
+      const rows = this.rowsOf(location, id);
+      for (let name = 0; name < nameCount; name++)
+        sums[at + name] = (sums[at + name]! + arena[rows + name]!) | 0;
+    }
+  }
+
+  /** Where the signatures of the names in a part stand in the arena. */
+  rowsOf(location: number, id: number): number {
+    return this.#parts.rowsOf(this.#parts.kindAt[location]!, id, location);
+  }
+
+  /**
+   * Writes the representative of the state `ids` with signatures `sums[at..]` to `out`. Returns the rank of the renaming that
+   * gives it: of several the same whenever the state is met.
+   */
+  canonicalize(ids: Int32Array, sums: Int32Array, at: number, out: Int32Array): number {
+    const order = this.#order;
+    let tied = false;
+    for (let s = 0; s < this.#starts.length; s++) {
+      const start = this.#starts[s]!;
+      const end = start + this.#sizes[s]!;
+      for (let n = start; n < end; n++) {
+        const sum = sums[at + n]!;
+        let k = n;
+        while (k > start && sums[at + order[k - 1]!]! > sum) {
+          order[k] = order[k - 1]!;
+          k--;
+        }
+        if (k > start && sums[at + order[k - 1]!]! === sum) tied = true;
+        order[k] = n;
+      }
+    }
+    if (tied && !this.#tiesInterchangeable(ids, sums, at)) return this.#breakTies(ids, sums, at, out);
+    const permutation = this.permutationOf(order);
+    this.#permute(ids, permutation, out);
+    return permutation.rank;
+  }
+
+  /** The representative of a state, from its parts alone. */
+  representative(ids: Int32Array, arena: Int32Array): Int32Array {
+    return this.represented(ids, arena).ids;
+  }
+
+  /** The same, and the rank of the renaming that gives it. */
+  represented(ids: Int32Array, arena: Int32Array): { readonly ids: Int32Array; readonly rank: number } {
+    if (this.nameCount === 0) return { ids, rank: 0 };
+    const sums = new Int32Array(this.nameCount);
+    this.sign(ids, arena, sums, 0);
+    const out = new Int32Array(ids.length);
+    return { ids: out, rank: this.canonicalize(ids, sums, 0, out) };
+  }
+
+  /** Renamings that leave a state as it is: all others are made of these. */
+  automorphisms(ids: Int32Array, arena: Int32Array): Permutation[] {
+    const { names } = this.#parts;
+    const sums = new Int32Array(this.nameCount);
+    this.sign(ids, arena, sums, 0);
+    const found: Permutation[] = [];
+    let isMore = false;
+    for (let a = 0; a < this.nameCount; a++)
+      for (let b = a + 1; b < this.nameCount; b++) {
+        if (names.setOf[a] !== names.setOf[b] || sums[a] !== sums[b]) continue;
+        if (this.#interchangeable(ids, a, b)) found.push(this.#swap(a, b));
+        else isMore = true;
+      }
+    if (!isMore) return found;
+    const breaker = this.#breaker(ids);
+    this.canonicalize(ids, sums, 0, new Int32Array(ids.length));
+    breaker.representative(this.#tied(sums, 0));
+    for (const [from, to] of breaker.twins) {
+      const positions = new Int32Array(this.nameCount);
+      from.forEach((name, n) => {
+        positions[name] = names.positionOf[to[n]!]!;
+      });
+      found.push({ rank: names.rank(positions), to: positions });
+    }
+    return found;
+  }
+
+  /** The state with all model values renamed. */
+  permute(ids: Int32Array, permutation: Permutation): Int32Array {
+    const out = new Int32Array(ids.length);
+    this.#permute(ids, this.withLocations(permutation), out);
+    return out;
+  }
+
+  /** The renaming that gives all names their places in an order, set after set. */
+  permutationOf(order: Int32Array): CachedPermutation {
+    const to = this.#to;
+    for (let s = 0; s < this.#starts.length; s++) {
+      const start = this.#starts[s]!;
+      for (let n = 0; n < this.#sizes[s]!; n++) to[order[start + n]!] = n;
+    }
+    const rank = this.#parts.names.rank(to);
+    return this.#permutations.get(rank) ?? this.withLocations({ rank, to: to.slice() });
+  }
+
+  /** Returns a renaming together with the location that it moves each part to. */
+  withLocations(permutation: Permutation): CachedPermutation {
+    const known = this.#permutations.get(permutation.rank);
+    if (known !== undefined) return known;
+    if (this.#permutations.size * this.#model.locationCount > PERMUTED_PLACES_MAX) this.#permutations.clear();
+    // Written out: renamings of other kinds come here, too, and the search is faster when all have one shape.
+    const { rank, to } = permutation;
+    const made = { rank, to, locations: this.#locationsUnder(permutation) };
+    this.#permutations.set(permutation.rank, made);
+    return made;
+  }
+
+  #locationsUnder(permutation: Permutation): Int32Array {
+    return this.#parts.names.locationsUnder(this.#model.kinds, permutation);
+  }
+
+  #permute(ids: Int32Array, permutation: CachedPermutation, out: Int32Array): void {
+    const { locations } = permutation;
+    if (permutation.rank === 0) {
+      out.set(ids);
+      return;
+    }
+    const { kindAt } = this.#parts;
+    const namelessUpTo = this.namelessUpTo;
+    for (let at = 0; at < locations.length; at++) {
+      const id = ids[at]!;
+      out[locations[at]!] = id <= namelessUpTo[at]! ? id : this.rename(kindAt[at]!, id, permutation);
+    }
+  }
+
+  /** The part with its names renamed. */
+  rename(kind: number, id: number, permutation: Permutation): number {
+    const { order } = this.#parts.names;
+    let known = this.renamed[kind]!;
+    const at = id * order + permutation.rank;
+    if (at < known.length) {
+      const renamed = known[at]!;
+      if (renamed !== 0) return renamed - 1;
+    } else {
+      const words = order * (1 << (32 - Math.clz32(id + 1)));
+      if (words > PLACES_MAX) return this.#renameCached(kind, id, permutation);
+      const larger = new Int32Array(words);
+      larger.set(known);
+      this.renamed[kind] = known = larger;
+    }
+    const renamed = this.#parts.rename(kind, id, permutation);
+    known[at] = renamed + 1;
+    return renamed;
+  }
+
+  #renameCached(kind: number, id: number, permutation: Permutation): number {
+    if (this.#cache.length === 0) this.#cache = new Int32Array(CACHE_SLOTS * SLOT_WORDS).fill(-1);
+    const cache = this.#cache;
+    const { rank } = permutation;
+    const hash = Math.imul(id ^ Math.imul(rank, 0x85ebca6b), 0x9e3779b1) ^ Math.imul(kind, 0x2c1b3c6d);
+    const at = ((hash ^ (hash >>> 15)) & (CACHE_SLOTS - 1)) * SLOT_WORDS;
+    if (cache[at + 1] === id && cache[at + 2] === rank && cache[at] === kind) return cache[at + 3]!;
+    const renamed = this.#parts.rename(kind, id, permutation);
+    cache[at] = kind;
+    cache[at + 1] = id;
+    cache[at + 2] = rank;
+    cache[at + 3] = renamed;
+    return renamed;
+  }
+
+  #swap(a: number, b: number): CachedPermutation {
+    const key = a * this.nameCount + b;
+    let swap = this.#swaps[key];
+    if (swap === undefined) {
+      swap = this.withLocations(this.#parts.names.swap(a, b));
+      this.#swaps[key] = swap;
+    }
+    return swap;
+  }
+
+  /** Whether swapping two names leaves the state as it is. */
+  #interchangeable(ids: Int32Array, a: number, b: number): boolean {
+    const swap = a < b ? this.#swap(a, b) : this.#swap(b, a);
+    const { locations } = swap;
+    const { kindAt } = this.#parts;
+    const { namelessUpTo } = this;
+    for (let at = 0; at < locations.length; at++) {
+      // A swap is its own inverse, so two locations that it exchanges are compared once.
+      const other = locations[at]!;
+      if (other < at) continue;
+      const id = ids[at]!;
+      if ((id <= namelessUpTo[at]! ? id : this.rename(kindAt[at]!, id, swap)) !== ids[other]) return false;
+    }
+    return true;
+  }
+
+  #tiesInterchangeable(ids: Int32Array, sums: Int32Array, at: number): boolean {
+    const order = this.#order;
+    for (let s = 0; s < this.#starts.length; s++) {
+      const start = this.#starts[s]!;
+      const end = start + this.#sizes[s]!;
+      for (let n = start + 1; n < end; n++)
+        if (
+          sums[at + order[n - 1]!] === sums[at + order[n]!] &&
+          !this.#interchangeable(ids, order[n - 1]!, order[n]!)
+        )
+          return false;
+    }
+    return true;
+  }
+
+  #breakTies(ids: Int32Array, sums: Int32Array, at: number, out: Int32Array): number {
+    const breaker = this.#breaker(ids);
+    out.set(breaker.representative(this.#tied(sums, at)));
+    this.tiesSeen++;
+    this.ordersTried += breaker.leafCount;
+    return this.permutationOf(breaker.order).rank;
+  }
+
+  #breaker(ids: Int32Array): TieBreaker {
+    const { kindAt } = this.#parts;
+    return new TieBreaker(
+      {
+        sign: (colours, into) => {
+          if (this.#coloured !== null) return this.#coloured.add(ids, colours, into);
+          for (let location = 0; location < ids.length; location++)
+            this.#parts.signColoured(kindAt[location]!, ids[location]!, location, colours, into);
+        },
+        isInterchangeable: (a, b) => this.#interchangeable(ids, a, b),
+        arranged: (order) => {
+          const state = new Int32Array(ids.length);
+          this.#permute(ids, this.permutationOf(order), state);
+          return state;
+        },
+      },
+      this.nameCount,
+      (a, b) => this.compare(a, b),
+    );
+  }
+
+  /** The names as they are ordered, those with equal signatures together. */
+  #tied(sums: Int32Array, at: number): number[][] {
+    const order = this.#order;
+    const classes: number[][] = [];
+    this.#starts.forEach((start, s) => {
+      for (let n = start; n < start + this.#sizes[s]!; n++)
+        if (n > start && sums[at + order[n]!] === sums[at + order[n - 1]!]) classes.at(-1)!.push(order[n]!);
+        else classes.push([order[n]!]);
+    });
+    return classes;
+  }
+
+  /** Orders states by the content of their parts. */
+  compare(a: Int32Array, b: Int32Array): number {
+    for (let at = 0; at < a.length; at++) {
+      const order = this.#parts.compare(this.#parts.kindAt[at]!, a[at]!, b[at]!);
+      if (order !== 0) return order;
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,39 @@
+/** A worker's cache of what parts add to the signatures of names under a colouring. Ties ask for the same ones again and again. */
+import type { PartStore } from "../parts/part-store.ts";
+
+/** Everything is forgotten when so many numbers are kept. */
+const KEPT_MAX = 2 ** 21;
+
+export class ColouredSignatures {
+  readonly #parts: PartStore;
+  /** By the colours, and by part and location: where its numbers begin in `#kept`. */
+  readonly #starts = new Map<string, Map<number, number>>();
+  readonly #kept: number[] = [];
+
+  constructor(parts: PartStore) {
+    this.#parts = parts;
+  }
+
+  /** Adds to `sums` how each name occurs in a state. */
+  add(ids: Int32Array, colours: Int32Array, sums: Int32Array): void {
+    const kept = this.#kept;
+    if (kept.length > KEPT_MAX) {
+      this.#starts.clear();
+      kept.length = 0;
+    }
+    const colouring = colours.join();
+    const starts = this.#starts.get(colouring) ?? new Map<number, number>();
+    this.#starts.set(colouring, starts);
+    for (let location = 0; location < ids.length; location++) {
+      const key = ids[location]! * ids.length + location;
+      let start = starts.get(key);
+      if (start === undefined) {
+        const own = new Int32Array(sums.length);
+        this.#parts.signColoured(this.#parts.kindAt[location]!, ids[location]!, location, colours, own);
+        start = kept.push(...own) - own.length;
+        starts.set(key, start);
+      }
+      for (let name = 0; name < sums.length; name++) sums[name] = (sums[name]! + kept[start + name]!) | 0;
+    }
+  }
+}

@@ -1,0 +1,138 @@
+/**
+ * Permutations of model values, for symmetry.
+ *
+ * The members of all permuted scalarsets are numbered 0..nameCount-1, set after set. A permutation maps
+ * each name to its new position in the same set; its rank is one number below the order of the group.
+ */
+import { SpecError } from "../../spec/errors.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { type Id, type IdSet, indexOfId } from "../../spec/values/ids.ts";
+
+export interface Permutation {
+  readonly rank: number;
+  /** New position within its set, for each name. */
+  readonly to: Int32Array;
+}
+
+/** The largest group whose ranks fit a memo key. */
+const ORDER_MAX = 2 ** 31;
+
+export class NameTable {
+  /** The permuted scalarsets: more than one member, symmetry on. */
+  readonly sets: readonly IdSet[];
+  readonly nameCount: number;
+  /** First name of each id set by ordinal; -1 for sets that are not permuted. */
+  readonly firstName: Int32Array;
+  /** For each name: index into `sets`, and position in its set. */
+  readonly setOf: Int32Array;
+  readonly positionOf: Int32Array;
+  /** First name of each permuted set, and how many it has. */
+  readonly starts: Int32Array;
+  readonly sizes: Int32Array;
+  readonly order: number;
+
+  constructor(idSets: readonly IdSet[], symmetry: boolean) {
+    this.sets = symmetry ? idSets.filter((set) => !set.ordered && set.size > 1) : [];
+    this.firstName = new Int32Array(idSets.length).fill(-1);
+    this.starts = new Int32Array(this.sets.length);
+    this.sizes = Int32Array.from(this.sets, (set) => set.size);
+    let count = 0;
+    let order = 1;
+    const setOf: number[] = [];
+    const positionOf: number[] = [];
+    this.sets.forEach((set, at) => {
+      this.firstName[set.ordinal] = count;
+      this.starts[at] = count;
+      for (let position = 0; position < set.size; position++) {
+        setOf.push(at);
+        positionOf.push(position);
+        order *= position + 1;
+      }
+      count += set.size;
+    });
+    if (order >= ORDER_MAX)
+      throw new SpecError(
+        `the scalarsets ${this.sets.map((set) => `${set.name} (${set.size})`).join(", ")} have more than 2^31 permutations; use --no-symmetry`,
+      );
+    this.nameCount = count;
+    this.setOf = Int32Array.from(setOf);
+    this.positionOf = Int32Array.from(positionOf);
+    this.order = order;
+  }
+
+  /** The name of a member of a permuted set. */
+  nameOf(id: Id): number {
+    const set = this.sets.findIndex(({ name }) => name === id.set);
+    return this.starts[set]! + indexOfId(id);
+  }
+
+  /** Lehmer rank of a permutation, set after set in mixed radix. */
+  rank(to: Int32Array): number {
+    let rank = 0;
+    const { starts, sizes } = this;
+    for (let s = 0; s < sizes.length; s++) {
+      const start = starts[s]!;
+      const size = sizes[s]!;
+      for (let i = 0; i < size; i++) {
+        let smaller = 0;
+        for (let j = i + 1; j < size; j++) if (to[start + j]! < to[start + i]!) smaller++;
+        rank = rank * (size - i) + smaller;
+      }
+    }
+    return rank;
+  }
+
+  /** Returns the permutation that has a rank. */
+  permutationOf(rank: number): Permutation {
+    const to = new Int32Array(this.nameCount);
+    let rest = rank;
+    for (let s = this.sets.length - 1; s >= 0; s--) {
+      const size = this.sizes[s]!;
+      const smaller = new Int32Array(size);
+      for (let i = size - 1; i >= 0; i--) {
+        smaller[i] = rest % (size - i);
+        rest = Math.floor(rest / (size - i));
+      }
+      const left = Array.from({ length: size }, (_, position) => position);
+      for (let i = 0; i < size; i++) to[this.starts[s]! + i] = left.splice(smaller[i]!, 1)[0]!;
+    }
+    return { rank, to };
+  }
+
+  /** The permutation that swaps two names of one set. */
+  swap(a: number, b: number): Permutation {
+    const to = this.positionOf.slice();
+    to[a] = this.positionOf[b]!;
+    to[b] = this.positionOf[a]!;
+    return { rank: this.rank(to), to };
+  }
+
+  inverseOf({ to }: Permutation): Permutation {
+    const back = new Int32Array(to.length);
+    for (let name = 0; name < to.length; name++)
+      back[this.starts[this.setOf[name]!]! + to[name]!] = this.positionOf[name]!;
+    return { rank: this.rank(back), to: back };
+  }
+
+  /** Returns the permutation that does `first`, then `second`. */
+  composed(first: Permutation, second: Permutation): Permutation {
+    const to = first.to.map((position, name) => second.to[this.starts[this.setOf[name]!]! + position]!);
+    return { rank: this.rank(to), to };
+  }
+
+  /** Returns the new location of the part at each location, under a permutation of names. */
+  locationsUnder(kinds: readonly PartKind[], permutation: Permutation): Int32Array {
+    const locations: number[] = [];
+    for (const kind of kinds)
+      for (let n = 0; n < kind.locationCount; n++) {
+        let offset = 0;
+        kind.ownersAt(kind.firstLocation + n).forEach((position, at) => {
+          const first = this.firstName[kind.owners[at]!.ordinal]!;
+          offset =
+            offset * kind.owners[at]!.size + (first < 0 ? position : permutation.to[first + position]!);
+        });
+        locations.push(kind.firstLocation + offset);
+      }
+    return Int32Array.from(locations);
+  }
+}

@@ -1,0 +1,168 @@
+/**
+ * Renamings of interchangeable ids: what they do to the locations of a state, and to instances of actions and checks.
+ */
+import { Set as ImmutableSet, List } from "immutable";
+import { RuleError, ValueError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { boundValue } from "../evaluation/instances.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import type { NameTable, Permutation } from "./permutation.ts";
+
+export class Renaming implements Permutation {
+  readonly rank: number;
+  readonly to: Int32Array;
+  /** The new location of the part at each location. */
+  readonly locations: Int32Array;
+  readonly #model: Model;
+  readonly #names: NameTable;
+  #inverse: Renaming | null = null;
+
+  constructor(model: Model, names: NameTable, permutation: Permutation) {
+    this.rank = permutation.rank;
+    this.to = permutation.to;
+    this.locations = names.locationsUnder(model.kinds, permutation);
+    this.#model = model;
+    this.#names = names;
+  }
+
+  get inverse(): Renaming {
+    this.#inverse ??= new Renaming(this.#model, this.#names, this.#names.inverseOf(this));
+    return this.#inverse;
+  }
+}
+
+/** Returns the exchanges of two names. `nearest`: only of neighbours, which generate all renamings. */
+export function swapsOf(model: Model, names: NameTable, nearest: boolean): Renaming[] {
+  const swaps: Renaming[] = [];
+  names.sets.forEach((set, s) => {
+    const start = names.starts[s]!;
+    const end = start + set.size;
+    for (let a = start; a < end; a++)
+      for (let b = a + 1; b < (nearest ? Math.min(a + 2, end) : end); b++)
+        swaps.push(new Renaming(model, names, names.swap(a, b)));
+  });
+  return swaps;
+}
+
+/** Returns all renamings; the first one changes nothing. */
+export function allRenamingsOf(model: Model, names: NameTable): Renaming[] {
+  let all: number[][] = [[]];
+  for (const { size } of names.sets)
+    all = all.flatMap((to) => ordersOf(size).map((positions) => [...to, ...positions]));
+  return all.map((positions) => {
+    const to = Int32Array.from(positions);
+    return new Renaming(model, names, { rank: names.rank(to), to });
+  });
+}
+
+/** Returns all orders of the numbers below a count, in lexical order. */
+function ordersOf(count: number): number[][] {
+  const extend = (order: readonly number[]): number[][] =>
+    order.length === count
+      ? [[...order]]
+      : Array.from({ length: count }, (_, next) => next)
+          .filter((next) => !order.includes(next))
+          .flatMap((next) => extend([...order, next]));
+  return extend([]);
+}
+
+/** An instance with values for its parameters. */
+interface Bound {
+  readonly ordinal: number;
+  readonly bound: Readonly<Record<string, unknown>>;
+  readonly bucket?: unknown;
+}
+
+/** Finds the instance of an action or check that another one becomes under other names. */
+export class RenamedInstances<Instance extends Bound> {
+  readonly #name: string;
+  readonly #instances: readonly Instance[];
+  readonly #parts: PartStore;
+  /** By rank of the renaming and ordinal of the instance; null if there is no such instance. */
+  readonly #known = new Map<number, Map<number, Instance | null>>();
+  readonly #byBinding = new Map<unknown, Map<string, Instance>>();
+  /** Functions that are members of ranges. A key has their position here. */
+  readonly #functions: unknown[] = [];
+
+  constructor(name: string, instances: readonly Instance[], parts: PartStore) {
+    this.#name = name;
+    this.#instances = instances;
+    this.#parts = parts;
+  }
+
+  /**
+   * Returns the instance whose parameters are the renamed ones of `instance`; null if the ranges have no such values.
+   */
+  of(instance: Instance, permutation: Permutation): Instance | null {
+    if (permutation.rank === 0) return instance;
+    let known = this.#known.get(permutation.rank);
+    if (known === undefined) {
+      known = new Map();
+      this.#known.set(permutation.rank, known);
+    }
+    let renamed = known.get(instance.ordinal);
+    if (renamed === undefined) {
+      // An array may stand for a subset, whose members come in another order under other names. So arrays are compared
+      // as lists first, then as sets.
+      renamed =
+        this.#boundTo(instance, permutation, List) ??
+        this.#boundTo(instance, permutation, ImmutableSet) ??
+        null;
+      known.set(instance.ordinal, renamed);
+    }
+    return renamed;
+  }
+
+  #boundTo(
+    instance: Instance,
+    permutation: Permutation,
+    ofArray: typeof List | typeof ImmutableSet,
+  ): Instance | undefined {
+    let byBinding = this.#byBinding.get(ofArray);
+    if (byBinding === undefined) {
+      byBinding = new Map(this.#instances.map((other) => [this.#keyOf(other, ofArray, null), other]));
+      this.#byBinding.set(ofArray, byBinding);
+    }
+    return byBinding.get(this.#keyOf(instance, ofArray, permutation));
+  }
+
+  /**
+   * Returns the same text for equal bindings only. It uses the encoding, because Immutable.js calls some different
+   * values equal.
+   */
+  #keyOf(
+    { bound, bucket }: Bound,
+    ofArray: typeof List | typeof ImmutableSet,
+    permutation: Permutation | null,
+  ): string {
+    const keys = Object.entries(bound).map(([name, value]) => {
+      if (typeof value === "function") {
+        if (!this.#functions.includes(value)) this.#functions.push(value);
+        return `function ${this.#functions.indexOf(value)}`;
+      }
+      try {
+        return textOf(this.#parts.encodeRenamed(boundValue(value, ofArray), permutation));
+      } catch (error) {
+        if (error instanceof ValueError)
+          throw new RuleError(
+            `${this.#name}: its range ${name} has a member that ${error.message}`,
+            this.#name,
+          );
+        throw error;
+      }
+    });
+    if (bucket !== undefined) keys.push(textOf(this.#parts.encodeRenamed(bucket, permutation)));
+    return keys.join("\u0100");
+  }
+}
+
+/**
+ * Returns a text with one character for each byte, to be used as a key. It is built in pieces, because a call takes a
+ * limited number of arguments.
+ */
+function textOf(bytes: Uint8Array): string {
+  let text = "";
+  for (let at = 0; at < bytes.length; at += 4096)
+    text += String.fromCharCode(...bytes.subarray(at, at + 4096));
+  return text;
+}

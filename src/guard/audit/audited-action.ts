@@ -1,0 +1,279 @@
+/** A run of an action, or of the delivery of one message, as the audit sees it. */
+
+import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
+import type { Read } from "../../engine/evaluation/observe.ts";
+import { mapped } from "../../engine/mapped.ts";
+import { avalanche } from "../../engine/parts/part-store.ts";
+import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
+import type { RenamedInstances, Renaming } from "../../engine/symmetry/renamings.ts";
+import type { ObservedValues, Run } from "../../engine/transitions/transitions.ts";
+import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
+import {
+  type AuditContext,
+  type AuditedRun,
+  Inputs,
+  placeOf,
+  placesOf,
+  type RenamedRun,
+  type Whole,
+} from "./audited-evaluation.ts";
+import { NamePattern } from "./name-pattern.ts";
+
+export class AuditedAction implements AuditedRun<Run> {
+  readonly of: number;
+  readonly name: string;
+  readonly culprit: string;
+  readonly impurity = IMPURITY.action;
+  readonly reads: readonly Read[];
+  readonly made: Run;
+  readonly places: number;
+  readonly content: number;
+  readonly #context: AuditContext;
+  readonly #renamed: RenamedInstances<Instance>;
+  readonly #instance: Instance;
+  readonly #message: number;
+  #ids: Int32Array;
+  readonly #isFairAlone: boolean;
+  #effect: string | null = null;
+  #read: Inputs | null = null;
+
+  constructor(
+    context: AuditContext,
+    renamed: RenamedInstances<Instance>,
+    instance: Instance,
+    message: number,
+    ids: Int32Array,
+    run: Run,
+  ) {
+    const { parts } = context;
+    this.#context = context;
+    this.#renamed = renamed;
+    this.#instance = instance;
+    this.#message = message;
+    this.#ids = ids;
+    this.made = run;
+    this.reads = run.reads;
+    this.culprit = instance.action.name;
+    this.name = `action ${this.culprit}`;
+    const fairness = context.model.fairness.find(({ actions }) => actions.includes(this.culprit));
+    this.#isFairAlone = fairness?.per === "instance";
+    this.of = instance.action.ordinal;
+    const pattern = new NamePattern(parts);
+    this.places = (placesOf(parts, run.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
+    pattern.addBound(instance.bound);
+    const { location } = instance;
+    if (message >= 0) pattern.addPart(parts.messageKindAt(location), message, location, 1);
+    this.content = pattern.hash;
+  }
+
+  #hashOfWrites(): number {
+    const { parts } = this.#context;
+    const { outcomes, boundsHit, error } = this.made;
+    let hash = avalanche(Math.imul(outcomes.length + 1, 0x85ebca6b) ^ boundsHit ^ (error === null ? 0 : 1));
+    for (const { steps } of outcomes)
+      for (let n = 0; n < steps.length; n += 2)
+        hash = (hash + placeOf(parts, steps[n]!, null, parts.hashOfWrite(steps[n + 1]!) + 2)) | 0;
+    return hash;
+  }
+
+  keep(): void {
+    this.#ids = this.#ids.slice();
+  }
+
+  reversedReads(): readonly Read[] {
+    return this.#again("reversed").reads;
+  }
+
+  isRepeatable(): boolean {
+    return (
+      this.hasSameEffectAgain() &&
+      this.#told(this.#again("reversed"), this.#ids, null) === this.#told(this.made, this.#ids, null)
+    );
+  }
+
+  hasSameEffectAgain(): boolean {
+    this.#effect ??= this.#effectOf(this.made);
+    return this.#effectOf(this.#again("whole, reversed")) === this.#effect;
+  }
+
+  #again(values: ObservedValues): Run {
+    return this.#context.transitions.observe(this.#instance, this.#message, this.#ids, values);
+  }
+
+  /**
+   * Describes what a run does to this state, as the new part at each changed location. Runs on whole values write whole
+   * records, where observed runs write fields, so their operations cannot be compared.
+   */
+  #effectOf({ outcomes, boundsHit, error }: Run): string {
+    const { parts } = this.#context;
+    const ids = this.#ids;
+    const told = mapped(outcomes, ({ steps, fault }) => {
+      const after = new Map<number, number>();
+      const refused: number[] = [];
+      for (let n = 0; n < steps.length; n += 2) {
+        const location = steps[n]!;
+        const code = steps[n + 1]!;
+        const result = code < 0 ? -1 - code : parts.apply(code, after.get(location) ?? ids[location]!);
+        if (result < 0) refused.push(code);
+        else after.set(location, result);
+      }
+      const changed = [...after].filter(([at, part]) => part !== ids[at]).sort(([a], [b]) => a - b);
+      return `${fault} ${changed.join()} ${refused.join()}`;
+    });
+    return `${boundsHit} ${error === null} ${told.sort().join(";")}`;
+  }
+
+  under(renaming: Renaming): RenamedRun<Run> {
+    const { parts, transitions, renamedStates } = this.#context;
+    const instance = this.#instanceUnder(renaming);
+    const { location } = this.#instance;
+    const message = this.#message < 0 ? -1 : parts.renameMessage(location, this.#message, renaming);
+    const ids = (): Int32Array => renamedStates.of(this.#ids, renaming);
+    return {
+      input: () => {
+        const given = avalanche(((instance?.ordinal ?? -1) + 1) ^ Math.imul(message + 2, 0x9e3779b1));
+        return this.#inputs().under(renaming, given);
+      },
+      make: () => {
+        if (instance === null) return null;
+        const made = transitions.observe(instance, message, ids());
+        return { made, reads: made.reads };
+      },
+      told: (made) => this.#told(made, ids(), renaming.inverse),
+      // If each instance is fair by itself, instances are compared one by one.
+      whole: () => (this.#isFairAlone ? null : this.#wholeIn(ids(), renaming.inverse)),
+    };
+  }
+
+  toldUnder(renaming: Renaming): string {
+    return this.#told(this.made, this.#ids, renaming);
+  }
+
+  #inputs(): Inputs {
+    this.#read ??= new Inputs(this.#context.parts, this.reads, [this.#ids]);
+    return this.#read;
+  }
+
+  #instanceUnder(renaming: Renaming): Instance | null {
+    try {
+      return this.#renamed.of(this.#instance, renaming);
+    } catch (error) {
+      // The range of a parameter may have members that no state can hold.
+      if (error instanceof RuleError) return null;
+      throw error;
+    }
+  }
+
+  /**
+   * Describes what is remembered of a run, under other names if any: its operations, which also apply to parts that it
+   * did not read. `ids`: the state in which the run was made.
+   */
+  #told(run: Run, ids: Int32Array, renaming: Renaming | null): string {
+    const { boundsHit, error, bounded } = run;
+    const refused = mapped(bounded, (argument) => this.#processUnder(argument, renaming)).sort();
+    return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([run], ids, renaming)}`;
+  }
+
+  /**
+   * Describes the values of computed parameters that make a step, if each of them is fair by itself; else returns "".
+   */
+  #processUnder(argument: unknown, renaming: Renaming | null): string {
+    const { computed } = this.#instance.action;
+    if (!this.#isFairAlone || computed.length === 0) return "";
+    const given = computed.map(({ name }) => (argument as Record<string, unknown>)[name]);
+    return this.#context.parts.encodeRenamed(boundValue(given), renaming).join();
+  }
+
+  #outcomesUnder(runs: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
+    const told = runs.flatMap(({ outcomes, readsOrder }) =>
+      mapped(
+        outcomes,
+        ({ steps, fault, argument }) =>
+          `${fault} ${this.#processUnder(argument, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
+      ),
+    );
+    return told.sort().join(";");
+  }
+
+  #stepsUnder(steps: Int32Array, readsOrder: boolean, ids: Int32Array, renaming: Renaming | null): string {
+    const { parts, transitions } = this.#context;
+    const recorded = readsOrder ? transitions.recordedOften(steps) : null;
+    const byLocation = new Map<number, number[]>();
+    for (let n = 0; n < steps.length; n += 2) {
+      const location = steps[n]!;
+      const codes = byLocation.get(location);
+      if (codes === undefined) byLocation.set(location, [steps[n + 1]!]);
+      else codes.push(steps[n + 1]!);
+    }
+    const told = mapped([...byLocation], ([location, codes]): readonly [number, string] => {
+      const to = renaming === null ? location : renaming.locations[location]!;
+      const part = (id: number): number =>
+        renaming === null ? id : parts.rename(parts.kindAt[location]!, id, renaming);
+      // Such a run is remembered under the part that was here, so the parts that result are compared, not the
+      // operations.
+      if (recorded?.has(location) === true) return [to, this.#madeOf(ids[location]!, codes, part)];
+      const renamed = mapped(codes, (code) => {
+        if (code < 0) return -1 - part(-1 - code);
+        return renaming === null ? code : parts.renameOperation(code, renaming, renaming.locations);
+      });
+      return [to, this.#inAnyOrder(location, renamed).join()];
+    });
+    return told
+      .sort(([a], [b]) => a - b)
+      .map(([location, what]) => `${location}:${what}`)
+      .join(" ");
+  }
+
+  /** Applies operations to a part, one after the other, and describes the result. */
+  #madeOf(before: number, codes: readonly number[], renamed: (part: number) => number): string {
+    const { parts } = this.#context;
+    try {
+      const after = codes.reduce((part, code) => (code < 0 ? -1 - code : parts.apply(code, part)), before);
+      return `made ${renamed(after)}`;
+    } catch (error) {
+      if (error instanceof EvaluationError) return "threw";
+      throw error;
+    }
+  }
+
+  /**
+   * Sorts operations on one part whose order makes no difference: spending a budget, and operations with different
+   * messages on a link without an order, or with different keys of a bucket. No operation moves across a `clear`.
+   */
+  #inAnyOrder(location: number, codes: number[]): readonly number[] {
+    if (codes.length === 1) return codes;
+    const { parts, model } = this.#context;
+    const { role, isBucket } = model.kinds[parts.kindAt[location]!]!;
+    if (role === "budget") return codes.sort((a, b) => a - b);
+    if (role !== "mailbox") return codes;
+    let cleared = 0;
+    const keys = mapped(codes, (code) => {
+      const { code: name, operand } = parts.operationOf(code);
+      if (isBucket)
+        return { code, cleared, message: parts.member(parts.messageKindAt(location), operand, KEY_OF_ENTRY) };
+      if (name === "clear") cleared++;
+      return { code, cleared, message: name === "clear" ? -1 : operand };
+    });
+    return keys.sort((a, b) => a.cleared - b.cleared || a.message - b.message).map(({ code }) => code);
+  }
+
+  /**
+   * Describes the runs of all instances of the action together. It compares operations, not the states that they lead
+   * to: these may be equal here and differ in another state.
+   */
+  #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
+    const { transitions } = this.#context;
+    const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
+    const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
+    // Which runs there are depends on the messages of each link, or the members of each bucket.
+    const links = instances
+      .filter(({ location }) => location >= 0)
+      .map(({ location }): Read => ({ side: 0, location, field: null }));
+    const boundsHit = runs.reduce((hit, run) => hit | run.boundsHit, 0);
+    const errors = runs.filter(({ error }) => error !== null).length;
+    return {
+      told: `${boundsHit} ${errors} ${this.#outcomesUnder(runs, ids, renaming)}`,
+      reads: [...links, ...runs.flatMap(({ reads }) => reads)],
+    };
+  }
+}

@@ -1,0 +1,78 @@
+/** An event that was appended to a history, as the audit sees it. */
+
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { Checks } from "../../engine/properties/checks.ts";
+import type { Renaming } from "../../engine/symmetry/renamings.ts";
+import { EvaluationError } from "../../spec/errors.ts";
+import { type AuditContext, type AuditedRun, type RenamedRun, wideHash } from "./audited-evaluation.ts";
+import { NamePattern } from "./name-pattern.ts";
+
+/**
+ * Stands for the history if the spec's function threw. In the search that is an error that ends it; under other names
+ * only the audit sees it.
+ */
+const THREW = -1;
+
+function orThrew(append: () => number): number {
+  try {
+    return append();
+  } catch (error) {
+    if (error instanceof EvaluationError) return THREW;
+    throw error;
+  }
+}
+
+export class AuditedAppend implements AuditedRun<number> {
+  readonly of: number;
+  readonly name: string;
+  readonly culprit = null;
+  readonly impurity =
+    "histories for the same event; append must not read time, Math.random, module variables or the order of unordered collections";
+  readonly reads = [];
+  readonly made: number;
+  readonly places = 0;
+  readonly content: number;
+  readonly #parts: PartStore;
+  readonly #operation: number;
+  readonly #kind: number;
+  readonly #part: number;
+
+  /** `result`: the history that the operation makes of the part at `location`. */
+  constructor(context: AuditContext, operation: number, location: number, part: number, result: number) {
+    const { model, parts } = context;
+    const kind = model.kinds[parts.kindAt[location]!]!;
+    this.#parts = parts;
+    this.#operation = operation;
+    this.#kind = kind.ordinal;
+    this.#part = part;
+    this.made = result;
+    this.name = kind.eventNames.change;
+    this.of = model.actions.length + Checks.count(model) + kind.ordinal;
+    const pattern = new NamePattern(parts);
+    pattern.addPart(kind.ordinal, part, location, 1);
+    pattern.addPart(...parts.appended(operation), location, 2);
+    this.content = pattern.hash;
+  }
+
+  keep(): void {}
+
+  isRepeatable(): boolean {
+    return this.#parts.apply(this.#operation, this.#part, true) === this.made;
+  }
+
+  under(renaming: Renaming): RenamedRun<number> {
+    const parts = this.#parts;
+    const operation = parts.renameOperation(this.#operation, renaming, renaming.locations);
+    const part = parts.rename(this.#kind, this.#part, renaming);
+    return {
+      input: () => wideHash(operation, part),
+      make: () => ({ made: orThrew(() => parts.apply(operation, part)), reads: [] }),
+      told: (history) =>
+        history === THREW ? "error" : `${parts.rename(this.#kind, history, renaming.inverse)}`,
+      whole: () => null,
+    };
+  }
+  toldUnder(renaming: Renaming): string {
+    return `${this.#parts.rename(this.#kind, this.made, renaming)}`;
+  }
+}

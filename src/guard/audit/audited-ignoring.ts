@@ -1,0 +1,77 @@
+/** An answer to whether the receiver of a message ignores it (Model.ignore), as the audit sees it. */
+
+import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
+import type { Asked, IgnoredMessages } from "../../engine/ignore/ignored.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { Checks } from "../../engine/properties/checks.ts";
+import type { Renaming } from "../../engine/symmetry/renamings.ts";
+import { type AuditContext, type AuditedRun, type RenamedRun, wideHash } from "./audited-evaluation.ts";
+import { NamePattern } from "./name-pattern.ts";
+
+export class AuditedIgnoring implements AuditedRun<boolean> {
+  readonly of: number;
+  readonly name: string;
+  readonly culprit = null;
+  readonly impurity =
+    "answers for the same receiver and message; it must not read time, Math.random, module variables or the order of unordered collections";
+  readonly reads: readonly Read[];
+  readonly made: boolean;
+  readonly places = 0;
+  readonly content: number;
+  readonly #parts: PartStore;
+  readonly #ignored: IgnoredMessages;
+  readonly #link: number;
+  readonly #message: number;
+  readonly #receiver: number;
+
+  constructor(context: AuditContext, { link, message, receiver, isIgnored, reads }: Asked) {
+    const { model, parts, ignored } = context;
+    const kind = model.kinds[parts.kindAt[link]!]!;
+    this.#parts = parts;
+    this.#ignored = ignored;
+    this.#link = link;
+    this.#message = message;
+    this.#receiver = receiver;
+    this.made = isIgnored;
+    this.reads = reads;
+    this.name = `ignore(${kind.name})`;
+    this.of = model.actions.length + Checks.count(model) + kind.ordinal;
+    const at = ignored.receiverAt[link]!;
+    const pattern = new NamePattern(parts);
+    pattern.addPart(parts.messageKindAt(link), message, link, 1);
+    pattern.addPart(parts.kindAt[at]!, receiver, at, 2);
+    this.content = pattern.hash;
+  }
+
+  keep(): void {}
+
+  isRepeatable(): boolean {
+    return this.#ignored.askAgain(this.#link, this.#message, this.#receiver) === this.made;
+  }
+
+  under(renaming: Renaming): RenamedRun<boolean> {
+    const parts = this.#parts;
+    const message = parts.renameMessage(this.#link, this.#message, renaming);
+    const receiver = parts.rename(
+      parts.kindAt[this.#ignored.receiverAt[this.#link]!]!,
+      this.#receiver,
+      renaming,
+    );
+    return {
+      input: () => wideHash(message, receiver),
+      make: () => {
+        const recorder = new Recorder();
+        const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
+        // Reads are noted at the first location of the receiver's variable, whichever node it was. The audit takes the
+        // reads back to the names of the run; renamed here, they then have that first location again.
+        const at = (location: number): number => renaming.locations[location]!;
+        return { made, reads: recorder.reads.map((one) => ({ ...one, location: at(one.location) })) };
+      },
+      told: String,
+      whole: () => null,
+    };
+  }
+  toldUnder(): string {
+    return String(this.made);
+  }
+}

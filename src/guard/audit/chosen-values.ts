@@ -1,0 +1,99 @@
+/**
+ * Tries a function of the spec for all values of what it looks at, one after the other, in states that need not be reachable.
+ *
+ * What was looked at and given a value is chosen; a run that looks at something else is made again for every value that any
+ * variable of that kind ever had, under all names, and that agrees with what was chosen: for one of each two that are alike in
+ * what was looked at. So a run that looks at nothing but what is chosen stands for all states that agree on it.
+ */
+import type { Read } from "../../engine/evaluation/observe.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { PartViews } from "../../engine/parts/part-views.ts";
+import type { Permutation } from "../../engine/symmetry/permutation.ts";
+import { locateMessage } from "../../spec/state/state.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { Addressed } from "../../spec/state/variables.ts";
+
+/** Stands for all of a part among positions of fields as bits. */
+export const ALL = -1;
+
+/** A state, and by location the positions of fields that were chosen in it, as bits. */
+export interface Choice {
+  readonly ids: Int32Array;
+  readonly chosen: Map<number, number>;
+}
+
+export class ChosenValues {
+  readonly #kinds: readonly PartKind[];
+  readonly #parts: PartStore;
+  readonly #swaps: readonly Permutation[];
+  /** Kinds whose values are there under all names. */
+  readonly #closed = new Set<number>();
+  readonly #views = new Map<string, PartViews>();
+
+  /** `swaps`: exchanges of names that generate all renamings. */
+  constructor(kinds: readonly PartKind[], parts: PartStore, swaps: readonly Permutation[]) {
+    this.#kinds = kinds;
+    this.#parts = parts;
+    this.#swaps = swaps;
+  }
+
+  /** What a read looks at, as bits. */
+  lookedAt({ location, field }: Read, ids: Int32Array): number {
+    const position = this.#parts.positionOf(this.#parts.kindAt[location]!, ids[location]!, field);
+    return position < 0 || position > 30 ? ALL : 1 << position;
+  }
+
+  isChosen({ chosen }: Choice, location: number, looked: number): boolean {
+    return ((chosen.get(location) ?? 0) & looked) === looked;
+  }
+
+  /**
+   * Calls `then` for each value of what is looked at; what it gives first that is not null. The choice is then left as it was
+   * made, else as it was before.
+   */
+  forAll<T>({ ids, chosen }: Choice, location: number, looked: number, then: () => T | null): T | null {
+    const kind = this.#parts.kindAt[location]!;
+    if (!this.#closed.has(kind)) {
+      this.#parts.closeValues(kind, this.#swaps);
+      this.#closed.add(kind);
+    }
+    const before = chosen.get(location) ?? 0;
+    const part = ids[location]!;
+    const fixed = this.viewsOf(kind, before);
+    const views = this.viewsOf(kind, before | looked);
+    const tried = new Set<number>();
+    chosen.set(location, before | looked);
+    for (let other = 0; other < this.#parts.countOf(kind); other++) {
+      if (fixed.of(other) !== fixed.of(part) || tried.has(views.of(other))) continue;
+      if (!this.#canStand(location, other)) continue;
+      tried.add(views.of(other));
+      ids[location] = other;
+      const found = then();
+      if (found !== null) return found;
+    }
+    ids[location] = part;
+    if (before === 0) chosen.delete(location);
+    else chosen.set(location, before);
+    return null;
+  }
+
+  /** Whether a part may be at a location: messages are on the link that they name. */
+  #canStand(location: number, part: number): boolean {
+    const kind = this.#kinds[this.#parts.kindAt[location]!]!;
+    if (kind.rules === null) return true;
+    const [first] = this.#parts.messagesIn(kind.ordinal, part, true);
+    if (first === undefined) return true;
+    return locateMessage(kind, this.#parts.message(kind.ordinal, first) as Addressed) === location;
+  }
+
+  /** What is seen of parts of a kind by whoever sees some positions. */
+  viewsOf(kind: number, seen: number): PartViews {
+    const key = `${kind} ${seen}`;
+    let views = this.#views.get(key);
+    if (views === undefined) {
+      views = PartViews.seenBy(this.#parts, kind, seen);
+      this.#views.set(key, views);
+    }
+    return views;
+  }
+}

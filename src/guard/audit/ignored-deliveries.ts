@@ -1,0 +1,183 @@
+/**
+ * Tests that the delivery of an ignored message (Model.ignore) changes nothing, whatever the rest of the state is.
+ *
+ * A delivery that reads only the receiver's variable is tried once. If it reads another variable, or changes one
+ * without reading it, it is tried with every value that any variable of that kind ever had, under all names; values
+ * that agree on what was read are tried once. Some of these combinations may occur in no reachable state. So what is
+ * shown here holds for every state, and a claim that is true only because certain values never meet is refused. The
+ * rest of the network is not known, as ignored messages have left it: for a delivery that looks into the network
+ * nothing can be shown.
+ *
+ * A node that is down or cut off receives nothing, ignored or not. So deliveries are tried without these faults. But
+ * others may wait until the message is gone from the network: whether some action takes it is tried with the faults,
+ * too.
+ */
+
+import type { Instance } from "../../engine/evaluation/instances.ts";
+import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
+import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
+import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
+import { attempted } from "../../search/attempted.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
+
+/** Largest number of runs of one delivery for one value of the receiver. */
+const RUNS_MAX = 10_000;
+
+export interface Trial {
+  /** Says what the delivery does, or why that is not known, as the end of a sentence; null if it does nothing. */
+  readonly effect: string | null;
+  /** Positions of the receiver's fields that decide the effect, as bits; all bits for the whole part. */
+  readonly seen: number;
+  /** Whether an action takes the message out of the network in every state in which no fault prevents it. */
+  readonly isTaken: boolean;
+  /** Whether an action takes it whatever nodes are down and links are cut. */
+  readonly isAlwaysTaken: boolean;
+  /** Locations of other variables on which the effect depends, with their parts. */
+  readonly where: readonly (readonly [location: number, part: number])[];
+}
+
+/** One delivery under trial. */
+interface Attempt extends Choice {
+  readonly instance: Instance;
+  readonly message: number;
+  readonly receiver: number;
+  seen: number;
+  runCount: number;
+  isTaken: boolean;
+}
+
+export class IgnoredDeliveries {
+  readonly #model: Model;
+  readonly #parts: PartStore;
+  readonly #transitions: Transitions;
+  readonly #ignored: IgnoredMessages;
+  readonly #values: ChosenValues;
+  /** A state with a value for each variable, and empty links. Trials start from it. */
+  readonly #base: Int32Array;
+
+  constructor(
+    context: {
+      readonly model: Model;
+      readonly parts: PartStore;
+      readonly transitions: Transitions;
+      readonly ignored: IgnoredMessages;
+    },
+    values: ChosenValues,
+    state: Int32Array,
+  ) {
+    this.#model = context.model;
+    this.#parts = context.parts;
+    this.#transitions = context.transitions;
+    this.#ignored = context.ignored;
+    this.#values = values;
+    this.#base = state.map((part, at) => (this.#kindAt(at).rules === null ? part : EMPTY_LINK));
+  }
+
+  #kindAt(location: number): Model["kinds"][number] {
+    return this.#model.kinds[this.#parts.kindAt[location]!]!;
+  }
+
+  /**
+   * Delivers a message to a receiver. `receiver`: the location of its variable; `value`: the part that it has there.
+   */
+  try(link: number, message: number, receiver: number, value: number): Trial {
+    const ids = this.#base.slice();
+    ids[receiver] = value;
+    let seen = 0;
+    let isTaken = false;
+    let isAlwaysTaken = false;
+    for (const instance of this.#transitions.receiversOf(link, message)) {
+      const chosen = new Map<number, number>();
+      const start = { message, receiver, ids, chosen, runCount: 0, isTaken: true };
+      const attempt = { ...start, instance: unhindered(instance), seen };
+      const what = this.#explore(attempt);
+      seen = attempt.seen;
+      if (what !== null) {
+        const where = [...chosen.keys()].map((location) => [location, ids[location]!] as const);
+        return { effect: `${instance.action.name} ${what}`, seen, isTaken, isAlwaysTaken, where };
+      }
+      isTaken ||= attempt.isTaken;
+      if (!attempt.isTaken || isAlwaysTaken) continue;
+      isAlwaysTaken = instance.action.unhindered === undefined;
+      if (isAlwaysTaken) continue;
+      const hindered = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
+      isAlwaysTaken = this.#explore(hindered) === null && hindered.isTaken;
+      seen = hindered.seen;
+    }
+    return { effect: null, seen, isTaken, isAlwaysTaken, where: [] };
+  }
+
+  /**
+   * Tries a delivery with all values of the variables that it looks at and that have no chosen value yet. Returns what
+   * it does, or null. If it does something, the values that show it stay chosen.
+   */
+  #explore(attempt: Attempt): string | null {
+    const { instance, message, receiver, ids } = attempt;
+    const { network } = instance.action.receive!;
+    if (++attempt.runCount > RUNS_MAX) return "depends on too many values of other variables";
+    const run = attempted(() => this.#transitions.observe(instance, message, ids));
+    if (run === null) return "breaks a rule of specs with it";
+    for (const read of run.reads) {
+      const { location } = read;
+      const kind = this.#parts.kindAt[location]!;
+      if (this.#ignored.receiverAt[location]! >= 0)
+        return `looks into ${this.#model.kinds[kind]!.name} before it takes no notice of it`;
+      const looked = this.#values.lookedAt(read, ids);
+      if (location === receiver) attempt.seen |= looked;
+      else if (!this.#values.isChosen(attempt, location, looked))
+        return this.#values.forAll(attempt, location, looked, () => this.#explore(attempt));
+    }
+    if (run.error !== null) return "throws an error";
+    let isTaken = false;
+    const untried: [location: number, changed: number][] = [];
+    for (const { steps } of run.outcomes) {
+      const after = this.#after(attempt, steps, untried);
+      if (after === "does something") return `does something with it in ${network.name}`;
+      if (after.isPossible && [...after.parts].some(([location, part]) => part !== ids[location]))
+        return "does something with it";
+      isTaken ||= after.isPossible && after.isTaken;
+    }
+    for (const [location, changed] of untried)
+      if (!this.#values.isChosen(attempt, location, changed))
+        return this.#values.forAll(attempt, location, changed, () => this.#explore(attempt));
+    attempt.isTaken &&= isTaken;
+    return null;
+  }
+
+  /** Applies the steps of an outcome to the state. Notes in `untried` which fields of other variables they change. */
+  #after(
+    attempt: Attempt,
+    steps: CompiledOutcome["steps"],
+    untried: [number, number][],
+  ): { parts: Map<number, number>; isPossible: boolean; isTaken: boolean } | "does something" {
+    const { instance, message, receiver, ids } = attempt;
+    const parts = new Map<number, number>();
+    let isTaken = false;
+    let isPossible = true;
+    for (let n = 0; n < steps.length; n += 2) {
+      const location = steps[n]!;
+      const code = steps[n + 1]!;
+      if (location === instance.location) {
+        // On its own link the delivery may only take the message, once.
+        if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
+        isTaken = true;
+        continue;
+      }
+      const changed = code < 0 ? ALL : this.#parts.positionsChanged(code);
+      if (location === receiver) attempt.seen |= changed;
+      else untried.push([location, changed]);
+      const before = parts.get(location) ?? ids[location]!;
+      const made = code < 0 ? -1 - code : attempted(() => this.#parts.apply(code, before));
+      if (made === null || made < 0) isPossible = false;
+      else parts.set(location, made);
+    }
+    return { parts, isPossible, isTaken };
+  }
+}
+
+/** Returns the instance without the faults that keep its node from running or the message from arriving. */
+function unhindered(instance: Instance): Instance {
+  const run = instance.action.unhindered;
+  return run === undefined ? instance : { ...instance, action: { ...instance.action, run } };
+}

@@ -1,0 +1,213 @@
+/**
+ * Evaluates the properties on a batch of breadth-first search: on states that are new or outside the constraints, and on all
+ * steps. It asks only those that read something which the step has changed (the skip rule of engine/properties/checks.ts). One for each worker.
+ */
+import { type CheckGroup, CheckGroups } from "../../engine/properties/check-groups.ts";
+import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Findings } from "../../engine/properties/findings.ts";
+import type { StateSpace } from "../../engine/state-space.ts";
+import { isTemporal, TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
+import { KnownAnswers } from "./known-answers.ts";
+import { RecentAnswers } from "./recent-answers.ts";
+
+/** In place of an action: the question is about the state that a step leads to. */
+const OF_STATE = -1;
+
+/** BatchChecks makes the queued look-ups when there are so many, and at the end of a batch. */
+const WAITING_MAX = 32;
+
+export class BatchChecks {
+  readonly #space: StateSpace;
+  readonly #checks: Checks;
+  readonly #findings: Findings;
+  readonly #stateGroups: CheckGroups;
+  readonly #stepGroups: CheckGroups;
+  readonly #recent: RecentAnswers;
+  /** As bits: checks of single states, those of them that are in no group, and step properties. */
+  #stateBits = 0;
+  #otherBits = 0;
+  #stepBits = 0;
+  /** By word and bit of a state: the location that the bit belongs to. */
+  #locationAt = new Int32Array(0);
+  /** The successors whose states are checked. */
+  #listed = new Int32Array(0);
+  /** The look-ups that wait, with their groups and successors. */
+  readonly #waiting: KnownAnswers;
+  readonly #waitingGroups: CheckGroup[] = [];
+  readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
+  /** The look-ups of the checks in one group. */
+  readonly #ofMembers: KnownAnswers;
+  /** Counts the successors, so that each asks a group once. */
+  #round = 0;
+  /** The successor whose step is loaded, or -1. */
+  #loaded = -1;
+
+  constructor(space: StateSpace, checks: Checks, findings: Findings) {
+    this.#space = space;
+    this.#checks = checks;
+    this.#findings = findings;
+    this.#stateGroups = new CheckGroups(checks, false);
+    this.#stepGroups = new CheckGroups(checks, true);
+    this.#recent = new RecentAnswers(space);
+    this.#waiting = new KnownAnswers(space, WAITING_MAX);
+    this.#ofMembers = new KnownAnswers(space, checks.all.length);
+  }
+
+  /** Called after a barrier. */
+  refresh(): void {
+    const { wordOf, shiftOf, maskOf, wordCount } = this.#space.table;
+    if (this.#locationAt.length < 32 * wordCount) this.#locationAt = new Int32Array(32 * wordCount);
+    wordOf.forEach((word, at) => {
+      const first = 32 * word + shiftOf[at]!;
+      this.#locationAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]!));
+    });
+    this.#stateGroups.refresh();
+    this.#stepGroups.refresh();
+    this.#recent.refresh(this.#stateGroups.all, this.#stepGroups.all);
+    this.#otherBits = this.#checks.bitsOf("premise", ...TEMPORAL_KINDS);
+    this.#stepBits = this.#checks.bitsOf("step");
+    this.#stateBits = this.#checks.bitsOf("invariant", "reachable") | this.#stepBits | this.#otherBits;
+  }
+
+  /** Checks the batch, whose successors have been stored. */
+  run(): void {
+    this.#loaded = -1;
+    this.#checkStates();
+    this.#askWaiting(this.#stateGroups);
+    if (this.#stepBits === 0) return;
+    this.#checkSteps();
+    this.#askWaiting(this.#stepGroups);
+  }
+
+  #checkStates(): void {
+    const { count, concerned, isNew, outside } = this.#space;
+    const bits = this.#stateBits;
+    if (this.#listed.length < count) this.#listed = new Int32Array(2 * count);
+    const listed = this.#listed;
+    let end = 0;
+    // Without a branch, which the processor could not predict.
+    for (let k = 0; k < count; k++) {
+      listed[end] = k;
+      end += (isNew[k]! | outside[k]!) & Number((concerned[k]! & bits) !== 0);
+    }
+    for (let n = 0; n < end; n++) {
+      const k = listed[n]!;
+      this.#askGroups(k, this.#stateGroups, concerned[k]!, OF_STATE);
+      if ((concerned[k]! & this.#otherBits) !== 0) this.#askOthers(k, concerned[k]!);
+    }
+  }
+
+  #askOthers(k: number, concerned: number): void {
+    const { to, changed } = this.#load(k);
+    for (const check of this.#checks.all)
+      if (check.active && (check.bit & concerned) !== 0 && isInNoGroup(check))
+        this.#findings.checkState(check, to, changed);
+  }
+
+  #checkSteps(): void {
+    const space = this.#space;
+    const bits = this.#stepBits;
+    const always = bits & this.#checks.irreflexiveBits;
+    const { count, concerned: concernedBy } = space;
+    for (let k = 0; k < count; k++) {
+      const concerned = concernedBy[k]! & bits;
+      if ((concerned | always) === 0) continue;
+      const action = space.actionOf(k);
+      if (concerned !== 0) this.#askGroups(k, this.#stepGroups, concerned, action);
+      if (always === 0) continue;
+      const { from, to } = this.#load(k);
+      for (const check of this.#checks.all)
+        if (check.kind === "step" && check.active && (check.bit & always) !== 0)
+          this.#findings.checkStep(check, action, from, to, null);
+    }
+  }
+
+  #load(k: number): StateSpace {
+    if (this.#loaded !== k) this.#space.loadStep(k);
+    this.#loaded = k;
+    return this.#space;
+  }
+
+  /** Queues a look-up for each group that sees a difference in some part which step `k` has changed. */
+  #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
+    const { parentValues, parentOf, words, table } = this.#space;
+    const { wordCount, valueCount, shiftOf, maskOf } = table;
+    const from = parentOf[k]! * valueCount;
+    const round = ++this.#round;
+    for (let word = 0; word < wordCount; word++) {
+      const before = parentValues[from + word]!;
+      const after = words[k * wordCount + word]!;
+      for (let difference = before ^ after; difference !== 0; ) {
+        const at = this.#locationAt[32 * word + 31 - Math.clz32(difference)]!;
+        const shift = shiftOf[at]!;
+        const mask = maskOf[at]!;
+        difference &= ~(mask << shift);
+        const readers = groups.readersAt[at]!;
+        for (let r = 0; r < readers.length; r++) {
+          const { view, bits, groups: reading } = readers[r]!;
+          if (
+            (bits & concerned) === 0 ||
+            view.of((before >> shift) & mask) === view.of((after >> shift) & mask)
+          )
+            continue;
+          for (let g = 0; g < reading.length; g++) {
+            const group = reading[g]!;
+            if (group.seen === round || (group.bits & concerned) === 0 || group.except?.has(action)) continue;
+            group.seen = round;
+            const { packed } = group;
+            if (packed === null || !this.#recent.holds(packed, k, action !== OF_STATE, false))
+              this.#ask(group, groups, k);
+          }
+        }
+      }
+    }
+  }
+
+  #ask(group: CheckGroup, groups: CheckGroups, k: number): void {
+    const waiting = this.#waiting;
+    this.#waitingGroups[waiting.count] = group;
+    this.#waitingSuccessors[waiting.count] = k;
+    waiting.add(group, k, groups === this.#stepGroups);
+    if (waiting.count === WAITING_MAX) this.#askWaiting(groups);
+  }
+
+  #askWaiting(groups: CheckGroups): void {
+    const waiting = this.#waiting;
+    waiting.readAhead();
+    for (let n = 0; n < waiting.count; n++) {
+      const group = this.#waitingGroups[n]!;
+      const k = this.#waitingSuccessors[n]!;
+      if (!waiting.isKnown(n)) {
+        if (!this.#askMembers(group, groups, k) || !groups.isCurrent) continue;
+        waiting.confirm(n);
+      }
+      if (group.packed !== null) this.#recent.holds(group.packed, k, groups === this.#stepGroups, true);
+    }
+    waiting.count = 0;
+  }
+
+  /** Evaluates the checks of a group that the step concerns; the others answer as before it. Returns whether all hold. */
+  #askMembers({ checks }: CheckGroup, groups: CheckGroups, k: number): boolean {
+    const concerned = this.#space.concerned[k]!;
+    const isOfStep = groups === this.#stepGroups;
+    const known = this.#ofMembers;
+    known.count = 0;
+    for (const { check, remembered } of checks)
+      if ((check.bit & concerned) !== 0 && remembered !== null) known.add(remembered, k, isOfStep);
+    known.readAhead();
+    let isFine = true;
+    let n = -1;
+    for (const { check, instances, remembered } of checks) {
+      if ((check.bit & concerned) === 0 || (remembered !== null && known.isKnown(++n)) || !check.active)
+        continue;
+      const { from, to } = this.#load(k);
+      if (!this.#findings.checkInstances(check, instances, isOfStep ? from : to, to)) isFine = false;
+      else if (remembered !== null && groups.isCurrent) known.confirm(n);
+    }
+    return isFine;
+  }
+}
+
+function isInNoGroup({ kind }: Check): boolean {
+  return kind === "premise" || isTemporal(kind);
+}

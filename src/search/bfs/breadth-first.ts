@@ -1,0 +1,199 @@
+/**
+ * Breadth-first search: the pass that stores successors, checks what is new, and notes what is found.
+ *
+ * Per worker; what it finds is kept in shared memory by the depth of the level alone (findings.ts), so that it does not
+ * matter who finds it.
+ */
+
+import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Findings } from "../../engine/properties/findings.ts";
+import type { Pass, StateSpace } from "../../engine/state-space.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
+import type { Sample } from "../result.ts";
+import { BatchChecks } from "./batch-checks.ts";
+
+/** One more than a random number can be. */
+const ALL_KEPT = 2 ** 32;
+
+/** Below which of the random numbers the states of a level are kept. */
+function keptOf({ width }: Sample, levelWidth: number): number {
+  return levelWidth <= width ? ALL_KEPT : Math.floor((width / levelWidth) * ALL_KEPT);
+}
+
+export class BreadthFirst implements Pass {
+  readonly skipsKnown = true;
+  readonly skipsIdle: boolean;
+  readonly #memory: SharedMemory;
+  readonly #space: StateSpace;
+  readonly #parts: PartStore;
+  readonly #transitions: Transitions;
+  readonly #checks: Checks;
+  readonly #findings: Findings;
+  readonly #batchChecks: BatchChecks;
+  readonly #deadlock: boolean;
+  readonly #isFull: () => boolean;
+  readonly #onSteps: (() => void) | null;
+  readonly #stats: Float64Array;
+
+  // Of the batch: what happens when it counts.
+  #boundTerminal = 0;
+  #faultTerminal = 0;
+  #idle = 0;
+  readonly #staged: (() => void)[] = [];
+
+  // Which states a search that leaves some out goes on from: those whose hash is below this.
+  readonly #sample: Sample | null;
+  #keptBelow = ALL_KEPT;
+  readonly #ids: Int32Array;
+
+  constructor(
+    space: StateSpace,
+    {
+      memory,
+      parts,
+      transitions,
+      checks,
+      findings,
+    }: {
+      readonly memory: SharedMemory;
+      readonly parts: PartStore;
+      readonly transitions: Transitions;
+      readonly checks: Checks;
+      readonly findings: Findings;
+    },
+    options: {
+      readonly deadlock: boolean;
+      readonly worker: number;
+      readonly sample: Sample | null;
+      /** Whether states are to be written to disk before more are found. */
+      readonly isFull: () => boolean;
+      /** Called when the steps of a batch count. */
+      readonly onSteps?: () => void;
+    },
+  ) {
+    this.#isFull = options.isFull;
+    this.#onSteps = options.onSteps ?? null;
+    this.skipsIdle = this.#onSteps === null;
+    this.#space = space;
+    this.#memory = memory;
+    this.#parts = parts;
+    this.#transitions = transitions;
+    this.#checks = checks;
+    this.#findings = findings;
+    this.#deadlock = options.deadlock;
+    this.#sample = options.sample;
+    const start = options.worker * memory.statsStride;
+    this.#stats = memory.stats.subarray(start, start + memory.statsStride);
+    this.#batchChecks = new BatchChecks(space, checks, findings);
+    this.#ids = new Int32Array(checks.locationCount);
+  }
+
+  /** After a barrier. */
+  refresh(): void {
+    this.#batchChecks.refresh();
+    this.#keptBelow = this.#sample === null ? ALL_KEPT : keptOf(this.#sample, this.#levelWidth());
+  }
+
+  #levelWidth(): number {
+    const { control, levels } = this.#memory;
+    return levels[2 * Math.max(0, control[CONTROL.depth]!) + 1]!;
+  }
+
+  wants(state: number): boolean {
+    return this.#keptBelow === ALL_KEPT || this.#drawn(state) < this.#keptBelow;
+  }
+
+  /** A random number for a state, from 0 to ALL_KEPT: by content, so that it is the same for any number of workers. */
+  #drawn(state: number): number {
+    const ids = this.#ids;
+    this.#space.table.load(state, ids);
+    let hash = this.#sample!.seed;
+    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ this.#parts.hashOfPart(at, ids[at]!));
+    return hash >>> 0;
+  }
+
+  onEnd(_: number, ids: Int32Array, boundsHit: number): void {
+    const by = boundsHit === 0 ? "nothing" : this.#transitions.cutBy(ids, boundsHit);
+    if (by !== "nothing") {
+      this.#boundTerminal++;
+      if (by === "faults" && this.#deadlock && !this.#checks.isFinal(ids)) this.#faultTerminal++;
+      return;
+    }
+    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#staged.push(() => this.#findings.noteDeadlock());
+  }
+
+  /** Faults need not come: without them the state would be a deadlock, unless a bound or a budget ends it. */
+  onFaultsAlone(ids: Int32Array, boundsHit: number): void {
+    if (!this.#deadlock || this.#checks.isFinal(ids)) return;
+    if (boundsHit === 0 || this.#transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
+  }
+
+  onIdle(ids: Int32Array): void {
+    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#idle++;
+  }
+
+  onError(_: number, action: number): void {
+    this.#staged.push(() => this.#findings.noteActionError(action));
+  }
+
+  onExcluded(check: Check, found: number): void {
+    this.#findings.noteConstraint(check, found);
+  }
+
+  mustPause(): boolean {
+    const { control } = this.#memory;
+    const statesMax = control[CONTROL.statesMax]!;
+    if (statesMax > 0 && this.#space.table.roots.idCount >= statesMax && !this.isOver())
+      control[CONTROL.interrupt] = STOP.states;
+    return this.isOver() || this.#isFull();
+  }
+
+  isOver(): boolean {
+    return this.#memory.control[CONTROL.interrupt] !== STOP.none;
+  }
+
+  hasRoom(): boolean {
+    return this.#space.reserve();
+  }
+
+  work(): void {
+    const space = this.#space;
+    const stored = space.store();
+    // The files on disk may have some of them.
+    if (this.#memory.control[CONTROL.onDisk] === 0) this.#stats[STATS.distinct]! += stored;
+    const { roots, inner } = space.table;
+    if (roots.full || inner.full) {
+      this.#memory.control[CONTROL.isTorn] = 1;
+      this.#findings.noteCapacity("states");
+    }
+    this.#batchChecks.run();
+    this.#onSteps?.();
+    this.#commit();
+  }
+
+  clear(): void {
+    this.#boundTerminal = 0;
+    this.#faultTerminal = 0;
+    this.#idle = 0;
+    this.#staged.length = 0;
+  }
+
+  #commit(): void {
+    const stats = this.#stats;
+    const { parentCount, enabled, generated, boundsHit } = this.#space;
+    stats[STATS.expanded]! += parentCount;
+    stats[STATS.boundTerminal]! += this.#boundTerminal;
+    stats[STATS.faultTerminal]! += this.#faultTerminal;
+    stats[STATS.idle]! += this.#idle;
+    for (let action = 0; action < generated.length; action++) {
+      stats[STATS.generated]! += generated[action]!;
+      stats[STATS.first + 2 * action]! += enabled[action]!;
+      stats[STATS.first + 2 * action + 1]! += generated[action]!;
+    }
+    if (boundsHit !== 0) Atomics.or(this.#memory.control, CONTROL.boundsHit, boundsHit);
+    for (const note of this.#staged) note();
+  }
+}

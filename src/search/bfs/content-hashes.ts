@@ -1,0 +1,79 @@
+/**
+ * Hashes of stored states by content, the same whichever worker stored them, for choosing states.
+ *
+ * The hash is a sum over all locations, so it does not depend on the layout. Most states share their words and inner pairs with
+ * states near them, so the sums of these are cached.
+ */
+import type { Engine } from "../../engine/engine.ts";
+import { avalanche } from "../../engine/parts/part-store.ts";
+import type { StateTable } from "../../engine/state-table.ts";
+import { PartHashes } from "./part-hashes.ts";
+
+const SLOT_BITS = 16;
+
+/** Words of a slot of the cache: the position among a state's values plus 1, the value there, and its sum. */
+const SLOT_WORDS = 3;
+
+export class ContentHashes {
+  readonly #table: StateTable;
+  readonly #parts: PartHashes;
+  readonly #cache = new Int32Array(SLOT_WORDS << SLOT_BITS);
+
+  constructor(engine: Engine) {
+    this.#table = engine.space.table;
+    this.#parts = new PartHashes(engine.parts, engine.model.locationCount);
+  }
+
+  /** Returns a number from 0 to 2^32. */
+  of(state: number): number {
+    return this.#of(state) >>> 0;
+  }
+
+  /** Returns the stored states from `first` to before `end` whose hashes are below `limit`. */
+  below(limit: number, first: number, end: number): number[] {
+    const found: number[] = [];
+    for (let state = first; state < end; state++)
+      if (this.#table.has(state) && this.#of(state) >>> 0 < limit) found.push(state);
+    return found;
+  }
+
+  #of(state: number): number {
+    const { rootLeft, rootRight, roots } = this.#table;
+    const left = this.#sumOf(rootLeft, roots.pairs[2 * state]!);
+    return avalanche((left + this.#sumOf(rootRight, roots.pairs[2 * state + 1]!)) | 0);
+  }
+
+  /** Returns the sum of a word, or of the pair that joins two values. */
+  #sumOf(position: number, value: number): number {
+    const cache = this.#cache;
+    const slot =
+      (Math.imul(value ^ Math.imul(position, 0x85ebca6b), 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
+    if (cache[slot] === position + 1 && cache[slot + 1] === value) return cache[slot + 2]!;
+    const pair = position - this.#table.wordCount;
+    const sum = pair < 0 ? this.#ofWord(position, value) : this.#ofPair(pair, value);
+    cache[slot] = position + 1;
+    cache[slot + 1] = value;
+    cache[slot + 2] = sum;
+    return sum;
+  }
+
+  #ofPair(pair: number, id: number): number {
+    const { left, right, inner } = this.#table;
+    return (
+      (this.#sumOf(left[pair]!, inner.pairs[2 * id]!) + this.#sumOf(right[pair]!, inner.pairs[2 * id + 1]!)) |
+      0
+    );
+  }
+
+  #ofWord(word: number, value: number): number {
+    const { byWord, wordStart, shiftOf, maskOf } = this.#table;
+    let sum = 0;
+    for (let n = wordStart[word]!; n < wordStart[word + 1]!; n++) {
+      const at = byWord[n]!;
+      const hash = this.#parts.of(at, (value >> shiftOf[at]!) & maskOf[at]!);
+      // The location counts too: two parts may have changed places.
+      sum = (sum + avalanche(hash ^ Math.imul(at + 1, 0x85ebca6b))) | 0;
+    }
+    return sum;
+  }
+}

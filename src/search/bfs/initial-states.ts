@@ -1,0 +1,118 @@
+/** Where every search begins: the initial states of a model, by the ids of their parts. */
+
+import type { Engine } from "../../engine/engine.ts";
+import {
+  initialPart,
+  refusedInitially,
+  runInitializer,
+  storing,
+} from "../../engine/evaluation/evaluate-spec.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { SpecError } from "../../spec/errors.ts";
+import type { Outcome, State } from "../../spec/state/state.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
+
+/**
+ * All initial states by the ids of their parts, in the order in which the spec gives them. `reversed`: made from values
+ * that were built in another order, for the audit.
+ */
+export function initialStates(engine: Engine, reversed = false): Int32Array[] {
+  const { model, parts, ignored } = engine;
+  const { kinds, initializers, locationCount, givenSteps } = model;
+  // A search on whole values has audited the initial states before any variable is split.
+  if (givenSteps.length > 0 || engine.values.isSplit)
+    return givenStates(engine).map((values) => {
+      const ids = new Int32Array(locationCount);
+      for (const [location, value] of values.entries()) engine.values.put(ids, location, value);
+      parts.makeRoomIfCrowded();
+      return ids;
+    });
+  const first = new Int32Array(locationCount);
+  for (const kind of kinds)
+    for (let n = 0; n < kind.locationCount; n++) {
+      const location = kind.firstLocation + n;
+      first[location] = intern(parts, kind, location, initialPart(kind, location));
+    }
+  let states: Int32Array[] = [first];
+  for (const make of initializers)
+    states = states.flatMap(
+      (ids) => engine.transitions.plain?.initialized(ids, make) ?? initialized(parts, ids, make, reversed),
+    );
+  for (const ids of states) ignored.settle(ids);
+  return states;
+}
+
+/**
+ * The states after the steps of m.startAfter. Refuses steps on which a property fails that is checked: the search begins behind them
+ * and would say that it holds.
+ */
+function givenStates({ values, checks }: Engine): Parts[] {
+  const isChecked = ({ property }: PropertyInstance): boolean =>
+    checks.all.some((check) => check.property === property);
+  const stepper = new Stepper(values.declared);
+  return stepper.initialStates((step, at) => {
+    const before = stepper.violatedInvariants(step.from).find(isChecked);
+    const failed = before ?? stepper.violatedSteps(step.from, step).find(isChecked);
+    if (failed === undefined) return;
+    const { name } = failed.property;
+    const where =
+      before === undefined
+        ? `in step ${at + 1}, ${step.text}`
+        : at === 0
+          ? "before them"
+          : `after step ${at}`;
+    throw new SpecError(
+      `m.startAfter(): ${name} fails ${where}, and the search would not see it; give fewer steps to have it shown, or choose other properties with --property`,
+    );
+  });
+}
+
+function intern(parts: PartStore, kind: PartKind, location: number, value: unknown): number {
+  return storing(
+    () => `initial state: ${kind.describe(location)}`,
+    null,
+    () => parts.intern(kind.ordinal, value),
+    kind.place,
+  );
+}
+
+function initialized(
+  parts: PartStore,
+  ids: Int32Array,
+  make: (state: State) => Outcome,
+  reversed: boolean,
+): Int32Array[] {
+  const partAt = (at: number): unknown =>
+    reversed ? parts.valueReversed(parts.kindAt[at]!, ids[at]!) : parts.value(parts.kindAt[at]!, ids[at]!);
+  return runInitializer(make, partAt, (operations) => {
+    const made = ids.slice();
+    for (const operation of operations) {
+      const { location, kind, code, operand } = operation;
+      const part =
+        code === "assign"
+          ? intern(parts, kind, location, operand)
+          : parts.apply(parts.internOperation(location, code, operand), made[location]!);
+      if (part < 0) throw refusedInitially(operation);
+      made[location] = part;
+    }
+    parts.makeRoomIfCrowded();
+    return made;
+  });
+}
+
+/** Throws if constraints exclude each state that a search could begin with: it would explore nothing, and all would hold. */
+export function refuseAllOutside({ model, checks, findings }: Engine, insideCount: number): void {
+  // An initial state is checked before it is left out.
+  if (insideCount > 0 || findings.violations().length > 0) return;
+  const names = checks.all
+    .filter((check) => check.kind === "constraint" && findings.excluded(check))
+    .map(({ name }) => name);
+  const states =
+    model.givenSteps.length === 0
+      ? "every initial state"
+      : "every state that the steps of m.startAfter() lead to";
+  throw new SpecError(
+    `no state is explored: ${states} is outside the constraint${names.length === 1 ? "" : "s"} ${names.join(", ")}; change the constraint or where the search begins`,
+  );
+}

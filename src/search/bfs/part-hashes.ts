@@ -1,0 +1,24 @@
+/** Hashes of parts by content, each computed once. They are the same in every process, whatever ids the parts have there. */
+import type { PartStore } from "../../engine/parts/part-store.ts";
+
+export class PartHashes {
+  readonly #parts: PartStore;
+  /** By location and part; 0 where it was not asked for yet. */
+  readonly #known: Int32Array[];
+
+  constructor(parts: PartStore, locationCount: number) {
+    this.#parts = parts;
+    this.#known = Array.from({ length: locationCount }, () => new Int32Array(64));
+  }
+
+  of(location: number, id: number): number {
+    let hashes = this.#known[location]!;
+    if (id >= hashes.length) {
+      const larger = new Int32Array(2 ** Math.ceil(Math.log2(id + 2)));
+      larger.set(hashes);
+      this.#known[location] = hashes = larger;
+    }
+    if (hashes[id] === 0) hashes[id] = this.#parts.hashOfPart(location, id);
+    return hashes[id]!;
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * A worker's cache in front of the groups of properties: the bits of a state, or of a step, that a group reads, where all
+ * its members were found to hold a short while ago. A look-up here needs no ids of parts and no views of them.
+ */
+import type { CheckGroup } from "../../engine/properties/check-groups.ts";
+import type { StateSpace } from "../../engine/state-space.ts";
+
+const SLOT_BITS = 12;
+
+/** A slot holds the tag of a group, and the bits that it reads of so many words. */
+const WORDS = 3;
+const SLOT_WORDS = 1 + WORDS;
+
+/** A group that reads fields of more parts than this sees the same whole parts too seldom. */
+const VIEWED_MAX = 3;
+
+export class RecentAnswers {
+  readonly #space: StateSpace;
+  readonly #slots = new Int32Array(SLOT_WORDS << SLOT_BITS);
+  /** The last tag that was given. A group gets a new one when the layout may have changed, and finds no older entry. */
+  #tag = 0;
+
+  constructor(space: StateSpace) {
+    this.#space = space;
+  }
+
+  /** Tells each group which bits it reads. Called after a barrier. */
+  refresh(ofStates: readonly CheckGroup[], ofSteps: readonly CheckGroup[]): void {
+    if (this.#tag > 2 ** 30) {
+      this.#slots.fill(0);
+      this.#tag = 0;
+    }
+    for (const group of ofStates) group.packed = this.#packed(group, false);
+    for (const group of ofSteps) group.packed = this.#packed(group, true);
+  }
+
+  /** Returns the tag, and three pairs of a word and a mask; the first word of a step is of the state before it. */
+  #packed({ locations, views }: CheckGroup, isOfSteps: boolean): Int32Array | null {
+    const { wordOf, shiftOf, maskOf } = this.#space.table;
+    if (locations.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;
+    const masks = new Map<number, number>();
+    for (const at of locations)
+      masks.set(wordOf[at]!, (masks.get(wordOf[at]!) ?? 0) | (maskOf[at]! << shiftOf[at]!));
+    if (masks.size > (isOfSteps ? 1 : WORDS)) return null;
+    const packed = new Int32Array(1 + 2 * WORDS);
+    packed.set([++this.#tag, ...(isOfSteps ? [...masks, ...masks] : [...masks]).flat()]);
+    return packed;
+  }
+
+  /**
+   * Returns whether the cache knows that a group holds for successor `k`, or for the step to it. With `isConfirmed` it
+   * stores that answer first.
+   */
+  holds(packed: Int32Array, k: number, isOfStep: boolean, isConfirmed: boolean): boolean {
+    const { words, parentValues, parentOf, table } = this.#space;
+    const slots = this.#slots;
+    const base = k * table.wordCount;
+    const tag = packed[0]!;
+    const first = isOfStep
+      ? parentValues[parentOf[k]! * table.valueCount + packed[1]!]!
+      : words[base + packed[1]!]!;
+    const a = first & packed[2]!;
+    const b = words[base + packed[3]!]! & packed[4]!;
+    const c = words[base + packed[5]!]! & packed[6]!;
+    const mixed =
+      Math.imul(a ^ (a >>> 15), 0x85ebca6b) ^ Math.imul(b ^ (b >>> 15), 0xc2b2ae35) ^ c ^ (c >>> 15);
+    const at = (Math.imul(mixed + tag, 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
+    if (!isConfirmed)
+      return slots[at] === tag && slots[at + 1] === a && slots[at + 2] === b && slots[at + 3] === c;
+    slots[at] = tag;
+    slots[at + 1] = a;
+    slots[at + 2] = b;
+    slots[at + 3] = c;
+    return true;
+  }
+}

@@ -1,0 +1,177 @@
+/**
+ * Finds variables that keep growing. If a search ends at a limit, the first question is whether it would ever have
+ * ended.
+ *
+ * The greatest numbers and the greatest sizes of collections are taken from the states of a few depths. A quantity is
+ * reported if it is greater each time, and its growth does not slow down. The report claims no more than that, because
+ * something may bound it further on. Only stored states are read, after the search, so the search itself costs no more.
+ * Single-threaded.
+ */
+import { isCollection, isList, isRecord } from "immutable";
+import type { Channel, Mailbox, PartKind } from "../../spec/state/state-variable.ts";
+import { isValueObject } from "../../spec/values/value.ts";
+
+/** The states of a search, as they are needed here. */
+export interface StoredStates {
+  readonly kinds: readonly PartKind[];
+  /** The depth of the last complete level. */
+  readonly depth: number;
+  /** Returns the number of states of a depth. */
+  readonly width: (depth: number) => number;
+  /**
+   * Yields states of a depth, as the parts at each location: all states, or about `count` of them. The next state may
+   * be in the same array.
+   */
+  readonly statesAt: (depth: number, count: number) => Iterable<ArrayLike<number>>;
+  readonly value: (kind: number, part: number) => unknown;
+}
+
+/** With fewer steps than this, every model still grows. */
+const STEPS_MIN = 8;
+
+/**
+ * The depths that are compared, as shares of the last one. A bounded model goes on growing for a while, too, but not as
+ * steadily.
+ */
+const LOOKS = [0.5, 0.625, 0.75, 0.875, 1];
+
+/** The number of values that the message lists. */
+const TOLD = 3;
+
+/**
+ * Largest number of states of one depth that are read if every run must give the same message; otherwise a sample of
+ * this size is read.
+ */
+const STATES_MAX = 2 ** 20;
+const SAMPLE = 2 ** 12;
+
+/** Largest number of variables that the message names. */
+const NAMED_MAX = 3;
+
+/**
+ * Returns a sentence that names the variables that keep growing, or "". `isExact`: the message must be the same in
+ * every run, because the states are. `tla`: set for a spec in TLA+, whose parts are named for their variables.
+ */
+export function growing(
+  states: StoredStates,
+  isExact: boolean,
+  tla: { readonly hasIdleView: boolean } | null = null,
+): string {
+  if (states.depth < STEPS_MIN) return "";
+  const depths = LOOKS.map((share) => Math.round(states.depth * share));
+  if (isExact && Math.max(...depths.map(states.width)) > STATES_MAX) return "";
+  const looks = depths.map((depth) => greatestAt(states, depth, isExact));
+  const steps = depths.slice(-TOLD).join(", ");
+  const named: string[] = [];
+  for (const { ordinal } of states.kinds) {
+    if (named.length === NAMED_MAX) break;
+    for (const what of looks[0]![ordinal]!.keys()) {
+      const values = looks.map((greatest) => greatest[ordinal]!.get(what) ?? 0);
+      if (!keepsGrowing(values)) continue;
+      const last = values.slice(-TOLD).join(", ");
+      named.push(`${what} (${last}${named.length === 0 ? ` after ${steps} steps` : ""})`);
+      break;
+    }
+  }
+  if (named.length === 0) return "";
+  if (tla !== null) {
+    const variables = new Set(named.map((text) => /^\w+/.exec(text)?.[0] ?? "the domain of a function"));
+    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasIdleView ? ", or apply the VIEW with --trust-view" : ""}`;
+  }
+  return `still growing: ${named.join(", ")}; if nothing bounds that, the search never ends: use a budget, bound or constraint`;
+}
+
+function keepsGrowing(values: readonly number[]): boolean {
+  const rises = values.slice(1).map((value, at) => value - values[at]!);
+  return rises.every((rise) => rise > 0) && rises.at(-1)! >= rises[0]! / 2;
+}
+
+/** Returns by part kind the greatest value of each quantity in the states of a depth. */
+function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<string, number>[] {
+  const variables = states.kinds.map(
+    (kind) => new Variable(kind, (part) => states.value(kind.ordinal, part)),
+  );
+  const count = isExact ? Number.POSITIVE_INFINITY : SAMPLE;
+  for (const parts of states.statesAt(depth, count)) for (const variable of variables) variable.look(parts);
+  return variables.map(({ greatest }) => greatest);
+}
+
+function countedIn({ name, isBucket }: PartKind): string {
+  return `${isBucket ? "members of" : "messages in"} ${name}`;
+}
+
+/** The greatest values of the quantities in a variable. */
+class Variable {
+  readonly greatest = new Map<string, number>();
+  readonly #kind: PartKind;
+  readonly #decode: (part: number) => unknown;
+  /** By part: the number of messages in it. */
+  readonly #seen = new Map<number, number>();
+  /**
+   * By path: the objects that were measured there. Parts have most of their values in common, so many are measured only
+   * once.
+   */
+  readonly #measured = new Map<string, Set<unknown>>();
+
+  constructor(kind: PartKind, decode: (part: number) => unknown) {
+    this.#kind = kind;
+    this.#decode = decode;
+    // The message names the first quantity that grows, and for a network that is the number of messages.
+    if (kind.rules !== null) this.#put(countedIn(kind), 0);
+  }
+
+  #put(what: string, value: number): void {
+    if (value > (this.greatest.get(what) ?? -1)) this.greatest.set(what, value);
+  }
+
+  look(parts: ArrayLike<number>): void {
+    const { role, rules, firstLocation, locationCount } = this.#kind;
+    if (role === "budget") return;
+    let messages = 0;
+    for (let at = firstLocation; at < firstLocation + locationCount; at++) {
+      const part = parts[at]!;
+      if (!this.#seen.has(part)) this.#seen.set(part, this.#measurePart(this.#decode(part)));
+      messages += this.#seen.get(part)!;
+    }
+    if (rules !== null) this.#put(countedIn(this.#kind), messages);
+  }
+
+  /** Measures a part. Returns the number of messages in it. */
+  #measurePart(part: unknown): number {
+    const { name, rules, partOf, owners } = this.#kind;
+    if (rules === null) {
+      this.#measure(partOf !== null && owners.length > 0 ? `${name}[]` : name, part);
+      return 0;
+    }
+    const link = part as Mailbox | Channel;
+    for (const message of isList(link) ? link : link.keys()) this.#measure(`${name}[]`, message);
+    return isList(link) ? link.size : link.reduce((sum, count) => sum + count, 0);
+  }
+
+  /** Measures the numbers and sizes in a value, each under the path to it. */
+  #measure(path: string, value: unknown): void {
+    if (typeof value === "number") this.#put(path, Math.abs(value));
+    else if (typeof value === "bigint") this.#put(path, Math.abs(Number(value)));
+    else if (typeof value === "string") this.#put(`${path}.length`, value.length);
+    else if (typeof value === "object" && value !== null && this.#isNew(path, value))
+      this.#measureInside(path, value);
+  }
+
+  #measureInside(path: string, value: object): void {
+    if (isRecord(value) || isValueObject(value)) {
+      const fields = isRecord(value) ? value.toObject() : value;
+      for (const [field, inner] of Object.entries(fields)) this.#measure(`${path}.${field}`, inner);
+    } else if (isCollection(value)) {
+      this.#put(`${path}.size`, value.count());
+      for (const item of value.valueSeq()) this.#measure(`${path}[]`, item);
+    }
+  }
+
+  #isNew(path: string, value: object): boolean {
+    const measured = this.#measured.get(path);
+    if (measured === undefined) this.#measured.set(path, new Set([value]));
+    else if (measured.has(value)) return false;
+    else measured.add(value);
+    return true;
+  }
+}

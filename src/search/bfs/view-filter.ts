@@ -1,0 +1,82 @@
+/**
+ * Applies the VIEW of a spec in TLA+. When a level is complete, one worker removes each new state whose view another state
+ * has. Within a level the state stays that is least by content, so the result is the same for any number of workers.
+ *
+ * A removed state has been checked. It becomes a hole of the table, as an id that was never used is, so no pass sees it.
+ */
+import type { Engine } from "../../engine/engine.ts";
+import { look } from "../../engine/evaluation/evaluate-spec.ts";
+import { EvaluationError, messageOf } from "../../spec/errors.ts";
+import type { View } from "../../spec/model/front-end.ts";
+import { HashIndex, hashOfIds } from "../hash-index.ts";
+import { compareByContent } from "../trace/counterexample.ts";
+
+/** Returns a text that is equal for states with equal views. */
+export function viewKey({ parts }: Pick<Engine, "parts">, view: View, ids: Int32Array): string {
+  const { hidden } = view;
+  if (hidden !== null) return ids.filter((_, location) => !hidden.includes(location)).join();
+  try {
+    return look((location) => parts.value(parts.kindAt[location]!, ids[location]!), view.keyOf);
+  } catch (error) {
+    throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
+  }
+}
+
+export class ViewFilter {
+  readonly #engine: Engine;
+  readonly #view: View;
+  readonly #index = new HashIndex();
+  /** The states before this one are in the index. */
+  #next = 0;
+  /** For each hidden location, a part without names. */
+  #blanks: readonly number[] | null = null;
+
+  constructor(engine: Engine, view: View) {
+    this.#engine = engine;
+    this.#view = view;
+  }
+
+  /** Removes states of the last level, which begins at `first`. Returns how many. No other worker may run meanwhile. */
+  thin(first: number): number {
+    const { table } = this.#engine.space;
+    const count = table.roots.idCount;
+    let removed = 0;
+    for (; this.#next < count; this.#next++) {
+      const state = this.#next;
+      if (!table.has(state)) continue;
+      const key = this.#keyOf(state);
+      const other = this.#index.add(hashOfIds(key), state, (known) => {
+        const its = this.#keyOf(known);
+        return its.length === key.length && its.every((word, at) => word === key[at]);
+      });
+      if (other === state) continue;
+      const stays =
+        other >= first && compareByContent(this.#engine, this.#load(state), this.#load(other)) < 0;
+      if (stays) this.#index.replace(state);
+      const hole = stays ? other : state;
+      table.roots.pairs.fill(-1, 2 * hole, 2 * hole + 2);
+      removed++;
+    }
+    return removed;
+  }
+
+  #load(state: number): Int32Array {
+    const ids = new Int32Array(this.#engine.model.locationCount);
+    this.#engine.space.table.load(state, ids);
+    return ids;
+  }
+
+  #keyOf(state: number): Int32Array {
+    const { parts, space, memory } = this.#engine;
+    const { hidden } = this.#view;
+    const ids = this.#load(state);
+    if (hidden === null)
+      return Int32Array.from(viewKey(this.#engine, this.#view, ids), (letter) => letter.codePointAt(0)!);
+    this.#blanks ??= hidden.map((location) => parts.intern(parts.kindAt[location]!, 0));
+    for (let at = 0; at < hidden.length; at++) ids[hidden[at]!] = this.#blanks[at]!;
+    if (space.canonicalizer.nameCount === 0) return ids;
+    // Hidden parts had a say in the names under which the state is stored.
+    parts.makeRoomIfCrowded();
+    return space.canonicalizer.representative(ids, memory.arena).slice();
+  }
+}

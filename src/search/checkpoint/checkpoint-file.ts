@@ -1,0 +1,288 @@
+/**
+ * The files of a checkpoint: `checkpoint.json`, and one of words that it names. With states on disk also files of those.
+ *
+ * The writer (checkpoint-writer.ts) puts `checkpoint.json` in place last, when all else is on disk. So whatever ends the
+ * process, the directory holds the new checkpoint, the one before it, or none. Every file has a checksum, `checkpoint.json` too,
+ * and nothing is used before all of them were found right.
+ */
+
+import { createHash, randomUUID } from "node:crypto";
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+} from "node:fs";
+import { endianness } from "node:os";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+import { FORMATS } from "../../formats.ts";
+import type { Remark } from "../../spec/model/front-end.ts";
+import { numberInName } from "../disk/state-files.ts";
+import { CheckpointError, type Kept, type StoredSearch } from "./checkpoint.ts";
+
+export const MANIFEST = "checkpoint.json";
+const WORDS = /^states-[\w-]+\.bin$/;
+/** What a process leaves that is killed while it puts the manifest, or its lock, in place. */
+const PARTIAL = /^checkpoint\.(json|lock)\./;
+
+/** Bytes that are copied at once, in some milliseconds. */
+export const PIECE_BYTES = 2 ** 22;
+
+export interface StoredFile {
+  readonly name: string;
+  readonly bytes: number;
+  readonly crc32: number;
+}
+
+/** What `checkpoint.json` says, in all formats. */
+export interface Manifest {
+  readonly format: number;
+  /** Of state files. */
+  readonly diskFormat: number;
+  /** See src/formats.ts. */
+  readonly engine: number;
+  /** Of the words. */
+  readonly endianness: string;
+  readonly words: StoredFile;
+  readonly stateFiles: readonly StoredFile[];
+  /** Distinct states that are stored. */
+  readonly states: number;
+  /** That the search has taken, in all its processes. */
+  readonly seconds: number;
+  /** See SearchHooks.aboutCheckpoint. */
+  readonly about: unknown;
+  /** Set if the search has tried split variables, and must use whole values. */
+  readonly staysWhole?: true;
+  /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
+  readonly symmetryOff?: Remark;
+  /** Null in format 1: no search goes on from it. */
+  readonly search: StoredSearch | null;
+}
+
+/** As a text in which each field has a line, with a hash of them. */
+export function manifestText(manifest: Manifest): string {
+  const lines = linesOf(manifest);
+  return `{\n${[...lines, `"sha256": ${JSON.stringify(hashOf(lines))}`].join(",\n")}\n}\n`;
+}
+
+function linesOf(fields: object): string[] {
+  return Object.entries(fields).map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`);
+}
+
+function hashOf(lines: readonly string[]): string {
+  return createHash("sha256").update(lines.join("\n")).digest("hex");
+}
+
+/** What stands in a directory; null if there is no checkpoint. Throws a CheckpointError if it cannot be read here. */
+export function readManifest(directory: string): Manifest | null {
+  let text: string;
+  try {
+    text = readFileSync(join(directory, MANIFEST), "utf8");
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR") return null;
+    throw new CheckpointError(`cannot read the checkpoint in ${directory}: ${message}`);
+  }
+  const fields = parsed(text);
+  if (fields === null) throw damaged(directory, MANIFEST);
+  if (fields.format === 1) return manifestOfFormat1(directory, fields as unknown as Format1);
+  expectKnown(directory, "format", fields.format, FORMATS.checkpoint);
+  expectKnown(directory, "files of format", fields.diskFormat, FORMATS.disk);
+  const { sha256, ...manifest } = fields;
+  if (hashOf(linesOf(manifest)) !== sha256) throw damaged(directory, MANIFEST);
+  return manifest as unknown as Manifest;
+}
+
+function parsed(text: string): (Record<string, unknown> & { readonly format: number }) | null {
+  try {
+    const fields = JSON.parse(text);
+    return typeof fields?.format === "number" ? fields : null;
+  } catch {
+    return null;
+  }
+}
+
+function expectKnown(directory: string, what: string, format: unknown, known: number): void {
+  if (format !== known)
+    throw new CheckpointError(
+      `the checkpoint in ${directory} has ${what} ${format}, this version of dscheck reads up to ${known}; go on with the version that wrote it`,
+    );
+}
+
+function damaged(directory: string, file: string): CheckpointError {
+  return new CheckpointError(
+    `the checkpoint in ${directory} is damaged: ${file}; remove the directory and begin anew`,
+  );
+}
+
+/** What is read of the format of releases 990d50c and 1ed564e: which search it is, and which files belong to it. */
+interface Format1 {
+  readonly format: 1;
+  readonly endianness: string;
+  readonly file: string;
+  readonly bytes: number;
+  readonly crc32: number;
+  /** Numbers. */
+  readonly stateFiles: readonly number[];
+  readonly states: number;
+  readonly seconds: number;
+  readonly about: unknown;
+}
+
+function manifestOfFormat1(directory: string, fields: Format1): Manifest {
+  const { format, endianness, file, bytes, crc32, stateFiles, states, seconds, about } = fields;
+  if (!Array.isArray(stateFiles) || typeof about !== "object" || about === null)
+    throw damaged(directory, MANIFEST);
+  const names = readdirSync(directory).filter((name) => stateFiles.includes(numberInName(name) ?? 0));
+  return {
+    format,
+    diskFormat: 1,
+    engine: 1,
+    endianness,
+    words: { name: file, bytes, crc32 },
+    stateFiles: names.map((name) => ({ name, bytes: 0, crc32: 0 })),
+    states,
+    seconds,
+    about,
+    search: null,
+  };
+}
+
+/** The greatest number of a state file in a directory, of any search; 0 if there is none. */
+export function lastStateFile(directory: string): number {
+  return Math.max(0, ...readdirSync(directory).map((name) => numberInName(name) ?? 0));
+}
+
+/**
+ * Opens what a search goes on from. Throws a CheckpointError if any of it is not as it was written, or if the words are those of
+ * a machine with another byte order.
+ */
+export function openCheckpoint(directory: string): Kept {
+  const manifest = readManifest(directory);
+  if (manifest === null) throw new CheckpointError(`there is no checkpoint in ${directory}`);
+  const { search, words } = manifest;
+  if (search === null)
+    throw new CheckpointError(`the checkpoint in ${directory} has a format from which no search goes on`);
+  if (manifest.endianness !== endianness())
+    throw new CheckpointError(
+      `the checkpoint in ${directory} was written by a machine with another byte order; go on there`,
+    );
+  const damage = damageIn(directory, manifest);
+  if (damage !== null) throw damage;
+  const file = new WordFile(join(directory, words.name));
+  return { search, fill: (into) => file.fill(into) };
+}
+
+/** Reads all files of a checkpoint. Returns the error that names one which is not as it was written, or null. */
+export function damageIn(directory: string, { format, words, stateFiles }: Manifest): CheckpointError | null {
+  // Format 1 has no checksums of state files.
+  const changed = [words, ...(format === 1 ? [] : stateFiles)].find((file) => !isAsWritten(directory, file));
+  return changed === undefined ? null : damaged(directory, changed.name);
+}
+
+/** Whether all files of a checkpoint are there with their sizes. It reads none of them. */
+export function hasAllFiles(directory: string, { words, stateFiles }: Manifest): boolean {
+  return [words, ...stateFiles].every(
+    ({ name, bytes }) => statSync(join(directory, name), { throwIfNoEntry: false })?.size === bytes,
+  );
+}
+
+function isAsWritten(directory: string, { name, bytes, crc32: written }: StoredFile): boolean {
+  try {
+    const file = openSync(join(directory, name), "r");
+    try {
+      const piece = Buffer.allocUnsafe(PIECE_BYTES);
+      let crc = 0;
+      let at = 0;
+      for (let read = -1; read !== 0; at += read) {
+        read = readSync(file, piece, 0, piece.length, null);
+        crc = crc32(piece.subarray(0, read), crc);
+      }
+      return at === bytes && crc === written;
+    } finally {
+      closeSync(file);
+    }
+  } catch {
+    return false;
+  }
+}
+
+/** Reads the words of a file one after the other, a piece at a time. */
+class WordFile {
+  readonly #path: string;
+  readonly #words = new Int32Array(PIECE_BYTES / 4);
+  /** Bytes of the file that were read. */
+  #position = 0;
+  #at = 0;
+  #end = 0;
+
+  constructor(path: string) {
+    this.#path = path;
+  }
+
+  fill(into: Int32Array): void {
+    for (let filled = 0; filled < into.length; ) {
+      if (this.#at === this.#end) this.#read();
+      const some = Math.min(into.length - filled, this.#end - this.#at);
+      if (some < SMALL) for (let n = 0; n < some; n++) into[filled + n] = this.#words[this.#at + n]!;
+      else into.set(this.#words.subarray(this.#at, this.#at + some), filled);
+      filled += some;
+      this.#at += some;
+    }
+  }
+
+  #read(): void {
+    const bytes = new Uint8Array(this.#words.buffer);
+    const file = openSync(this.#path, "r");
+    let read = 0;
+    try {
+      for (let more = -1; more !== 0 && read < bytes.length; read += more)
+        more = readSync(file, bytes, read, bytes.length - read, this.#position + read);
+    } finally {
+      closeSync(file);
+    }
+    if (read < 4) throw new CheckpointError(`${this.#path} ends too early`);
+    this.#position += read;
+    this.#at = 0;
+    this.#end = read / 4;
+  }
+}
+
+/** So few words are copied faster one by one. */
+const SMALL = 32;
+
+/** Makes the directory. Throws a CheckpointError if it cannot be used. */
+export function prepareDirectory(directory: string): void {
+  try {
+    mkdirSync(directory, { recursive: true });
+    const probe = join(directory, `${MANIFEST}.${randomUUID()}`);
+    closeSync(openSync(probe, "wx"));
+    rmSync(probe);
+  } catch (error) {
+    throw new CheckpointError(`cannot write checkpoints to ${directory}: ${(error as Error).message}`);
+  }
+}
+
+/** Removes what a search has left in a directory, and the directory if it holds nothing else. */
+export function removeCheckpoint(directory: string): void {
+  // First what says that there is one.
+  rmSync(join(directory, MANIFEST), { force: true });
+  try {
+    for (const name of readdirSync(directory))
+      if (isOurs(name)) rmSync(join(directory, name), { force: true });
+    rmdirSync(directory);
+  } catch {
+    // It holds other files, or is gone.
+  }
+}
+
+/** Whether a file belongs to checkpoints. */
+export function isOurs(name: string): boolean {
+  return WORDS.test(name) || PARTIAL.test(name) || numberInName(name) !== null;
+}

@@ -1,0 +1,270 @@
+/** Writes the checkpoints of one search, one at a time, from the thread that started it and while the workers go on. */
+import { randomUUID } from "node:crypto";
+import { type FileHandle, open, readdir, rm, rmdir } from "node:fs/promises";
+import { endianness } from "node:os";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { Savepoint } from "../../engine/store/savepoint.ts";
+import { ENGINE, FORMATS } from "../../formats.ts";
+import { DirectoryWatch } from "../disk/directory-watch.ts";
+import { numberInName, StateFiles } from "../disk/state-files.ts";
+import type { CheckpointOptions } from "../result.ts";
+import { type Outline, storedSearch, storedWords } from "./checkpoint.ts";
+import {
+  isOurs,
+  MANIFEST,
+  manifestText,
+  PIECE_BYTES,
+  readManifest,
+  type StoredFile,
+} from "./checkpoint-file.ts";
+import { replaceFile } from "./replace-file.ts";
+
+/** How long workers may take to meet; until then a savepoint from before will not do. */
+const MEETING_MS = 5000;
+
+/** How often it is looked whether a checkpoint is due. */
+const LOOK_MS = 50;
+
+/** After a failure, where checkpoints are written all the time. */
+const RETRY_MS = 10_000;
+
+/** Some bytes of a region. All of them at once may be more than a Uint8Array can have, which is 4 GiB in Node.js 20. */
+function bytesOf({ buffer, byteOffset }: Int32Array, at: number, length: number): Uint8Array {
+  return new Uint8Array(buffer, byteOffset + at, length);
+}
+
+/** All words in pieces: each is the same memory, and as full as it can be. */
+export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTES): Generator<Uint8Array> {
+  const piece = new Uint8Array(pieceBytes);
+  let filled = 0;
+  for (const region of regions)
+    for (let at = 0; at < region.byteLength; ) {
+      const length = Math.min(piece.length - filled, region.byteLength - at);
+      piece.set(bytesOf(region, at, length), filled);
+      at += length;
+      filled += length;
+      if (filled < piece.length) continue;
+      yield piece;
+      filled = 0;
+    }
+  yield piece.subarray(0, filled);
+}
+
+export interface WriterHooks {
+  readonly about: unknown;
+  readonly onFailed: (why: string, isOver: boolean) => void;
+  /** That the search has taken so far. */
+  readonly seconds: () => number;
+}
+
+export class CheckpointWriter {
+  readonly #directory: string;
+  readonly #everyMs: number;
+  readonly #marks: Pick<CheckpointOptions, "staysWhole" | "symmetryOff">;
+  readonly #hooks: WriterHooks;
+  #memory: SharedMemory | null = null;
+  #savepoint: Savepoint | null = null;
+  /** Null until the first worker has told it. */
+  outline: Outline | null = null;
+  #directoryWatch: DirectoryWatch | null = null;
+  #timer: NodeJS.Timeout | null = null;
+  #dueAt: number;
+  /** When the workers were asked for a savepoint, and which was the last then. */
+  #asked: { readonly at: number; readonly version: number } | null = null;
+  /** The savepoint that was written last. */
+  #written: Int32Array | null = null;
+  #writing: Promise<void> | null = null;
+  #isOver = false;
+  #hasEnded = false;
+  #failed = "";
+  /** Numbers of the state files that the last checkpoint names. */
+  #named: ReadonlySet<number> = new Set();
+  /** State files that are on disk, by name: nothing is added to them any more. */
+  readonly #synced = new Map<string, StoredFile>();
+
+  constructor({ directory, everySeconds, staysWhole, symmetryOff }: CheckpointOptions, hooks: WriterHooks) {
+    this.#directory = directory;
+    this.#marks = { ...(staysWhole && { staysWhole }), ...(symmetryOff && { symmetryOff }) };
+    // Whether this search goes on from it or begins anew, the checkpoint that is there stays until there is another.
+    const before = readManifest(directory)?.stateFiles ?? [];
+    this.#named = new Set(before.map(({ name }) => numberInName(name)!));
+    for (const file of before) this.#synced.set(file.name, file);
+    this.#everyMs = everySeconds * 1000;
+    this.#hooks = hooks;
+    this.#dueAt = performance.now() + this.#everyMs;
+  }
+
+  begin(memory: SharedMemory): void {
+    this.#memory = memory;
+    this.#savepoint = new Savepoint(memory);
+    this.#directoryWatch = new DirectoryWatch(this.#directory, memory, this.#savepoint);
+    this.#timer = setInterval(() => this.#look(), LOOK_MS);
+  }
+
+  /** When the workers have ended. `isResumable`: what they have done is to be kept. */
+  async end(isResumable: boolean): Promise<void> {
+    if (this.#timer !== null) clearInterval(this.#timer);
+    this.#isOver = !isResumable;
+    await this.#writing;
+    await this.#directoryWatch?.end(this.#named);
+    this.#hasEnded = true;
+    if (isResumable && this.#isNew) {
+      await this.#write();
+      await this.#directoryWatch?.end(this.#named);
+    }
+    // Nothing was written: then nothing is left.
+    await rmdir(this.#directory).catch(() => {});
+  }
+
+  /** Whether there is a savepoint that was not written. */
+  get #isNew(): boolean {
+    const savepoint = this.#savepoint;
+    if (savepoint === null || this.outline === null || savepoint.version === 0) return false;
+    return this.#written === null || !savepoint.isLast(this.#written);
+  }
+
+  #look(): void {
+    const now = performance.now();
+    if (this.#writing !== null) return;
+    this.#directoryWatch!.look(now, this.#named);
+    if (now < this.#dueAt) return;
+    const { control } = this.#memory!;
+    const { version } = this.#savepoint!;
+    if (this.#asked === null) {
+      // The workers meet, and one makes a savepoint. Where they do not explore any more, the last one is as good.
+      this.#asked = { at: now, version };
+      control[CONTROL.savepointWanted] = 1;
+      Atomics.store(control, CONTROL.pause, 1);
+    }
+    const isAnswered = version !== this.#asked.version || now > this.#asked.at + MEETING_MS;
+    if (!isAnswered || !this.#isNew) return;
+    this.#asked = null;
+    control[CONTROL.savepointWanted] = 0;
+    this.#writing = this.#write().finally(() => {
+      this.#writing = null;
+    });
+  }
+
+  async #write(): Promise<void> {
+    const saved = this.#savepoint!.read();
+    // The workers are changing it: at the next look.
+    if (saved === null) return;
+    const file = `states-${randomUUID()}.bin`;
+    try {
+      if (!(await this.#writeFiles(file, saved))) return await this.#remove(file);
+      this.#written = saved;
+      this.#dueAt = performance.now() + this.#everyMs;
+      this.#failed = "";
+      this.#named = StateFiles.namedIn(this.#savepoint!.of(saved).files).numbers;
+      for (const name of await readdir(this.#directory))
+        if (isOurs(name) && name !== file && numberInName(name) === null) await this.#remove(name);
+    } catch (error) {
+      await this.#remove(file);
+      this.#dueAt = performance.now() + Math.max(this.#everyMs, RETRY_MS);
+      const { message } = error as Error;
+      if (message.replace(file, "") !== this.#failed) this.#hooks.onFailed(message, this.#hasEnded);
+      this.#failed = message.replace(file, "");
+    }
+  }
+
+  async #remove(name: string): Promise<void> {
+    await rm(join(this.#directory, name), { force: true }).catch(() => {});
+  }
+
+  /** False when the states were encoded anew meanwhile, or nobody wants it any more. */
+  async #writeFiles(file: string, words: Int32Array): Promise<boolean> {
+    const memory = this.#memory!;
+    const savepoint = this.#savepoint!;
+    const saved = savepoint.of(words);
+    const outline = this.outline!;
+    const seconds = this.#hooks.seconds();
+    const stateFiles = await this.#syncStateFiles(saved.files);
+    let crc = 0;
+    let bytes = 0;
+    const isDone = await this.#filed(file, async (handle) => {
+      for (const piece of piecesOf(storedWords(outline, memory, saved))) {
+        if (!savepoint.isValid(words) || this.#isOver) return false;
+        crc = crc32(piece, crc);
+        bytes += piece.length;
+        await writeAll(handle, piece);
+      }
+      return true;
+    });
+    if (!isDone) return false;
+    const text = manifestText({
+      format: FORMATS.checkpoint,
+      diskFormat: FORMATS.disk,
+      engine: ENGINE,
+      endianness: endianness(),
+      words: { name: file, bytes, crc32: crc },
+      stateFiles,
+      states: saved.stats[STATS.distinct]!,
+      seconds,
+      about: this.#hooks.about,
+      ...this.#marks,
+      search: storedSearch(outline, saved),
+    });
+    const partial = `${MANIFEST}.${randomUUID()}`;
+    await this.#filed(partial, (handle) => writeAll(handle, Buffer.from(text)));
+    replaceFile(join(this.#directory, partial), join(this.#directory, MANIFEST));
+    await this.#syncDirectory();
+    return true;
+  }
+
+  /** Has all state files on disk that a checkpoint is to name, and returns them. */
+  async #syncStateFiles(files: Int32Array): Promise<StoredFile[]> {
+    const { numbers } = StateFiles.namedIn(files);
+    if (numbers.size === 0) return [];
+    const found: StoredFile[] = [];
+    for (const name of await readdir(this.#directory)) {
+      if (!numbers.has(numberInName(name) ?? 0)) continue;
+      const file = this.#synced.get(name) ?? (await this.#syncStateFile(name));
+      this.#synced.set(name, file);
+      found.push(file);
+    }
+    return found;
+  }
+
+  async #syncStateFile(name: string): Promise<StoredFile> {
+    const handle = await open(join(this.#directory, name), "r+");
+    try {
+      await handle.sync();
+      const piece = Buffer.allocUnsafe(PIECE_BYTES);
+      let crc = 0;
+      let bytes = 0;
+      for (let read = -1; read !== 0; bytes += read) {
+        read = (await handle.read(piece, 0, piece.length, null)).bytesRead;
+        crc = crc32(piece.subarray(0, read), crc);
+      }
+      return { name, bytes, crc32: crc };
+    } finally {
+      await handle.close();
+    }
+  }
+
+  /** Writes a file, and has it on disk when it resolves. */
+  async #filed<Done>(name: string, write: (handle: FileHandle) => Promise<Done>): Promise<Done> {
+    const handle = await open(join(this.#directory, name), "wx");
+    try {
+      const done = await write(handle);
+      await handle.sync();
+      return done;
+    } finally {
+      await handle.close();
+    }
+  }
+
+  /** So that the new name outlasts a loss of power; there are systems that cannot do it. */
+  async #syncDirectory(): Promise<void> {
+    try {
+      const handle = await open(this.#directory, "r");
+      await handle.sync().finally(() => handle.close());
+    } catch {}
+  }
+}
+
+async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
+  for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at, bytes.length - at)).bytesWritten;
+}

@@ -1,0 +1,276 @@
+/**
+ * Decides temporal properties, from what the passes have left: the states in which a run may end, and those on cycles.
+ *
+ * A run breaks a property if it stays where what was promised does not happen, and is fair. It may stay in a state in which
+ * nobody fair can go on, or in a component of the graph. Who is refused by a bound counts as possible, so that a bound never
+ * breaks a property: the real system would go on. If a property holds only so, it is not decided.
+ */
+
+import type { TemporalDecision } from "../../engine/properties/findings.ts";
+import type { StateSpace } from "../../engine/state-space.ts";
+import type { SharedMemory } from "../../engine/store/memory.ts";
+import type { NameTable } from "../../engine/symmetry/permutation.ts";
+import { FairComponents, type FairGraph } from "./fair-components.ts";
+import type { FairSteps } from "./fair-steps.ts";
+import type { Nodes, TemporalProperty } from "./nodes.ts";
+import { KnownRenamings } from "./renamings.ts";
+
+export interface Decision {
+  readonly verdict: TemporalDecision;
+  /** What alone keeps the property from being broken, as bits; of one that is not decided. */
+  readonly refusedBy: number;
+  /** In which nodes a run that breaks it can end; and in which it can stay, by their component. Nodes as in `nodeOf`. */
+  readonly ends: ReadonlySet<number>;
+  readonly componentOf: ReadonlyMap<number, number>;
+}
+
+/** The graph that is left after trimming, with the ids of its states and what refuses each process, as bits. */
+interface CycleGraph extends FairGraph {
+  readonly states: Int32Array;
+  readonly refusedBy: Int32Array;
+}
+
+/** A state that was stored, with values of a property's parameters, as one number. */
+export function nodeOf({ check }: TemporalProperty, state: number, value: number): number {
+  return state * check.instances.length + value;
+}
+
+export class Judge {
+  readonly #space: StateSpace;
+  readonly #memory: SharedMemory;
+  readonly #nodes: Nodes;
+  readonly #steps: FairSteps;
+  readonly #renamings: KnownRenamings;
+  readonly #ids: Int32Array;
+  #graph: CycleGraph | null = null;
+  /** States in which nobody fair can go on, with what refuses somebody, as bits. */
+  #stops: ReadonlyMap<number, number> | null = null;
+
+  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, steps: FairSteps, names: NameTable) {
+    this.#space = space;
+    this.#memory = memory;
+    this.#nodes = nodes;
+    this.#steps = steps;
+    this.#renamings = new KnownRenamings(names, steps, nodes);
+    this.#ids = new Int32Array(space.from.length);
+  }
+
+  decide(property: TemporalProperty): Decision {
+    for (const refusedCounts of [true, false]) {
+      const ends = this.#endsOf(property, refusedCounts);
+      const components = this.#componentsOf(property, refusedCounts);
+      if (ends.size === 0 && components.length === 0) continue;
+      if (!refusedCounts) {
+        const refusedBy = this.#refusing(property, ends, components.flat());
+        return { verdict: "undecided", refusedBy, ends, componentOf: new Map() };
+      }
+      return {
+        verdict: "violated",
+        refusedBy: 0,
+        ends: this.#underAllNames(property, ends),
+        componentOf: this.#componentsUnderAllNames(property, components),
+      };
+    }
+    const verdict = this.#isEverPromised(property) ? "holds" : "vacuous";
+    return { verdict, refusedBy: 0, ends: new Set(), componentOf: new Map() };
+  }
+
+  #isEverPromised(property: TemporalProperty): boolean {
+    const { idCount } = this.#space.table.roots;
+    for (let state = 0; state < idCount; state++)
+      if (property.check.instances.some(({ ordinal }) => this.#nodes.isPromised(property, state, ordinal)))
+        return true;
+    return false;
+  }
+
+  /** The nodes in which a run may end that breaks a property. */
+  #endsOf(property: TemporalProperty, refusedCounts: boolean): Set<number> {
+    const ends = new Set<number>();
+    for (const [state, refusedBy] of this.#allStops()) {
+      if (refusedCounts && refusedBy !== 0) continue;
+      this.#space.table.load(state, this.#ids);
+      for (const instance of property.check.instances)
+        if (this.#isOpen(property, state, instance.ordinal, this.#ids))
+          ends.add(nodeOf(property, state, instance.ordinal));
+    }
+    return ends;
+  }
+
+  /**
+   * A state that some renaming leaves as it is has one node under several names, and which of them a way comes to depends on
+   * the names at which it begins. So a run can be told from any of them, all count: of ends, whatever is open there.
+   */
+  #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
+    const { instances } = property.check;
+    const all = new Set<number>();
+    for (const state of new Set([...ends].map((node) => Math.floor(node / instances.length)))) {
+      this.#space.table.load(state, this.#ids);
+      for (const instance of instances)
+        if (!this.#nodes.isTrue(property.check, instance, this.#ids))
+          all.add(nodeOf(property, state, instance.ordinal));
+    }
+    return all;
+  }
+
+  /** The same for nodes of components, by the number of their component; those that share a node so are one. */
+  #componentsUnderAllNames(
+    property: TemporalProperty,
+    components: readonly (readonly number[])[],
+  ): Map<number, number> {
+    const valueCount = property.check.instances.length;
+    const componentOf = new Map<number, number>();
+    const joined = components.map((_, at) => at);
+    const rootOf = (component: number): number => {
+      let root = component;
+      while (joined[root] !== root) root = joined[root]!;
+      return root;
+    };
+    components.forEach((nodes, component) => {
+      for (const node of nodes)
+        for (const same of this.#sameNodes(property, node, valueCount)) {
+          const other = componentOf.get(same);
+          if (other === undefined) componentOf.set(same, component);
+          else joined[rootOf(other)] = rootOf(component);
+        }
+    });
+    for (const [node, component] of componentOf) componentOf.set(node, rootOf(component));
+    return componentOf;
+  }
+
+  #sameNodes(property: TemporalProperty, node: number, valueCount: number): Iterable<number> {
+    if (valueCount === 1 || this.#space.canonicalizer.nameCount === 0) return [node];
+    const state = Math.floor(node / valueCount);
+    this.#space.table.load(state, this.#ids);
+    const same = this.#space.canonicalizer.automorphisms(this.#ids, this.#memory.arena);
+    const values = new Set([node % valueCount]);
+    for (const value of values)
+      for (const { rank } of same) values.add(this.#nodes.moved(property, rank)[value]!);
+    return [...values].map((value) => nodeOf(property, state, value));
+  }
+
+  /** Whether what was promised in a node has not happened there. */
+  #isOpen(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
+    return (
+      this.#nodes.isPromised(property, state, value) &&
+      !this.#nodes.isTrue(property.check, property.check.instances[value]!, ids)
+    );
+  }
+
+  #allStops(): ReadonlyMap<number, number> {
+    if (this.#stops !== null) return this.#stops;
+    const stops = new Map<number, number>();
+    const { marks } = this.#memory;
+    const count = this.#space.table.roots.idCount;
+    for (let state = 0; state < count; state++) {
+      if (marks[state] === 0 || !this.#space.table.has(state) || !this.#isOpenAnywhere(state)) continue;
+      const { possible, refused } = this.#steps.of(this.#ids);
+      if (possible.size > 0) continue;
+      let refusedBy = 0;
+      for (const by of refused.values()) refusedBy |= by;
+      stops.set(state, refusedBy);
+    }
+    this.#stops = stops;
+    return stops;
+  }
+
+  /** Whether any property is open in a state; its parts are loaded then. */
+  #isOpenAnywhere(state: number): boolean {
+    this.#space.table.load(state, this.#ids);
+    return this.#nodes.properties.some((property) =>
+      property.check.instances.some(({ ordinal }) => this.#isOpen(property, state, ordinal, this.#ids)),
+    );
+  }
+
+  #componentsOf(property: TemporalProperty, refusedCounts: boolean): number[][] {
+    const graph = this.#cycles();
+    if (graph.size === 0) return [];
+    const { check, kind } = property;
+    const valueCount = check.instances.length;
+    const region = new Uint8Array(graph.size * valueCount);
+    const recurring = kind === "eventuallyAlways" ? new Uint8Array(region.length) : null;
+    for (let x = 0; x < graph.size; x++) {
+      this.#space.table.load(graph.states[x]!, this.#ids);
+      for (let value = 0; value < valueCount; value++) {
+        const isOpen = this.#isOpen(property, graph.states[x]!, value, this.#ids) ? 1 : 0;
+        region[x * valueCount + value] = recurring === null ? isOpen : 1;
+        if (recurring !== null) recurring[x * valueCount + value] = isOpen;
+      }
+    }
+    const search = new FairComponents(graph, this.#renamings.for(property), (process) =>
+      this.#steps.isStrong(process),
+    );
+    return search.find({ valueCount, region, recurring, refusedCounts }).map((nodes) =>
+      nodes.map((node) => {
+        const state = graph.states[Math.floor(node / valueCount)]!;
+        return nodeOf(property, state, node % valueCount);
+      }),
+    );
+  }
+
+  /** The states on cycles, and what lies between them, with their steps. */
+  #cycles(): CycleGraph {
+    if (this.#graph !== null) return this.#graph;
+    const { table } = this.#space;
+    const { words } = this.#nodes;
+    const states: number[] = [];
+    const count = table.roots.idCount;
+    // The steps into a state are counted no more: in their place stands its number, from 1.
+    for (let state = 0; state < count; state++)
+      if (words[this.#nodes.countAt(state)]! > 0 && table.has(state))
+        words[this.#nodes.countAt(state)] = states.push(state);
+    const [firstStep, to, rank, by]: number[][] = [[0], [], [], []];
+    const [firstProcess, process, isRefused, refusedBy]: number[][] = [[0], [], [], []];
+    for (const state of states) {
+      table.load(state, this.#ids);
+      const going = this.#steps.of(this.#ids);
+      for (const change of going.changes) {
+        const found = this.#space.locate(change.to);
+        const number = found.state < 0 ? 0 : words[this.#nodes.countAt(found.state)]!;
+        if (number <= 0) continue;
+        to!.push(number - 1);
+        rank!.push(found.rank);
+        by!.push(change.process);
+      }
+      firstStep!.push(to!.length);
+      for (const one of going.possible) {
+        process!.push(one);
+        isRefused!.push(0);
+        refusedBy!.push(0);
+      }
+      for (const [one, bits] of going.refused) {
+        process!.push(one);
+        isRefused!.push(1);
+        refusedBy!.push(bits);
+      }
+      firstProcess!.push(process!.length);
+    }
+    this.#graph = {
+      size: states.length,
+      states: Int32Array.from(states),
+      firstStep: Int32Array.from(firstStep!),
+      to: Int32Array.from(to!),
+      rank: Int32Array.from(rank!),
+      by: Int32Array.from(by!),
+      firstProcess: Int32Array.from(firstProcess!),
+      process: Int32Array.from(process!),
+      isRefused: Uint8Array.from(isRefused!),
+      refusedBy: Int32Array.from(refusedBy!),
+    };
+    return this.#graph;
+  }
+
+  /** The bounds that refuse whoever would go on where a run could stay. */
+  #refusing({ check }: TemporalProperty, ends: ReadonlySet<number>, staying: readonly number[]): number {
+    const valueCount = check.instances.length;
+    let bits = 0;
+    for (const node of ends) bits |= this.#allStops().get(Math.floor(node / valueCount))!;
+    const graph = this.#cycles();
+    const inside = new Set(staying.map((node) => Math.floor(node / valueCount)));
+    for (let x = 0; x < graph.size; x++) {
+      if (!inside.has(graph.states[x]!)) continue;
+      for (let at = graph.firstProcess[x]!; at < graph.firstProcess[x + 1]!; at++)
+        bits |= graph.refusedBy[at]!;
+    }
+    return bits;
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Who can go on in a state, and where that leads: the steps of a state with the fair processes that take them.
+ *
+ * A process is what `m.fair` makes fair by itself: an action with its arguments (of a delivery, the message), an action, or
+ * several together. Each has a number; under other names it is perhaps another one. A process is possible where one of
+ * its steps changes the state. Where only a bound, a budget or a constraint keeps it from that, it is refused: the real
+ * system would go on, and how is not known.
+ */
+
+import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
+import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
+import { type Check, type Checks, FOUND } from "../../engine/properties/checks.ts";
+import type { Permutation } from "../../engine/symmetry/permutation.ts";
+import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
+import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
+import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
+import type { FairnessDefinition } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+
+/** Stands for a constraint among the bits of bounds and budgets. */
+export const CONSTRAINT_BIT = 1 << 31;
+
+/** In place of a process: nobody fair. */
+const NOBODY = -1;
+
+export interface Change {
+  readonly instance: Instance;
+  readonly outcome: CompiledOutcome;
+  readonly to: Int32Array;
+  readonly process: number;
+}
+
+export interface Going {
+  /** All steps that change the state and stay within the constraints. */
+  readonly changes: readonly Change[];
+  /** Processes that are possible. */
+  readonly possible: ReadonlySet<number>;
+  /** Processes that are refused, and by which bounds, as bits. */
+  readonly refused: ReadonlyMap<number, number>;
+}
+
+interface Process {
+  readonly isStrong: boolean;
+  /** Null for what is fair whatever the arguments. */
+  readonly instance: Instance | null;
+  /** Values of computed parameters, or the message. */
+  readonly given: unknown;
+}
+
+export class FairSteps {
+  readonly #parts: PartStore;
+  readonly #transitions: Transitions;
+  readonly #checks: Checks;
+  readonly #constraints: readonly Check[];
+  /** By ordinal of the action. */
+  readonly #fairness: readonly (FairnessDefinition | null)[];
+  readonly #renamed: readonly RenamedInstances<Instance>[];
+  readonly #processes: Process[] = [];
+  readonly #numbers = new Map<string, number>();
+
+  constructor(model: Model, parts: PartStore, transitions: Transitions, checks: Checks) {
+    this.#parts = parts;
+    this.#transitions = transitions;
+    this.#checks = checks;
+    this.#constraints = checks.all.filter(({ kind }) => kind === "constraint");
+    this.#fairness = model.actions.map(
+      ({ name }) => model.fairness.find(({ actions }) => actions.includes(name)) ?? null,
+    );
+    this.#renamed = model.actions.map(
+      (action) =>
+        new RenamedInstances(
+          `action ${action.name}`,
+          transitions.instances.filter((instance) => instance.action === action),
+          parts,
+        ),
+    );
+  }
+
+  of(ids: Int32Array): Going {
+    const changes: Change[] = [];
+    const possible = new Set<number>();
+    const refused = new Map<number, number>();
+    const refuse = (process: number, by: number): void => {
+      if (process !== NOBODY) refused.set(process, (refused.get(process) ?? 0) | by);
+    };
+    for (const instance of this.#transitions.instances) {
+      if (instance.location >= 0 && ids[instance.location] === EMPTY_LINK) continue;
+      const { name, ordinal } = instance.action;
+      for (const run of this.#transitions.knownRunsOf(instance, ids)) {
+        if (run.isRangeBounded && this.#fairness[ordinal] !== null)
+          throw new RuleError(
+            `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
+            name,
+          );
+        for (const outcome of run.outcomes) {
+          const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOBODY;
+          const to = this.#transitions.applyTo(outcome.steps, ids);
+          if (to === null) {
+            const by = process === NOBODY ? 0 : this.#transitions.refusalOf(outcome.steps, ids);
+            if (by !== 0) refuse(process, by);
+          } else if (to.some((part, at) => part !== ids[at])) {
+            if (this.#isInside(to)) {
+              changes.push({ instance, outcome, to, process });
+              possible.add(process);
+            } else refuse(process, CONSTRAINT_BIT);
+          }
+        }
+        for (const argument of run.bounded) refuse(this.#processOf(instance, argument), run.boundsHit);
+      }
+    }
+    possible.delete(NOBODY);
+    for (const process of possible) refused.delete(process);
+    return { changes, possible, refused };
+  }
+
+  #isInside(ids: Int32Array): boolean {
+    return this.#constraints.every(
+      (check) => (this.#checks.evaluate(check, ids, ids, null) & FOUND.false) === 0,
+    );
+  }
+
+  isStrong(process: number): boolean {
+    return this.#processes[process]!.isStrong;
+  }
+
+  /** Which process one is under other names. */
+  renamed(process: number, permutation: Permutation): number {
+    const { instance, given, isStrong } = this.#processes[process]!;
+    if (instance === null || permutation.rank === 0) return process;
+    const renamed = this.#renamed[instance.action.ordinal]!.of(instance, permutation);
+    if (renamed === null) throw rangesNotClosed(`action ${instance.action.name}`, instance.action.name);
+    const bytes = this.#parts.encodeRenamed(given, permutation);
+    return this.#numberOf(`instance ${renamed.ordinal} ${bytes.join()}`, () => ({
+      isStrong,
+      instance: renamed,
+      given: this.#parts.codec.decode(bytes),
+    }));
+  }
+
+  #processOf(instance: Instance, argument: unknown): number {
+    const { action } = instance;
+    const fairness = this.#fairness[action.ordinal]!;
+    if (fairness === null) return NOBODY;
+    const isStrong = fairness.strength === "strong";
+    if (fairness.per !== "instance") {
+      const { per, actions } = fairness;
+      // Actions may have any name, also that of a group.
+      const key = per === "action" ? `action ${action.ordinal}` : `group ${JSON.stringify(actions)}`;
+      return this.#numberOf(key, () => ({ isStrong, instance: null, given: null }));
+    }
+    const given =
+      action.receive !== null
+        ? argument
+        : boundValue(action.computed.map(({ name }) => (argument as Record<string, unknown>)[name]));
+    const bytes = this.#parts.codec.encode(given);
+    return this.#numberOf(`instance ${instance.ordinal} ${bytes.join()}`, () => ({
+      isStrong,
+      instance,
+      given,
+    }));
+  }
+
+  #numberOf(key: string, make: () => Process): number {
+    let number = this.#numbers.get(key);
+    if (number === undefined) {
+      number = this.#processes.push(make()) - 1;
+      this.#numbers.set(key, number);
+    }
+    return number;
+  }
+}

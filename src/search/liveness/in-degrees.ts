@@ -1,0 +1,39 @@
+/**
+ * Counts for each state the steps that lead into it, and marks the states in which no fair action can go on: a run may end
+ * there. Steps that change nothing are left out; those that only rename are not, as they can go round.
+ */
+
+import type { StateSpace } from "../../engine/state-space.ts";
+import type { SharedMemory } from "../../engine/store/memory.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Nodes } from "./nodes.ts";
+import { TemporalPass } from "./temporal-pass.ts";
+
+export class InDegrees extends TemporalPass {
+  /** By ordinal: whether an action is fair. */
+  readonly #isFair: Uint8Array;
+  /** By slot: whether a fair action leads on. */
+  #goesOn = new Uint8Array(0);
+
+  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, { actions, fairness }: Model) {
+    super(space, memory, nodes);
+    const fair = new Set(fairness.flatMap((one) => one.actions));
+    this.#isFair = Uint8Array.from(actions, ({ name }) => (fair.has(name) ? 1 : 0));
+  }
+
+  work(): void {
+    const { space, nodes } = this;
+    const { marks } = this.memory;
+    if (this.#goesOn.length < space.parents.length) this.#goesOn = new Uint8Array(space.parents.length);
+    const goesOn = this.#goesOn.fill(0, 0, space.parentCount);
+    space.lookUp();
+    for (let k = 0; k < space.count; k++) {
+      const target = space.targets[k]!;
+      if (target < 0 || !space.isChange(k)) continue;
+      Atomics.add(nodes.words, nodes.countAt(target), 1);
+      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) goesOn[space.parentOf[k]!] = 1;
+    }
+    for (let slot = 0; slot < space.parentCount; slot++)
+      if (goesOn[slot] === 0) marks[space.parents[slot]!] = 1;
+  }
+}

@@ -1,0 +1,180 @@
+/**
+ * Builds the graph on which temporal formulas of TLA+ are decided, from the remembered runs of actions. One worker does,
+ * while the others wait. The graph has no symmetry: a formula may speak of one member of a symmetry set.
+ */
+import type { Engine } from "../../engine/engine.ts";
+import { ask } from "../../engine/evaluation/evaluate-spec.ts";
+import type { Instance } from "../../engine/evaluation/instances.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import { EvaluationError, messageOf, UnsupportedError } from "../../spec/errors.ts";
+import { IntList } from "../../spec/int-list.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { EndlessPath, StateGraph, View } from "../../spec/model/front-end.ts";
+import { initialStates } from "../bfs/initial-states.ts";
+import { viewKey } from "../bfs/view-filter.ts";
+import { HashIndex, hashOfIds } from "../hash-index.ts";
+import type { Step } from "../trace/counterexample.ts";
+
+/** A limit or an interrupt has ended the search. */
+export class Ended extends Error {}
+
+/** The first levels of a graph: as many as have `statesMax` states together, and at most `levelsMax`. */
+export interface FirstLevels {
+  readonly levelsMax: number;
+  readonly statesMax: number;
+}
+
+export class WholeGraph {
+  readonly #engine: Engine;
+  readonly #view: View | null;
+  readonly #width: number;
+  /** The parts of all states, one state after the other. */
+  readonly #ids = new IntList();
+  readonly #index = new HashIndex();
+  readonly #views = new Map<string, number>();
+  readonly #standsFor = new IntList();
+  readonly #first = new IntList();
+  readonly #made = new IntList();
+  readonly #by = new IntList();
+  readonly #initial: readonly number[];
+
+  /** With `only`, later states count as outside the constraints: steps to them are enabled, and no run takes them. */
+  constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
+    this.#engine = engine;
+    this.#view = view;
+    this.#width = engine.model.locationCount;
+    const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
+    let [levels, levelEnd] = [0, 0];
+    for (let state = 0; state < this.#standsFor.length; state++) {
+      this.#heed();
+      if (state === levelEnd) {
+        levelEnd = this.#standsFor.length;
+        if (only !== null && (++levels > only.levelsMax || levelEnd > only.statesMax)) this.#leaveOut(state);
+      }
+      this.#first.push(this.#made.length);
+      if (this.#standsFor.items[state] === state) this.#addSteps(state);
+    }
+    this.#first.push(this.#made.length);
+    this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
+  }
+
+  /** Leaves out the states from `first` on, except those with the view of an earlier state. */
+  #leaveOut(first: number): void {
+    const { items, length } = this.#standsFor;
+    for (let state = first; state < length; state++) if (items[state]! >= first) items[state] = -1;
+  }
+
+  /** Returns the graph for a property. Errors of tests are reported under its name. */
+  graphFor(property: PropertyDefinition): StateGraph {
+    const { parts, transitions } = this.#engine;
+    const partAt = (state: number, location: number): number =>
+      this.#ids.items[state * this.#width + location]!;
+    const of = { ...property };
+    return {
+      initial: this.#initial,
+      first: this.#first.toArray(),
+      made: this.#made.toArray(),
+      standsFor: this.#standsFor.toArray(),
+      by: this.#by.toArray(),
+      instances: transitions.instances,
+      partAt,
+      heed: () => this.#heed(),
+      ask: (test, before, after, onRead) => {
+        this.#heed();
+        const source = (state: number, side: number) => (location: number) => {
+          onRead?.(location, side);
+          return parts.value(parts.kindAt[location]!, partAt(state, location));
+        };
+        of.step = (from, to) => test(from, to);
+        const answer = ask({ kind: "step", of }, {}, source(before, 0), source(after, 1));
+        if (typeof answer === "boolean") return answer;
+        throw new EvaluationError("property", `${property.name} threw: ${answer.message}`, answer);
+      },
+    };
+  }
+
+  /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
+  follow(path: EndlessPath): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
+    const view = this.#view;
+    const keyOf = (ids: Int32Array): string =>
+      view === null ? ids.join() : viewKey(this.#engine, view, ids);
+    const states = [this.#idsOf(path.start)];
+    const steps = path.steps.map((step) => {
+      const wanted = keyOf(this.#idsOf(this.#made.items[step]!));
+      const found = this.#engine.transitions
+        .successors(states.at(-1)!)
+        .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
+      const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
+      if (taken === undefined)
+        throw view === null
+          ? new Error("a step of the graph is not found again")
+          : new UnsupportedError(
+              `VIEW ${view.name} merges states that go on differently, so temporal properties cannot be decided; leave out --trust-view`,
+              view.location,
+            );
+      states.push(taken.to);
+      return taken;
+    });
+    return { states, steps };
+  }
+
+  #heed(): void {
+    if (this.#engine.memory.control[CONTROL.interrupt] !== STOP.none) throw new Ended();
+  }
+
+  #idsOf(state: number): Int32Array {
+    return this.#ids.items.slice(state * this.#width, (state + 1) * this.#width);
+  }
+
+  #addSteps(state: number): void {
+    const { transitions, parts, tree } = this.#engine;
+    const ids = this.#idsOf(state);
+    this.#made.push(state);
+    this.#by.push(-1);
+    for (const instance of transitions.instances)
+      for (const to of transitions.knownSuccessors(instance, ids) ?? this.#throwFor(instance, ids)) {
+        const made = this.#numberOf(to);
+        if (made === state) continue;
+        this.#made.push(made);
+        this.#by.push(instance.ordinal);
+      }
+    parts.makeRoomIfCrowded();
+    tree.makeRoom();
+    tree.refresh();
+  }
+
+  /** Under a view the graph may have states that the search has not expanded. */
+  #throwFor(instance: Instance, ids: Int32Array): never {
+    const { error } = this.#engine.transitions.observe(instance, -1, ids);
+    throw new EvaluationError("action", `action ${instance.action.name} threw: ${messageOf(error)}`, error);
+  }
+
+  #numberOf(ids: Int32Array): number {
+    const width = this.#width;
+    const known = this.#ids.items;
+    const next = this.#standsFor.length;
+    const state = this.#index.add(hashOfIds(ids), next, (other) => {
+      for (let at = 0; at < width; at++) if (known[other * width + at] !== ids[at]) return false;
+      return true;
+    });
+    if (state !== next) return state;
+    for (let at = 0; at < width; at++) this.#ids.push(ids[at]!);
+    this.#standsFor.push(this.#isInside(ids) ? this.#firstWithView(ids, state) : -1);
+    return state;
+  }
+
+  #firstWithView(ids: Int32Array, state: number): number {
+    if (this.#view === null) return state;
+    const key = viewKey(this.#engine, this.#view, ids);
+    if (!this.#views.has(key)) this.#views.set(key, state);
+    return this.#views.get(key)!;
+  }
+
+  #isInside(ids: Int32Array): boolean {
+    const { checks } = this.#engine;
+    return checks.all.every(
+      (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
+    );
+  }
+}

@@ -1,0 +1,468 @@
+/**
+ * From a finding to the trace that is printed.
+ *
+ * A marking pass has given every state that lies on a shortest path its cost: the fewest faults on the way
+ * from there to the violation. The trace starts at a real initial state and takes at each step, among the
+ * successors whose representative has the right cost, the one that follows most easily from the step before, and of
+ * equal ones the first in an order that depends on content alone.
+ * It is therefore a run of the spec as written, with one name per node throughout, and the same in every
+ * run. Each step is found again through the spec's functions before it is printed.
+ */
+
+import { ask, runAction } from "../../engine/evaluation/evaluate-spec.ts";
+import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
+import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
+import { compareBytes } from "../../engine/parts/codec.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Finding, Findings } from "../../engine/properties/findings.ts";
+import type { StateSpace } from "../../engine/state-space.ts";
+import type { SharedMemory } from "../../engine/store/memory.ts";
+import type { CompiledOutcome, Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { Audit } from "../../guard/audit/audit.ts";
+import { callSite } from "../../spec/call-site.ts";
+import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { SENDING } from "../../spec/state/state-variable.ts";
+import { type Id, isId } from "../../spec/values/ids.ts";
+import type { FailedPath, Failure } from "../../walk/causes.ts";
+import { type ReadBy, readValues } from "../../walk/evaluate.ts";
+import { boundText, callText } from "../../walk/step-text.ts";
+import { type Parts, Stepper, type Successor } from "../../walk/stepper.ts";
+import type { TraceStep, Violation } from "../../walk/trace.ts";
+import { traceStep, withRelevance } from "../../walk/trace-step.ts";
+import { shortened } from "./shorten.ts";
+
+/** Where a trace's states come from and who judges them. */
+export interface TraceContext {
+  readonly model: Model;
+  readonly memory: SharedMemory;
+  readonly parts: PartStore;
+  readonly transitions: Transitions;
+  readonly checks: Checks;
+  readonly findings: Findings;
+  readonly space: StateSpace;
+  readonly initialStates: readonly Int32Array[];
+  /** The mark of a state so many steps from the start: its cost + 1, or 0 when no shortest path leads through it. */
+  readonly markOf: (ids: Int32Array, depth: number) => number;
+  /** Whether the search left states out, so that there may be shorter ways. */
+  readonly isSampled: boolean;
+  /** Null where nothing is audited. */
+  readonly audit: Pick<Audit, "expectStep" | "expectAnswer"> | null;
+}
+
+export interface Step {
+  readonly instance: Instance;
+  readonly outcome: CompiledOutcome;
+  readonly to: Int32Array;
+}
+
+/** A violation, and the path that it ends, for whoever looks for causes; null for a deadlock, which read nothing. */
+export interface Explained {
+  readonly violation: Violation;
+  readonly path: FailedPath | null;
+}
+
+/** The violation of a finding, with its shortest trace. Serial; after the marking pass. */
+export function explained(finding: Finding, context: TraceContext): Explained {
+  const path = markedPath(finding, context);
+  const { start } = path;
+  let { steps } = path;
+  if (context.isSampled) steps = [...shortened(steps, (fewer) => followed(finding, context, start, fewer))];
+  return describe(finding, context, start, steps);
+}
+
+/** The first of the shortest ways that were marked. */
+export function markedPath(
+  finding: Finding,
+  context: TraceContext,
+): { readonly start: Int32Array; readonly steps: readonly Step[] } {
+  const start = firstState(finding, context);
+  const way = new Way(context);
+  let ids = start;
+  while (way.steps.length < finding.length) {
+    const step = nextStep(finding, context, ids, way);
+    way.push(step);
+    ids = step.to;
+  }
+  return { start, steps: way.steps };
+}
+
+function firstState(finding: Finding, context: TraceContext): Int32Array {
+  let candidates = [...context.initialStates];
+  if (finding.levelDepth < 0)
+    candidates = candidates.filter((ids) => context.findings.violates(finding, -1, ids, ids));
+  else {
+    const costs = candidates.map((ids) => context.markOf(ids, 0));
+    const least = costs.reduce(
+      (least, cost) => (cost > 0 && cost < least ? cost : least),
+      Number.POSITIVE_INFINITY,
+    );
+    candidates = candidates.filter((_, n) => costs[n] === least);
+  }
+  candidates.sort((a, b) => compareByContent(context, a, b));
+  if (candidates.length === 0) throw lost(context, `no initial state leads to ${finding.name}`);
+  return candidates[0]!;
+}
+
+/**
+ * A trace that cannot be followed. Under symmetry that is what a spec does which is not symmetric, before the audit
+ * has met it; otherwise it is a bug of the engine.
+ */
+function lost({ parts }: TraceContext, what: string): Error {
+  const { sets } = parts.names;
+  if (sets.length === 0) return new Error(what);
+  const names = sets.map((set) => set.name).join(", ");
+  return new AsymmetryError(
+    `the spec is not symmetric in ${names}: ${what} under another naming`,
+    ". Do not choose by order or position; or use --no-symmetry, or declare the ids with orderedIds()",
+  );
+}
+
+function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: Way): Step {
+  const depth = before.steps.length;
+  const leap = before.leap();
+  const last = depth === finding.levelDepth;
+  let best: Step | null = null;
+  let bestCost = Number.POSITIVE_INFINITY;
+  for (const step of context.transitions.successors(ids)) {
+    const fault = step.outcome.fault ? 1 : 0;
+    let cost: number;
+    if (last) {
+      if (!context.findings.violates(finding, step.instance.action.ordinal, ids, step.to)) continue;
+      cost = fault;
+    } else {
+      const mark = context.markOf(step.to, depth + 1);
+      if (mark === 0) continue;
+      cost = mark - 1 + fault;
+    }
+    if (cost > bestCost) continue;
+    if (cost === bestCost && best !== null) {
+      const further = leap(step) - leap(best);
+      if (further > 0 || (further === 0 && compareSteps(context, step, best) >= 0)) continue;
+    }
+    best = step;
+    bestCost = cost;
+  }
+  if (best === null)
+    throw lost(context, `the trace to ${finding.name} ends after ${depth} of ${finding.length} steps`);
+  return best;
+}
+
+/** The steps of a trace up to now, and the nodes that took them. */
+export class Way {
+  readonly steps: Step[] = [];
+  readonly #context: TraceContext;
+  readonly #nodes = new Set<Id | null>();
+
+  constructor(context: TraceContext) {
+    this.#context = context;
+  }
+
+  push(step: Step): void {
+    this.steps.push(step);
+    this.#nodes.add(nodeOf(step));
+  }
+
+  /**
+   * How far a reader's eye must go from these steps to another: to where a message arrives that was sent just now (0), back to
+   * the same node (1), to one that has done something before (2), or elsewhere (3).
+   */
+  leap(): (step: Step) => number {
+    const last = this.steps.at(-1);
+    if (last === undefined) return () => 0;
+    const encoded = (message: unknown): string => this.#context.parts.codec.encode(message).join();
+    const sent = new Set(
+      sentBy(this.#context, last).map(({ location, message }) => `${location} ${encoded(message)}`),
+    );
+    const here = nodeOf(last);
+    return (step) => {
+      const { instance, outcome } = step;
+      if (instance.action.receive !== null && sent.has(`${instance.location} ${encoded(outcome.argument)}`))
+        return 0;
+      const node = nodeOf(step);
+      return node === here ? 1 : this.#nodes.has(node) ? 2 : 3;
+    };
+  }
+}
+
+/** Who takes a step: the receiver of a message, or the first id that an action is given; null for nobody. */
+function nodeOf({ instance, outcome }: Step): Id | null {
+  const argument = outcome.argument as Record<string, unknown>;
+  const ids = (instance.action.receive === null ? Object.values(argument) : [argument.to]).filter(isId);
+  return ids[0] ?? null;
+}
+
+export function compareSteps(context: TraceContext, a: Step, b: Step): number {
+  const action = a.instance.action.ordinal - b.instance.action.ordinal;
+  if (action !== 0) return action;
+  const binding = a.instance.declared - b.instance.declared;
+  if (binding !== 0) return binding;
+  const given = compareBytes(
+    argumentBytes(context.parts, a.instance, a.outcome),
+    argumentBytes(context.parts, b.instance, b.outcome),
+  );
+  return given !== 0 ? given : compareByContent(context, a.to, b.to);
+}
+
+/** The message of a delivery; else the values of computed parameters. */
+function argumentBytes(
+  { codec }: Pick<Stepper, "codec">,
+  instance: Instance,
+  { argument }: Pick<CompiledOutcome, "argument">,
+): Uint8Array {
+  if (instance.action.receive !== null) return codec.encode(argument);
+  // The other parameters are those of the instance.
+  const bound = argument as Record<string, unknown>;
+  const values = instance.action.computed.map(({ name }) => boundValue(bound[name]));
+  return Uint8Array.from(values.flatMap((value) => [...codec.encode(value)]));
+}
+
+/** Orders states by the encodings of their parts. */
+export function compareByContent(
+  { transitions: { values } }: Pick<TraceContext, "transitions">,
+  a: Int32Array,
+  b: Int32Array,
+): number {
+  for (let at = 0; at < values.declared.locationCount; at++) {
+    if (a[at] === b[at] && !values.isSplitAt(at)) continue;
+    const order = compareBytes(values.bytesAt(a, at), values.bytesAt(b, at));
+    if (order !== 0) return order;
+  }
+  return 0;
+}
+
+// --- leaving steps out -------------------------------------------------------------------------------
+
+/** Takes the same steps from a state, up to the first that shows what was found; null if that does not happen. */
+function followed(
+  finding: Finding,
+  context: TraceContext,
+  start: Int32Array,
+  steps: readonly Step[],
+): Step[] | null {
+  const made: Step[] = [];
+  let ids = start;
+  for (const step of steps) {
+    const next = sameStep(context, ids, step);
+    if (next === null) return null;
+    made.push(next);
+    const action = next.instance.action.ordinal;
+    if (finding.check !== null && context.findings.violates(finding, action, ids, next.to)) return made;
+    const isOutside = ({ kind }: Check): boolean => kind === "constraint";
+    if (
+      context.checks.all
+        .filter(isOutside)
+        .some((check) => context.checks.evaluate(check, next.to, next.to, null) !== 0)
+    )
+      return null;
+    ids = next.to;
+  }
+  return finding.check === null && endsSo(finding, context, ids) ? made : null;
+}
+
+/** The step of the same action with the same arguments, from another state; null if it is not possible there. */
+function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | null {
+  const { parts, transitions } = context;
+  const argument = argumentBytes(parts, step.instance, step.outcome);
+  const found = transitions
+    .runsOf(step.instance, ids)
+    .flatMap(({ outcomes }) => outcomes)
+    .filter((outcome) => compareBytes(argumentBytes(parts, step.instance, outcome), argument) === 0);
+  const isSame = ({ steps }: CompiledOutcome): boolean => steps.join() === step.outcome.steps.join();
+  const outcome = found.find(isSame) ?? found[0];
+  const to = outcome === undefined ? null : transitions.applyTo(outcome.steps, ids);
+  return to === null ? null : { instance: step.instance, outcome: outcome!, to };
+}
+
+/** Whether a state is the deadlock that was found, or the action throws there. */
+function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
+  if (kind === "deadlock")
+    return (
+      transitions.successors(ids).length === 0 && transitions.cutBy(ids) === "nothing" && !checks.isFinal(ids)
+    );
+  return transitions.instances.some(
+    (instance) =>
+      instance.action.ordinal === action &&
+      transitions.runsOf(instance, ids).some(({ error }) => error !== null),
+  );
+}
+
+// --- telling it ------------------------------------------------------------------------------------
+
+function describe(
+  finding: Finding,
+  context: TraceContext,
+  start: Int32Array,
+  steps: readonly Step[],
+): Explained {
+  const states = [start, ...steps.map((step) => step.to)];
+  const stepper = new Stepper(context.transitions.values.declared);
+  const { trace, values } = traceOf(context, stepper, states, steps);
+  const { read, by, instance, error, failure } = why(finding, context, stepper, states, steps);
+  const reads = readValues(stepper, values, read, by);
+  const declared = finding.check?.question.of ?? context.model.actions[finding.action];
+  const asked = finding.check?.kind;
+  const violation: Violation = {
+    kind: error instanceof AssertionFailure && finding.kind === "action-error" ? "assertion" : finding.kind,
+    property: finding.name,
+    ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
+    ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
+    instance,
+    message: error?.message ?? "",
+    trace: withRelevance(trace, reads),
+    reads,
+    location: (error === null ? null : callSite(error)) ?? declared?.location ?? null,
+  };
+  const taken = steps.map((step) => ({
+    instance: stepper.instances[step.instance.declared]!,
+    argument: step.outcome.argument,
+    sent: sentBy(context, step),
+  }));
+  return { violation, path: failure === null ? null : { states: values, steps: taken, failure } };
+}
+
+/** The steps as the Stepper tells them, and the states as values. Each step is made again first. */
+export function traceOf(
+  context: TraceContext,
+  stepper: Stepper,
+  states: readonly Int32Array[],
+  steps: readonly Step[],
+): { readonly trace: readonly TraceStep[]; readonly values: readonly Parts[] } {
+  const values = states.map((ids) => context.transitions.values.all(ids));
+  const made = steps.map((step, at) => {
+    expectRepeatable(context, states[at]!, step);
+    return madeAgain(
+      stepper,
+      values[at]!,
+      { ...step, instance: stepper.instances[step.instance.declared]! },
+      values[at + 1]!,
+    );
+  });
+  const aliases = stepper.model.dialect?.run.aliases(values) ?? [];
+  const trace = values.map((value, at) => ({
+    ...traceStep(stepper, at, at === 0 ? null : made[at - 1]!, value),
+    ...(aliases[at] && { alias: aliases[at] }),
+  }));
+  return { trace, values };
+}
+
+/** Has the audit make a step once more, whatever it looked at while the search went on. */
+function expectRepeatable(
+  { audit, parts, transitions }: TraceContext,
+  ids: Int32Array,
+  { instance, outcome }: Step,
+): void {
+  if (audit === null) return;
+  const { receive } = instance.action;
+  const messages =
+    receive === null
+      ? transitions.messagesFor(instance, ids)
+      : [parts.internMessage(receive.network.ordinal, outcome.argument)];
+  for (const message of messages)
+    audit.expectStep(instance, message, ids, transitions.observe(instance, message, ids));
+}
+
+/** The same step by the spec's own functions. Throws a RuleError if they do not lead to the same state. */
+function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, to: Parts): Successor {
+  const { name, receive } = instance.action;
+  const argument = argumentBytes(stepper, instance, outcome);
+  const wanted = stepper.keyOf(to);
+  const { successors } = stepper.expandBy(instance, receive === null ? null : outcome.argument, from);
+  const made = successors.find(
+    (one) =>
+      one.fault === outcome.fault &&
+      compareBytes(argumentBytes(stepper, instance, one), argument) === 0 &&
+      stepper.keyOf(one.parts) === wanted,
+  );
+  if (made === undefined) throw impure(`action ${name}`, IMPURITY.action, name);
+  return made;
+}
+
+/** What a step sent, and on which links. */
+function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
+  const sent: { location: number; message: unknown }[] = [];
+  for (let n = 0; n < outcome.steps.length; n += 2) {
+    if (outcome.steps[n + 1]! < 0) continue;
+    const { code, operand } = parts.describeOperation(outcome.steps[n + 1]!);
+    if (SENDING.has(code)) sent.push({ location: outcome.steps[n]!, message: operand });
+  }
+  return sent;
+}
+
+interface Why {
+  readonly read: readonly Read[];
+  readonly by: ReadBy;
+  readonly instance: string;
+  /** What was thrown, or null. */
+  readonly error: Error | null;
+  readonly failure: Failure | null;
+}
+
+function why(
+  finding: Finding,
+  context: TraceContext,
+  stepper: Stepper,
+  states: readonly Int32Array[],
+  steps: readonly Step[],
+): Why {
+  const lastStep = states.length - 1;
+  const after = states[lastStep]!;
+  const { values } = context.transitions;
+  if (finding.check === null) {
+    if (finding.kind !== "action-error")
+      return { read: [], by: "state", instance: "", error: null, failure: null };
+    for (const instance of values.isSplit ? stepper.instances : context.transitions.instances) {
+      if (instance.action.ordinal !== finding.action) continue;
+      for (const run of values.isSplit
+        ? wholeRuns(instance, values.whole(after))
+        : context.transitions.runsOf(instance, after)) {
+        if (run.error === null) continue;
+        const called = callText(instance, run.argument);
+        const failure = { instance, argument: run.argument };
+        return { read: run.reads, by: "action", instance: called, error: run.error, failure };
+      }
+    }
+    throw new (values.isSplit ? RuleError : Error)(
+      `${finding.name} does not throw in the last state of its trace`,
+    );
+  }
+  const { check } = finding;
+  const stepped = check.kind === "step" && lastStep > 0;
+  const before = stepped ? states[lastStep - 1]! : after;
+  const skipped = stepped && check.except.has(steps[lastStep - 1]!.instance.action.ordinal);
+  for (const asked of skipped ? [] : check.instances) {
+    const { bound } = asked;
+    const { answer, reads } = context.checks.observe(check, bound, before, after);
+    if (answer === true || answer instanceof Error !== (finding.kind === "property-error")) continue;
+    context.audit?.expectAnswer({ check, instance: asked, before, after, answer, reads });
+    return {
+      read: values.isSplit ? wholeReads(check, bound, values.whole(before), values.whole(after)) : reads,
+      by: stepped ? "step" : "state",
+      instance: boundText(bound, check.property),
+      error: answer instanceof Error ? answer : null,
+      failure: { question: check.question, bound },
+    };
+  }
+  throw lost(context, `${finding.name} holds in the last state of its trace`);
+}
+
+/** Runs an action on whole values: a trace names variables, not the parts into which a search has split them. */
+function wholeRuns(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
+  return messagesFor(instance, partAt).map((message) => {
+    const recorder = new Recorder();
+    return { ...runAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };
+  });
+}
+
+/** Returns what a check that has failed reads of whole values. */
+function wholeReads(
+  { question, name }: Check,
+  bound: Record<string, unknown>,
+  before: PartAt,
+  after: PartAt,
+): Read[] {
+  const recorder = new Recorder();
+  if (ask(question, bound, before, after, recorder) === true) throw impure(name, IMPURITY.property, name);
+  return recorder.reads;
+}

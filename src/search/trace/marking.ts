@@ -1,0 +1,110 @@
+/**
+ * Marking: the pass that finds all shortest ways to a finding. Levels are expanded again, backwards; a state is marked that
+ * shows the finding, or that has a marked successor in the next level. A mark is one more than the fewest faults on the
+ * way; 0 is "unmarked". See counterexample.ts.
+ */
+import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Finding, Findings } from "../../engine/properties/findings.ts";
+import type { Pass, StateSpace } from "../../engine/state-space.ts";
+import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
+
+/** Largest cost that a mark can hold: one less than a byte, as 0 is "unmarked". */
+const COST_MAX = 254;
+
+export class Marking implements Pass {
+  /** What is looked for. */
+  target: Finding | null = null;
+  readonly #memory: SharedMemory;
+  readonly #space: StateSpace;
+  readonly #transitions: Transitions;
+  readonly #checks: Checks;
+  readonly #findings: Findings;
+
+  constructor(
+    space: StateSpace,
+    memory: SharedMemory,
+    transitions: Transitions,
+    checks: Checks,
+    findings: Findings,
+  ) {
+    this.#space = space;
+    this.#memory = memory;
+    this.#transitions = transitions;
+    this.#checks = checks;
+    this.#findings = findings;
+  }
+
+  onEnd(slot: number, ids: Int32Array, boundsHit: number): void {
+    if (this.target!.kind !== "deadlock" || !this.#isLast()) return;
+    if (boundsHit !== 0 && this.#transitions.cutBy(ids, boundsHit) !== "nothing") return;
+    if (!this.#checks.isFinal(ids)) this.#mark(slot, 0);
+  }
+
+  onError(slot: number, action: number): void {
+    if (this.target!.action === action && this.#isLast()) this.#mark(slot, 0);
+  }
+
+  onExcluded(_: Check, __: number): void {}
+
+  mustPause(): boolean {
+    return this.#memory.control[CONTROL.interrupt] !== 0;
+  }
+
+  isOver(): boolean {
+    return false;
+  }
+
+  hasRoom(): boolean {
+    return true;
+  }
+
+  clear(): void {}
+
+  work(): void {
+    if (this.#isLast()) this.#markFinding();
+    else this.#markAncestors();
+  }
+
+  #markFinding(): void {
+    const space = this.#space;
+    const target = this.target!;
+    const { check } = target;
+    if (check === null) return;
+    const always = check.kind === "step" ? this.#checks.irreflexiveBits : 0;
+    for (let k = 0; k < space.count; k++) {
+      if (((space.concerned[k]! | always) & check.bit) === 0) continue;
+      space.loadStep(k);
+      if (this.#findings.violates(target, space.actionOf(k), space.from, space.to))
+        this.#mark(space.parentOf[k]!, space.isFault(k) ? 1 : 0);
+    }
+  }
+
+  #markAncestors(): void {
+    const space = this.#space;
+    const { marks, control } = this.#memory;
+    const first = control[CONTROL.levelStart]!;
+    const end = control[CONTROL.levelEnd]!;
+    const isOnDisk = control[CONTROL.onDisk] === 1;
+    space.lookUp();
+    for (let k = 0; k < space.count; k++) {
+      const found = space.targets[k]!;
+      // Of the next level are those behind this one; from disk levels come backwards.
+      if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
+      this.#mark(space.parentOf[k]!, marks[found]! - 1 + (space.isFault(k) ? 1 : 0));
+    }
+  }
+
+  /** Whether the level being expanded is the one that shows the finding. */
+  #isLast(): boolean {
+    const { control } = this.#memory;
+    return control[CONTROL.depth] === control[CONTROL.targetDepth];
+  }
+
+  #mark(slot: number, cost: number): void {
+    const { marks } = this.#memory;
+    const state = this.#space.parents[slot]!;
+    const mark = Math.min(cost, COST_MAX) + 1;
+    if (marks[state] === 0 || marks[state]! > mark) marks[state] = mark;
+  }
+}

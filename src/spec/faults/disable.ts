@@ -1,0 +1,241 @@
+/**
+ * Steps that do not happen: those of a node that is down or paused, and the delivery of a message that cannot get through.
+ *
+ * Whose step an action is must be known. Its option `by` names the parameters whose nodes take it together. Without that a
+ * delivery is the receiver's step, and any other action one of the first argument that is a node or another end of a
+ * network, such as a client; of a list or a pair the first member counts. Where that leaves it open, or where a step changes
+ * what another node has, which is down, or reads it of another parameter, the spec is refused: to let the step happen could hide a deadlock, and to leave it
+ * out could hide anything.
+ *
+ * The network's own steps (partitions, losses, broken connections) are no node's, whichever nodes they name.
+ */
+import { isCollection, isKeyed, isList, isRecord } from "immutable";
+import { RuleError } from "../errors.ts";
+import type { ActionDefinition } from "../model/definitions.ts";
+import { type Operation, type Outcome, State } from "../state/state.ts";
+import { SENDING } from "../state/state-variable.ts";
+import type { Addressed } from "../state/variables.ts";
+import { type Id, isId } from "../values/ids.ts";
+import { Unordered } from "../values/unordered.ts";
+import type { AppliedFault } from "./applied.ts";
+import { assumedOfTime, type Environment, endsOf, type Surroundings } from "./environment.ts";
+import type { FaultKind } from "./kinds.ts";
+
+const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
+  "partition",
+  "heal",
+  "disconnect",
+  "loss",
+  "duplication",
+]);
+
+/** The action, which does not happen while its node is down, or while what it receives cannot get through. */
+export function unlessHindered(action: ActionDefinition, environment: Environment): ActionDefinition {
+  if (action.transport !== null || BY_THE_NETWORK.has(action.fault)) return action;
+  const ends = endsOf(environment.surroundings);
+  const isNode = (id: unknown): id is Id => isId(id) && environment.surroundings.nodes.has(id);
+  const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
+  const getsThrough = (s: State, message: Addressed): boolean => {
+    const { from, to } = message;
+    if (!environment.cuts || from === to) return true;
+    if (!isEnd(from))
+      throw new RuleError(
+        `takes a message that does not say from which end of the network it comes, and a partition cannot tell whether it gets through; give it "from", or leave partitions out`,
+      );
+    return !environment.isCut(s, from, to);
+  };
+  const isApart = (s: State, nodes: readonly Id[]): boolean =>
+    environment.cuts && nodes.some((i) => nodes.some((j) => i !== j && environment.isCut(s, i, j)));
+  return {
+    ...action,
+    unhindered: action.run,
+    run: (s, argument) => {
+      const actors = actorsOf(action, argument, isEnd, environment.stops);
+      if (actors.some((actor) => isNode(actor) && !environment.runs(s, actor))) return undefined;
+      if (isApart(s, actors)) return undefined;
+      if (action.receive !== null && !getsThrough(s, argument as Addressed)) return undefined;
+      const before = { ...environment.asked };
+      const { made: outcome, read } = State.readsOf(s, () => {
+        // What a range was computed from is known to the step, too.
+        for (const { values } of action.computed) values(s, argument as Record<string, unknown>);
+        return allOf(action.run(s, argument));
+      });
+      const isAsked = {
+        down: environment.asked.down > before.down,
+        paused: environment.asked.paused > before.paused,
+        cut: environment.asked.cut > before.cut,
+      };
+      if (action.fault !== null) return outcome;
+      const made = operationsOfEach(outcome);
+      for (const operations of made) {
+        const taken = operations.find(
+          ({ code, operand }) =>
+            code === "remove" && operand !== argument && !getsThrough(s, operand as Addressed),
+        );
+        if (taken !== undefined && !isAsked.cut)
+          throw new RuleError(
+            `takes a message from ${taken.kind.name} that waits behind a partition; take it with m.receive(), or ask isCut() before`,
+          );
+        if (action.by !== undefined) continue;
+        const touched = operations.map(nodeTouched).filter(isNode);
+        const dead = isAsked.down ? undefined : touched.find((i) => environment.isDown(s, i));
+        if (dead !== undefined) throw unclear(operations, dead, "which is down");
+        const still = isAsked.paused ? undefined : touched.find((i) => environment.isPaused(s, i));
+        if (still !== undefined) throw unclear(operations, still, "which is paused");
+        const far = isAsked.cut
+          ? undefined
+          : touched.find((i) => isApart(s, [...actors, ...touched.slice(0, 1), i]));
+        if (far !== undefined) throw unclear(operations, far, "which a partition keeps from the others");
+      }
+      if (made.length > 0 && action.by === undefined && action.receive === null) {
+        const asked = othersRead(action, argument, read, environment.surroundings, actors);
+        const dead = isAsked.down ? undefined : asked.find(({ node }) => environment.isDown(s, node));
+        if (dead !== undefined) throw unclearRead(dead, "which is down");
+        const still = isAsked.paused ? undefined : asked.find(({ node }) => environment.isPaused(s, node));
+        if (still !== undefined) throw unclearRead(still, "which is paused");
+        const far = isAsked.cut ? undefined : asked.find(({ node }) => isApart(s, [...actors, node]));
+        if (far !== undefined) throw unclearRead(far, "which a partition keeps from the others");
+      }
+      return outcome;
+    },
+  };
+}
+
+/** For a step that does something as a node that may have no part in it. */
+function unclear(operations: readonly Operation[], node: Id, why: string): RuleError {
+  const { code, kind } = operations.find((operation) => nodeTouched(operation) === node)!;
+  return new RuleError(
+    `${SENDING.has(code) ? "sends on" : "changes"} ${kind.name} as a node ${why}, and does not say whether that one takes the step; let it range over the node that does ({ i: nodes }), and say if several do ({ by: ["i", "j"] }), or one alone ({ by: "i" }), or none ({ by: null })`,
+  );
+}
+
+/** A variable that an action read of a node which is a parameter, and not the one that takes the step. */
+interface OtherRead {
+  readonly node: Id;
+  readonly variable: string;
+  readonly parameter: string;
+}
+
+function othersRead(
+  { bindings, computed }: ActionDefinition,
+  argument: unknown,
+  read: ReadonlySet<number>,
+  { nodes, variables }: Surroundings,
+  actors: readonly Id[],
+): readonly OtherRead[] {
+  const given = argument as Readonly<Record<string, unknown>>;
+  return [...bindings, ...computed].flatMap(({ name: parameter }) => {
+    const node = given[parameter];
+    if (!isId(node) || !nodes.has(node) || actors.includes(node)) return [];
+    const found = variables.find(({ kind }) =>
+      [...read].some(
+        (at) =>
+          at >= kind.firstLocation &&
+          at < kind.firstLocation + kind.locationCount &&
+          kind.ownerIds(at)[0] === node,
+      ),
+    );
+    return found === undefined ? [] : [{ node, variable: found.kind.name, parameter }];
+  });
+}
+
+function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError {
+  return new RuleError(
+    `reads ${variable} of its parameter ${parameter}, a node ${why}, and does not say whether that one takes part in the step; name all that do ({ by: ["i", "j"] }), or the one that needs no answer of others ({ by: "i" })`,
+  );
+}
+
+/**
+ * The actions that a crashed node does not take, and those that no crash stops, as none of their arguments can be a node.
+ * What a computed range holds is not known before.
+ */
+export function stoppedBy(
+  surroundings: Surroundings,
+): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
+  const { actions, nodes } = surroundings;
+  const ends = endsOf(surroundings);
+  const isNode = (id: unknown): id is Id => isId(id) && nodes.has(id);
+  const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
+  const own = actions.filter(({ transport, fault }) => transport === null && !BY_THE_NETWORK.has(fault));
+  const isStopped = ({ receive, by, bindings, computed }: ActionDefinition): boolean => {
+    if (receive !== null && by === undefined) return receive.network.owners[1] === nodes;
+    const isAsked = (name: string): boolean => by === undefined || by.includes(name);
+    const asked = bindings.filter(({ name, values }) => isAsked(name) && nodesIn(values, isEnd).length > 0);
+    if (asked.length === 0) return computed.some(({ name }) => isAsked(name));
+    return (by === undefined ? asked.slice(0, 1) : asked).some(
+      ({ values }) => nodesIn(values, isNode).length > 0,
+    );
+  };
+  return {
+    ...assumedOfTime(surroundings),
+    stops: own.filter(isStopped).map(({ name }) => name),
+    spares: own
+      .filter((action) => !isStopped(action))
+      .map(({ name, by }) => ({
+        name,
+        because: by?.length === 0 ? "no node takes it" : `its first argument is no ${nodes.name}`,
+      })),
+  };
+}
+
+/** The nodes or other ends of a network whose step it is; none if the action has none among its arguments. */
+export function actorsOf(
+  { receive, bindings, computed, by, fault }: ActionDefinition,
+  argument: unknown,
+  isEnd: (id: unknown) => id is Id,
+  mustBeKnown: boolean,
+): readonly Id[] {
+  const given = argument as Readonly<Record<string, unknown>>;
+  if (by !== undefined) return by.flatMap((name) => nodesIn(given[name], isEnd));
+  if (receive !== null) return [(argument as Addressed).to];
+  const names = [...bindings, ...computed].map(({ name }) => name);
+  const single = names.map((name) => given[name]).find(isEnd);
+  if (single !== undefined) return [single];
+  for (const name of names) {
+    const value = given[name];
+    const nodes = nodesIn(value, isEnd);
+    if (nodes.length === 0) continue;
+    if ((Array.isArray(value) && !(value instanceof Unordered)) || isList(value)) return nodes.slice(0, 1);
+    if (fault !== null || !mustBeKnown) return [];
+    throw new RuleError(
+      `is given nodes within its argument ${name}, and does not say which of them takes the step, which must not be down; let it range over that node first ({ i: nodes }), or say { by: "${name}" } if all of them do, or { by: null } if none does`,
+    );
+  }
+  return [];
+}
+
+/** All nodes within a value, in its order. */
+function nodesIn(value: unknown, isNode: (id: unknown) => id is Id): readonly Id[] {
+  if (isNode(value)) return [value];
+  const within = (items: Iterable<unknown>): readonly Id[] =>
+    [...items].flatMap((item) => nodesIn(item, isNode));
+  if (value instanceof Unordered) return within(Unordered.itemsOf(value));
+  if (Array.isArray(value)) return within(value);
+  if (isRecord(value)) return within(value.toSeq().valueSeq());
+  if (isCollection(value)) return within(isKeyed(value) ? value.entrySeq() : value.valueSeq());
+  return typeof value === "object" && value !== null && !isId(value) ? within(Object.values(value)) : [];
+}
+
+/** The node in whose place an operation does something: whose variable it changes, or who it says has sent a message. */
+function nodeTouched({ kind, location, code, operand }: Operation): unknown {
+  if (kind.role === "perNode") return kind.ownerIds(location)[0];
+  return SENDING.has(code) ? (operand as Addressed).from : null;
+}
+
+/** An outcome of which nothing is left to be made: what an action asks while it makes it is known then. */
+export function allOf(outcome: Outcome): Outcome {
+  const isSeveral =
+    typeof outcome === "object" &&
+    outcome !== null &&
+    !(outcome instanceof State) &&
+    (outcome instanceof Unordered || Symbol.iterator in outcome);
+  return isSeveral
+    ? Unordered.itemsOf(outcome as Iterable<State>).map((one) => allOf(one) as State)
+    : outcome;
+}
+
+/** What each outcome does that is no fault. */
+function operationsOfEach(outcome: Outcome): readonly (readonly Operation[])[] {
+  if (outcome instanceof State) return State.faultOf(outcome) === null ? [State.operationsOf(outcome)] : [];
+  return Array.isArray(outcome) ? outcome.flatMap((one) => operationsOfEach(one as Outcome)) : [];
+}

@@ -1,0 +1,35 @@
+/**
+ * Lets a part of a spec ask about declarations that come after it: `m.hasProperty` and `m.hasFault`. The first answers are
+ * guesses. If the finished declarations contradict one, the model is declared again with the answers that they give.
+ */
+import { SpecError } from "../errors.ts";
+
+export type Question = "hasProperty" | "hasFault";
+export type Answers = (question: Question, name: string) => boolean;
+
+/** Each round corrects all answers so far. More rounds are needed only where one answer leads to a new question. */
+const ROUNDS_MAX = 8;
+
+/** Calls `declare` until `answersOf` its result confirms every answer that it got. */
+export function declareWithLookahead<T>(
+  guesses: Answers,
+  declare: (answers: Answers) => T,
+  answersOf: (declared: T) => Answers,
+): T {
+  let answers = guesses;
+  for (let round = 1; ; round++) {
+    const given = answers;
+    const asked: (readonly [Question, string])[] = [];
+    const declared = declare((question, name) => {
+      asked.push([question, name]);
+      return given(question, name);
+    });
+    answers = answersOf(declared);
+    const wrong = asked.find((one) => given(...one) !== answers(...one));
+    if (wrong === undefined) return declared;
+    if (round === ROUNDS_MAX)
+      throw new SpecError(
+        `m.${wrong[0]}("${wrong[1]}") has no answer, because the answer decides whether ${wrong[1]} is declared; declare it in either case, or never`,
+      );
+  }
+}

@@ -1,0 +1,108 @@
+/** How the search reaches the formulas of a spec in TLA+ that speak of the check itself. Types alone; src/tla/run makes the values. */
+import type { SourceLocation } from "../call-site.ts";
+import type { OrderSite } from "../errors.ts";
+import type { PropertyDefinition } from "./definitions.ts";
+import type { Call, EndlessPath, Shown } from "./front-end.ts";
+
+export type ShownState = Readonly<Record<string, Shown>>;
+
+/** The statistics of TLCGet. */
+export interface Counts {
+  generated: number;
+  distinct: number;
+  queue: number;
+  initial: number;
+  /** The number of levels. */
+  diameter: number;
+  /** The number of random walks that have begun. In walks, `diameter` is the same, as in TLC. */
+  traces?: number;
+}
+
+export interface Use {
+  readonly name: string;
+  readonly location: SourceLocation;
+}
+
+export interface OfRun {
+  /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
+  readonly order: Use | null;
+  /** The first use of a state's level, or null. The level is stored `at` a location, but is no part of the state's identity. */
+  readonly level: (Use & { readonly at: number }) | null;
+  search(options: OrderedOptions): OrderedResult;
+  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was met. Returns the failure, or null. */
+  conclude(property: PropertyDefinition, counts: Counts): string | null;
+  /** Returns the value of the ALIAS for each state of a trace; nothing without one. */
+  aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
+}
+
+/** Random walks in place of the search: at most `count`, each of at most `depth` steps. */
+export interface Walks {
+  readonly count: number;
+  readonly depth: number;
+  readonly seed: number;
+}
+
+export interface Dump {
+  readonly file: string;
+  /** The words of `-dump dot,actionlabels,...`; null for a list of states. */
+  readonly dot: readonly string[] | null;
+}
+
+export type Write = (text?: string) => void;
+
+export interface OrderedOptions {
+  readonly walks?: Walks | undefined;
+  readonly dump?: (Dump & { readonly open: (file: string) => Write }) | undefined;
+  readonly properties: readonly PropertyDefinition[];
+  readonly deadlock: boolean;
+  readonly keepGoing: boolean;
+  readonly usesView: boolean;
+  /** Unless it is trusted, symmetry applies only while no formula tells its members apart. */
+  readonly symmetry: boolean | "trusted";
+  readonly sample: { readonly width: number; readonly seed: number } | null;
+  /** Called before a state of that depth is expanded; with null while temporal properties are decided. */
+  readonly mustStop: (counts: Counts, depth: number | null) => boolean;
+}
+
+export interface OrderedResult {
+  readonly counts: Counts;
+  /** Distinct states by depth. */
+  readonly levels: number[];
+  readonly actions: Record<string, { enabled: number; generated: number }>;
+  readonly findings: OrderedFinding[];
+  readonly decisions: Map<string, "holds" | "vacuous">;
+  /** The constraints that have rejected a state or a step. */
+  readonly cutting: Set<string>;
+  readonly isSymmetric: boolean;
+  /** The construct that may tell the members of a symmetry set apart, if the search started again for it. */
+  readonly asymmetry: OrderSite | null;
+  /** The steps of the longest random walk. */
+  longest?: number;
+  /** Why the search ended early, unless a finding ended it. `exit`: by TLCSet; `periodic`: _PERIODIC was false. */
+  end: "stopped" | "exit" | "periodic" | null;
+}
+
+export interface OrderedFinding {
+  readonly kind:
+    | "invariant"
+    | "step"
+    | "deadlock"
+    | "assertion"
+    | "action-error"
+    | "property-error"
+    | "temporal";
+  readonly property: string;
+  readonly isInitial?: true;
+  readonly isSafety?: true;
+  readonly question?: "constraint";
+  readonly instance: string;
+  readonly message: string;
+  readonly location: SourceLocation | null;
+  readonly ending?: Pick<EndlessPath, "loopTo" | "fair">;
+  readonly steps: readonly {
+    readonly call: Call | null;
+    readonly location: SourceLocation | null;
+    readonly state: ShownState;
+    readonly alias?: ShownState;
+  }[];
+}

@@ -1,0 +1,45 @@
+/** What parameters of actions and properties range over. */
+import { type Map as ImmutableMap, isMap } from "immutable";
+import { SpecError } from "../errors.ts";
+import { PartKind } from "../state/state-variable.ts";
+import type { Cell } from "../state/variables.ts";
+import type { ComputedBinding } from "./definitions.ts";
+
+/** Values a parameter of an action or property ranges over. */
+export type Range<T> = Iterable<T>;
+export type Ranges = Readonly<Record<string, Range<unknown>>>;
+export type ElementOf<R> = R extends Iterable<infer T> ? T : never;
+/** One value for each range, by name. */
+export type OneOfEach<R extends Ranges> = { readonly [K in keyof R]: ElementOf<R[K]> };
+
+/** Ranges of an action, of which some are cells that hold a collection. */
+export type CellRanges = Readonly<Record<string, Range<unknown> | Cell<Range<unknown>>>>;
+type MemberOf<C> = C extends ImmutableMap<infer Key, infer _> ? Key : ElementOf<C>;
+export type OneOfEachCell<R extends CellRanges> = {
+  readonly [K in keyof R]: R[K] extends Cell<infer C> ? MemberOf<C> : ElementOf<R[K]>;
+};
+
+/** Returns the ranges that are fixed, and a computed one for each cell: its members, or the keys of its Map. */
+export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, ComputedBinding[]] {
+  const fixed: [string, Range<unknown>][] = [];
+  const cells: ComputedBinding[] = [];
+  for (const [name, range] of Object.entries(ranges))
+    if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
+    else if (cells.length === 0) fixed.push([name, range]);
+    // Traces list computed parameters last, and faults take the first node among the parameters for the one that acts.
+    else
+      throw new SpecError(
+        `${action}: ${cells[0]!.name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
+      );
+  return [Object.fromEntries(fixed), cells];
+}
+
+export function isCell(range: unknown): range is Cell<Range<unknown>> {
+  if (typeof range !== "object" || range === null || !Object.hasOwn(range, "kind")) return false;
+  const { kind } = range as { readonly kind: unknown };
+  return kind instanceof PartKind && kind.role === "cell";
+}
+
+function membersIn(collection: Range<unknown>): Range<unknown> {
+  return isMap(collection) ? collection.keySeq() : collection;
+}

@@ -1,0 +1,581 @@
+/**
+ * State: what an action reads and returns.
+ *
+ * A State is an immutable value. Reading a part of it is observed by the caller of the action (that is how
+ * the engine knows what a transition depends on); changing it returns a new State. An action returns the
+ * states it leads to, and nothing when it is disabled. Reads after a write see the write.
+ */
+import { Map as ImmutableMap, is, isList, isRecord, type List } from "immutable";
+import { RuleError } from "../errors.ts";
+import type { FaultKind } from "../faults/kinds.ts";
+import { type Id, type IdSet, membersOf } from "../values/ids.ts";
+import { INSPECT } from "../values/printing.ts";
+import { Unordered } from "../values/unordered.ts";
+import { isPlainObject, isValueObject, value } from "../values/value.ts";
+import { persistentPart } from "./restart.ts";
+import {
+  type ChangeEvent,
+  Disabled,
+  type OperationCode,
+  type PartKind,
+  type Role,
+} from "./state-variable.ts";
+import { joinedUncertain } from "./uncertain-link.ts";
+import type {
+  Addressed,
+  Bound,
+  Budget,
+  Cell,
+  Change,
+  History,
+  Network,
+  PerNode,
+  PerPair,
+} from "./variables.ts";
+
+/** One change of one part: an `assign`, or an operation that does not read the part. */
+export interface Operation {
+  readonly location: number;
+  readonly kind: PartKind;
+  readonly code: OperationCode;
+  readonly operand: unknown;
+}
+
+/** Where a State's parts come from, and who is told of reads. One for each run of a spec function. */
+export interface Source {
+  /** The value of a whole part. */
+  read(location: number): unknown;
+  /** Called when a function asks for the messages of a network, ignored ones included. */
+  noteListed?(network: PartKind): void;
+  /** Called when a state-derived bound refused something. */
+  hitBound(bound: Bound): void;
+  /** Throws when the run is over. */
+  assertOpen(): void;
+  /** Properties can read histories, and cannot change the state; actions the other way round. */
+  readonly isProperty: boolean;
+  /** The states that calls returned to code which ignores the result; null if there are none. */
+  discarded: readonly Call[] | null;
+  /** Told where a part is read, while `readsOf` runs. */
+  onRead: ((location: number) => void) | null;
+  /** The calls that made states, by the operation that each added, in a run that looks for the line of a mistake: it is slow. */
+  readonly calls: Map<Operation, Call> | null;
+  /** The message that the run handles; it has left the network. Null where it is none, or stays there. */
+  received: { readonly network: PartKind; readonly message: Addressed } | null;
+  /** Whether the run asked for the messages among which that one was. */
+  looksForReceived: boolean;
+}
+
+/** A call of `set`, `send`, ...: the state that it made, and an error with the stack of the call. */
+export interface Call {
+  readonly made: State;
+  readonly stack: Error;
+}
+
+/** The most that can be spent at once. */
+const AMOUNT_MAX = 1_000_000;
+
+interface Made {
+  readonly operation: Operation;
+  readonly before: Made | null;
+}
+
+/** Properties, constraints and final-state tests see a state through this. */
+export interface StateView {
+  get<T>(variable: Cell<T>): T;
+  get<T, Event>(variable: History<T, Event>): T;
+  get<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): T;
+  get<A extends Id, B extends Id, T>(variable: PerPair<A, B, T>, first: NoInfer<A>, second: NoInfer<B>): T;
+  /** Returns how much of a budget is left. */
+  left(budget: Budget): number;
+  /**
+   * The messages for a receiver that can be delivered, and how many copies of each, on any network. With a sender, those
+   * from it alone: what reads one link depends on less than what reads all.
+   */
+  mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
+  /**
+   * As `mailbox`, without the messages that the receiver ignores by `m.ignore`. A property that reads a network only in this
+   * way keeps that reduction on. It is meant for properties: the audit treats it as `mailbox` in an action.
+   */
+  unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
+  /**
+   * The messages that a receiver was ever sent, on a network that remembers them (`sent-bag`, `sent-set`), with how many
+   * copies can still be delivered: 0 if all were.
+   */
+  sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
+  /** The messages queued from one node to another (FIFO networks). */
+  channel<M extends Addressed>(network: Network<M>, from: End<M>, to: M["to"]): List<M>;
+}
+
+export class State implements StateView {
+  readonly #source: Source;
+  readonly #last: Made | null;
+  readonly #fault: FaultKind | null;
+  #isUsed = true;
+  /** Whether a call made this state, and no other state was made from it. */
+  #isLatest = false;
+
+  /** @internal */
+  constructor(source: Source, last: Made | null = null, fault: FaultKind | null = null) {
+    this.#source = source;
+    this.#last = last;
+    this.#fault = fault;
+  }
+
+  get<T>(variable: Cell<T>): T;
+  /** Histories are for properties: they see a StateView. */
+  get<T, Event>(variable: History<T, Event>): never;
+  get<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): T;
+  get<A extends Id, B extends Id, T>(variable: PerPair<A, B, T>, first: NoInfer<A>, second: NoInfer<B>): T;
+  get(variable: { readonly kind: PartKind }, ...owners: readonly Id[]): unknown {
+    expectRole(variable.kind, VARIABLES_READ, "get");
+    if (variable.kind.role === "history" && !this.#source.isProperty)
+      throw new RuleError(`reads the history ${variable.kind.name}; actions may only append to it`);
+    return this.#read(variable.kind, variable.kind.locate(owners));
+  }
+
+  left(budget: Budget): number {
+    expectRole(budget.kind, BUDGETS, "left");
+    return this.#read(budget.kind, budget.kind.firstLocation) as number;
+  }
+
+  mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
+    expectRole(network.kind, NETWORKS, "mailbox");
+    this.#source.noteListed?.(network.kind);
+    this.#noteLook(network.kind, to, from);
+    return this.#messages(network, to, from, false);
+  }
+
+  unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
+    expectRole(network.kind, NETWORKS, "unignored");
+    this.#noteLook(network.kind, to, from);
+    const messages = this.#messages(network, to, from, false);
+    const { ignoring } = network.kind;
+    // An action may have sent a message, or changed the receiver, since ignored messages were dropped.
+    if (ignoring === null || (ignoring.isApplied && this.#source.isProperty)) return messages;
+    const { by, tests } = ignoring;
+    const isIgnored = (message: M): boolean => {
+      const receiver = this.#read(by, by.locate([to]));
+      return tests.some((test) => test(receiver, message));
+    };
+    return findingLiterals(
+      messages.filter((_, message) => !isIgnored(message)),
+      ["has", "get"],
+    );
+  }
+
+  sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
+    const { kind } = network;
+    expectRole(kind, NETWORKS, "sent");
+    if (kind.rules!.order === "fifo" || !kind.rules!.remembers)
+      throw new RuleError(
+        `asks what was sent on ${kind.name}; a ${kind.network} forgets what it has delivered: use mailbox(), or a sent-bag`,
+      );
+    return this.#messages(network, to, from, true);
+  }
+
+  #noteLook(kind: PartKind, to: unknown, from: unknown): void {
+    const { received } = this.#source;
+    if (received?.network !== kind || received.message.to !== to) return;
+    if (from === undefined || from === received.message.from) this.#source.looksForReceived = true;
+  }
+
+  /** `delivered`: also those of which no copy is left, where the network remembers them. */
+  #messages<M extends Addressed>(
+    { kind }: Network<M>,
+    to: M["to"],
+    from: End<M> | undefined,
+    delivered: boolean,
+  ): ImmutableMap<M, number> {
+    const forgets = kind.rules!.order === "fifo" || !kind.rules!.remembers;
+    const linkFrom = (sender: Id): ImmutableMap<M, number> => {
+      const link = this.#read(kind, kind.locate([sender, to])) as ImmutableMap<M, number> | List<M>;
+      if (isList(link)) return link.countBy((message) => message).toMap();
+      return forgets || delivered ? link : link.filter((copies) => copies > 0);
+    };
+    if (from === undefined)
+      return findingLiterals(mailboxOf(membersOf(kind.owners[0]!).map(linkFrom)), ["has", "get"]);
+    const link = linkFrom(from);
+    // Messages without a sender stand on the link from the receiver to itself.
+    const messages = from === to ? link.filter((_, message) => message.from === from) : link;
+    return findingLiterals(messages, ["has", "get"]);
+  }
+
+  channel<M extends Addressed>(network: Network<M>, from: End<M>, to: M["to"]): List<M> {
+    expectRole(network.kind, NETWORKS, "channel");
+    if (network.kind.role !== "channel")
+      throw new RuleError(`${network.kind.name} is not FIFO; use mailbox()`);
+    this.#source.noteListed?.(network.kind);
+    this.#noteLook(network.kind, to, from);
+    const queue = this.#read(network.kind, network.kind.locate([from, to])) as List<M>;
+    return findingLiterals(queue, ["includes", "contains", "indexOf", "lastIndexOf"]);
+  }
+
+  /** The state with a variable changed. */
+  set<T>(variable: Cell<T>, value: NoInfer<T>): State;
+  set<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>, value: NoInfer<T>): State;
+  set<A extends Id, B extends Id, T>(
+    variable: PerPair<A, B, T>,
+    first: NoInfer<A>,
+    second: NoInfer<B>,
+    value: NoInfer<T>,
+  ): State;
+  set({ kind }: { readonly kind: PartKind }, ...rest: readonly unknown[]): State {
+    expectRole(kind, VARIABLES_SET, "set");
+    return this.#with(kind, kind.locate(rest.slice(0, -1) as Id[]), "assign", rest.at(-1));
+  }
+
+  /** The state with a variable replaced by a function of its value. */
+  update<T>(variable: Cell<T>, change: (value: T) => NoInfer<T>): State;
+  update<Owner extends Id, T>(
+    variable: PerNode<Owner, T>,
+    owner: NoInfer<Owner>,
+    change: (value: T) => NoInfer<T>,
+  ): State;
+  update<A extends Id, B extends Id, T>(
+    variable: PerPair<A, B, T>,
+    first: NoInfer<A>,
+    second: NoInfer<B>,
+    change: (value: T) => NoInfer<T>,
+  ): State;
+  update({ kind }: { readonly kind: PartKind }, ...rest: readonly unknown[]): State {
+    expectRole(kind, VARIABLES_SET, "update");
+    const location = kind.locate(rest.slice(0, -1) as Id[]);
+    const change = rest.at(-1) as (value: unknown) => unknown;
+    const made = change(this.#read(kind, location));
+    if (made === undefined && !kind.holdsUndefined)
+      throw new RuleError(`updates ${kind.name} by a function that returns nothing; did you forget return?`);
+    return this.#with(kind, location, "assign", made);
+  }
+
+  /**
+   * Makes a declared change (`m.change`), without reading the variable: for whom, if it has a value for each member of an
+   * id set, and what the change is given. A literal is made a value object.
+   */
+  apply<Owners extends readonly Id[], Given>(
+    change: Change<Owners, Given>,
+    ...rest: readonly [...Owners, Given]
+  ): State {
+    const { kind, ordinal } = change;
+    const event: ChangeEvent = { change: ordinal, given: asValue(rest.at(-1)) };
+    return this.#with(kind, kind.locate(rest.slice(0, -1) as Id[]), "record", value(event));
+  }
+
+  /**
+   * Puts on disk what is persistent of a variable of a node, which is declared `synced`: a power loss leaves what was put
+   * there last. Where no power is lost, nothing happens.
+   */
+  sync<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): State;
+  sync<A extends Id, B extends Id, T>(
+    variable: PerPair<A, B, T>,
+    first: NoInfer<A>,
+    second: NoInfer<B>,
+  ): State;
+  sync({ kind }: { readonly kind: PartKind }, ...owners: readonly Id[]): State {
+    if (!kind.synced) throw new RuleError(`syncs ${kind.name}, which is not declared with synced: true`);
+    const location = kind.locate(owners);
+    if (kind.disk === null) return this;
+    const now = persistentPart(kind, this.#read(kind, location), kind.initial(owners));
+    return this.#with(kind.disk, kind.disk.locate(owners), "assign", now);
+  }
+
+  /** Sends messages: `nodes.others(i).map((to) => ({ type: "Ask", to }))` are some. A literal is made a value object. */
+  send<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
+    return this.#sendAll(network.kind, "send", messages);
+  }
+
+  /** Sends messages; the outcome does not exist if the network holds (or, if it remembers, held) one of them. */
+  sendOnce<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
+    return this.#sendAll(network.kind, "sendOnce", messages);
+  }
+
+  /** Sends messages, but none that the network holds (or, if it remembers, held) already. */
+  sendIfNew<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
+    return this.#sendAll(network.kind, "sendIfNew", messages);
+  }
+
+  /** Takes a message out of the network. `receive` does this by itself unless it is told to keep it. */
+  discard<M extends Addressed>(network: Network<M>, message: NoInfer<M>): State {
+    expectRole(network.kind, NETWORKS, "discard");
+    return this.#with(network.kind, locateMessage(network.kind, message), "remove", asValue(message));
+  }
+
+  /** Empties the link from one node to another (a broken connection), or all that leads to a receiver. */
+  clear<M extends Addressed>(network: Network<M>, ...owners: readonly (M["to"] | End<M>)[]): State {
+    const { kind } = network;
+    expectRole(kind, NETWORKS, "clear");
+    const [first, second] = owners;
+    if (second !== undefined) return this.#with(kind, kind.locate(owners), "clear", null);
+    return membersOf(kind.owners[0]!).reduce(
+      (next: State, from) => next.#with(kind, kind.locate([from, first!]), "clear", null),
+      this,
+    );
+  }
+
+  /**
+   * Breaks the connection of two nodes: what is under way between them, both ways, is gone. On a network between two id
+   * sets, on which messages go one way, that is what the sender has sent.
+   */
+  disconnect<M extends Addressed>(
+    network: Network<M>,
+    one: M["to"] | End<M>,
+    other: M["to"] | End<M>,
+  ): State {
+    const { kind } = network;
+    expectRole(kind, NETWORKS, "disconnect");
+    const [senders, receivers] = kind.owners as readonly [IdSet, IdSet];
+    if (senders === receivers) return this.clear(network, one, other).clear(network, other, one);
+    return senders.has(one) ? this.clear(network, one, other) : this.clear(network, other, one);
+  }
+
+  /** Uses up some of a budget; the outcome does not exist if too little is left. */
+  spend(budget: Budget, amount = 1): State {
+    expectRole(budget.kind, BUDGETS, "spend");
+    if (!Number.isInteger(amount) || amount < 0 || amount > AMOUNT_MAX)
+      throw new RuleError(
+        `spends ${amount} of ${budget.kind.name}; spend a whole number from 0 to ${AMOUNT_MAX}`,
+      );
+    return this.#with(budget.kind, budget.kind.firstLocation, "spend", amount);
+  }
+
+  /** Appends to a history, without reading it. A literal is made a value object. */
+  record<T, Event>(history: History<T, Event>, event: NoInfer<Event>): State {
+    expectRole(history.kind, HISTORIES, "record");
+    return this.#with(history.kind, history.kind.firstLocation, "record", asValue(event));
+  }
+
+  /** Whether a value is within a bound. A false answer is noted: the bound then cut the search off here. */
+  within(bound: Bound, amount: number): boolean {
+    this.#source.assertOpen();
+    this.#use();
+    if (!Number.isInteger(bound.ordinal))
+      throw new RuleError("within() takes a bound (m.bound) and an amount; for a budget there is left()");
+    if (amount <= bound.limit) return true;
+    this.#source.hitBound(bound);
+    return false;
+  }
+
+  /** Marks this outcome as a fault. Among shortest traces, the one with the fewest faults is printed. */
+  asFault(kind: FaultKind = "other"): State {
+    return this.#last === null ? new State(this.#source, null, kind) : this.#make(this.#last, kind);
+  }
+
+  /** In a console. All of it would be much, and a read of everything. @internal */
+  [INSPECT](): string {
+    return "(a state: print what you want to see of it, such as s.get(variable))";
+  }
+
+  #sendAll(kind: PartKind, code: OperationCode, messages: readonly Sent<Addressed>[]): State {
+    expectRole(kind, NETWORKS, code);
+    let next: State = this;
+    for (const message of messages.flatMap(messagesIn))
+      next = next.#with(kind, locateMessage(kind, message), code, asValue(message));
+    return next;
+  }
+
+  #with(kind: PartKind, location: number, code: OperationCode, operand: unknown): State {
+    this.#source.assertOpen();
+    if (this.#source.isProperty)
+      throw new RuleError(`changes ${kind.name}; a property looks at a state and cannot change it`);
+    return this.#make({ operation: { location, kind, code, operand }, before: this.#last }, this.#fault);
+  }
+
+  #make(last: Made, fault: FaultKind | null): State {
+    this.#use();
+    const made = new State(this.#source, last, fault);
+    this.#isLatest = false;
+    made.#isLatest = true;
+    this.#source.calls?.set(last.operation, { made, stack: new Error() });
+    return made;
+  }
+
+  #use(): void {
+    this.#isUsed = true;
+  }
+
+  #read(kind: PartKind, location: number): unknown {
+    this.#source.assertOpen();
+    this.#use();
+    const pending: Operation[] = [];
+    let base: unknown;
+    let known = false;
+    for (let change = this.#last; change !== null; change = change.before) {
+      const { operation } = change;
+      if (operation.location !== location) continue;
+      if (operation.code === "assign") {
+        base = operation.operand;
+        known = true;
+        break;
+      }
+      pending.push(operation);
+    }
+    if (!known) this.#source.onRead?.(location);
+    let part = known ? base : this.#source.read(location);
+    for (let at = pending.length - 1; at >= 0; at--) {
+      const next = kind.apply(part, pending[at]!.code, pending[at]!.operand);
+      if (next === undefined && !kind.holdsUndefined)
+        throw new RuleError(
+          `reads ${kind.name} after a change of it whose function returns nothing; did you forget return?`,
+        );
+      // A disabled operation removes the outcome when the run ends; until then reads see the part as it was.
+      if (!(next instanceof Disabled)) part = next;
+    }
+    return part;
+  }
+
+  /** The changes of an outcome in the order in which they were made, for the caller of the action. @internal */
+  static operationsOf(state: State): Operation[] {
+    const operations: Operation[] = [];
+    for (let change = state.#last; change !== null; change = change.before) operations.push(change.operation);
+    return operations.reverse();
+  }
+
+  /** Makes a run with a state, and tells where it read what was there before. @internal */
+  static readsOf<T>(state: State, run: () => T): { readonly made: T; readonly read: ReadonlySet<number> } {
+    const source = state.#source;
+    const read = new Set<number>();
+    source.onRead = (location) => read.add(location);
+    try {
+      return { made: run(), read };
+    } finally {
+      source.onRead = null;
+    }
+  }
+
+  /** @internal */
+  static faultOf(state: State): FaultKind | null {
+    return state.#fault;
+  }
+
+  /** The state in which a message that is received has left the network. @internal */
+  static after(source: Source, operation: Operation): State {
+    return new State(source, { operation, before: null });
+  }
+
+  /** Where the parts of a state that a function returned come from. @internal */
+  static sourceOfReturned(state: State): Source {
+    state.#use();
+    return state.#source;
+  }
+
+  /** Notes that the caller ignores this state. That is a mistake unless the state is read, changed or returned later. @internal */
+  static noteDiscarded(state: State): void {
+    if (!state.#isLatest) return;
+    state.#isUsed = false;
+    state.#source.discarded = [...(state.#source.discarded ?? []), { made: state, stack: new Error() }];
+  }
+
+  /** @internal */
+  static isUsed(state: State): boolean {
+    return state.#isUsed;
+  }
+}
+
+/** An action returns a state, several, or nothing when it is disabled. */
+export type Outcome = OneOutcome | Iterable<OneOutcome>;
+type OneOutcome = State | null | undefined | false;
+
+/** A message, or several that go out together. */
+type Sent<M> = M | Iterable<M>;
+
+function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
+  if (sent instanceof Unordered) return Unordered.itemsOf(sent);
+  // A record is a message, though it can be gone through.
+  return Symbol.iterator in sent && !isRecord(sent)
+    ? [...(sent as Iterable<Addressed>)]
+    : [sent as Addressed];
+}
+
+/** Who sends messages of a type. */
+type End<M extends Addressed> = NonNullable<M["from"]>;
+
+/** The link on which a message stands; see part-kind.ts. */
+export function locateMessage(kind: PartKind, message: Addressed): number {
+  if (message?.to === undefined) throw new RuleError(`a message on ${kind.name} has no "to"`);
+  const { from } = message;
+  if (kind.role === "channel") {
+    if (from === undefined) throw new RuleError(`a message on ${kind.name} has no "from"`);
+    return kind.locate([from, message.to]);
+  }
+  const isNode = from !== undefined && kind.owners[0]!.has(from);
+  return kind.locate([isNode ? from : message.to, message.to]);
+}
+
+/**
+ * Messages whose look-ups, by name, take a literal for the value object that `send` made of it. Without that they would
+ * find none, ever, and the compiler does not see it.
+ */
+function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
+  const known = finding.get(messages);
+  // Each look gives another object, so that `===` does not depend on which values a worker has kept.
+  if (known !== undefined) return Object.create(known) as C;
+  const find =
+    (name: keyof C) =>
+    (message: unknown, ...rest: readonly unknown[]) => {
+      const wanted = asValue(message);
+      const found = (messages[name] as (...given: unknown[]) => unknown)(wanted, ...rest);
+      if (found === false || found === undefined || found === -1) refuseUndefinedField(messages, wanted);
+      return found;
+    };
+  const made = Object.create(
+    messages,
+    Object.fromEntries(lookUps.map((name) => [name, { value: find(name) }])),
+  ) as C;
+  finding.set(messages, made);
+  return Object.create(made) as C;
+}
+
+/** Prototypes for `findingLiterals`: the same links are read again and again, and an object with a new prototype is slow to make. */
+const finding = new WeakMap<object, object>();
+
+/** `{ type: "Ask", term: undefined }` is another message than `{ type: "Ask" }`, and no look-up with one can mean that. */
+function refuseUndefinedField(messages: object, wanted: unknown): void {
+  const isMap = ImmutableMap.isMap(messages);
+  const all = isMap ? messages.keys() : (messages as Iterable<unknown>);
+  for (const message of all) {
+    if (!isValueObject(message) || !isValueObject(wanted)) continue;
+    const field = [...Object.keys(message), ...Object.keys(wanted)].find(
+      (name) => Object.hasOwn(message, name) !== Object.hasOwn(wanted, name),
+    );
+    if (field !== undefined && is(withoutUndefined(message), withoutUndefined(wanted)))
+      throw new RuleError(
+        `looks for a message that differs from one that is there in the field ${field} alone, which is undefined in one and missing in the other; leave it out of both, or use null`,
+      );
+  }
+}
+
+function withoutUndefined(message: object): unknown {
+  return value(Object.fromEntries(Object.entries(message).filter(([, field]) => field !== undefined)));
+}
+
+/** All messages for a receiver, from the mailboxes of its links. */
+export function mailboxOf<M>(links: readonly ImmutableMap<M, number>[]): ImmutableMap<M, number> {
+  const held = links.filter((link) => !link.isEmpty());
+  if (held.length <= 1) return held[0] ?? ImmutableMap();
+  const uncertain = joinedUncertain(held) as ImmutableMap<M, number> | null;
+  return uncertain ?? ImmutableMap(held.flatMap((link) => [...link]));
+}
+
+const VARIABLES_READ: readonly Role[] = ["cell", "perNode", "history"];
+const VARIABLES_SET: readonly Role[] = ["cell", "perNode"];
+const HISTORIES: readonly Role[] = ["history"];
+const BUDGETS: readonly Role[] = ["budget"];
+const NETWORKS: readonly Role[] = ["mailbox", "channel"];
+
+const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
+  cell: "a cell: get, set, update",
+  perNode: "a variable of each node: get, set, update with the node",
+  history: "a history: record, and in properties get",
+  budget: "a budget: spend, left",
+  mailbox: "a network: send, sendOnce, discard, clear, mailbox",
+  channel: "a FIFO network: send, sendOnce, discard, clear, channel",
+};
+
+/** Types are not checked when a spec runs; what no type allows would break what the engine relies on. */
+function expectRole(kind: PartKind, roles: readonly Role[], method: string): void {
+  if (!roles.includes(kind.role))
+    throw new RuleError(`${method}() is not for ${kind.name}, which is ${ROLE_IN_WORDS[kind.role]}`);
+}
+
+function asValue(message: unknown): unknown {
+  return isPlainObject(message) ? value(message) : message;
+}

@@ -1,0 +1,75 @@
+/** What a model declares of its state: handles by which actions and properties name it. */
+import type { Id } from "../values/ids.ts";
+import type { PartKind } from "./state-variable.ts";
+
+/** A variable with one value in the whole system. */
+export interface Cell<T> {
+  readonly kind: PartKind;
+  readonly initialValue: T;
+  /** Never set: what the compiler tells variables apart by. */
+  readonly role?: "cell";
+}
+
+/** A variable with one value for each member of an id set. */
+export interface PerNode<Owner extends Id, T> {
+  readonly kind: PartKind;
+  readonly owner: Owner["set"];
+  /** The value at the start; of which member must be said if they start differently. */
+  readonly initialOf: (owner?: Id) => T;
+  /** Never set. */
+  readonly role?: "perNode";
+}
+
+/** A variable with one value for each pair of members of two id sets: `nextIndex` of each server for each other. */
+export interface PerPair<First extends Id, Second extends Id, T> {
+  readonly kind: PartKind;
+  readonly owners: readonly [First["set"], Second["set"]];
+  /** Never set. */
+  readonly role?: "perPair";
+  /** Never set: carries the type of the values. */
+  readonly value?: T;
+}
+
+/** A declared change of a variable, which an action makes without reading it. */
+export interface Change<Owners extends readonly Id[], Given> {
+  readonly kind: PartKind;
+  readonly ordinal: number;
+  /** Never set: what the change is made of. */
+  readonly takes?: readonly [...Owners, Given];
+}
+
+/** How often something may still happen in this behaviour. */
+export interface Budget {
+  readonly kind: PartKind;
+  readonly limit: number;
+}
+
+/** A limit on something that the state itself tells, such as a term or the length of a log. */
+export interface Bound {
+  readonly name: string;
+  readonly ordinal: number;
+  readonly limit: number;
+}
+
+/** What happened so far, for properties: actions append to it and cannot read it. */
+export interface History<T, Event> {
+  readonly kind: PartKind;
+  readonly initialValue: T;
+  readonly append: (history: T, event: Event) => T;
+  /** Never set. */
+  readonly role?: "history";
+}
+
+/** A message names its receiver; on FIFO networks also its sender. */
+export interface Addressed {
+  readonly to: Id;
+  readonly from?: Id;
+}
+
+export interface Network<M extends Addressed> {
+  readonly kind: PartKind;
+  /** Never set: carries the message type. */
+  readonly message?: M;
+  /** Never set. */
+  readonly role?: "network";
+}

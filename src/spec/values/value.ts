@@ -1,0 +1,114 @@
+/**
+ * Value objects: plain fields with equality by content.
+ *
+ * A TypeScript object literal is compared by identity, which is never what a spec means. `value({...})`
+ * gives a frozen object with the same fields and Immutable's value protocol, so that `is`, Set members and
+ * Map keys compare fields. Literals are refused as parts of a state, except as messages given to `send`.
+ */
+import { hash, is, isImmutable, type ValueObject } from "immutable";
+import { didYouMean, isProbe } from "../did-you-mean.ts";
+import { RuleError } from "../errors.ts";
+import { isOptional } from "../source-facts.ts";
+import { fieldNamesOf } from "./field-names.ts";
+import { areIdsNamed } from "./ids.ts";
+
+const PROTOTYPE: ValueObject = Object.freeze(
+  Object.create(null, {
+    equals: {
+      value(this: Record<string, unknown>, other: unknown): boolean {
+        if (this === other) return true;
+        if (isPlainObject(other) && is(this, value(other)))
+          throw new RuleError(
+            "gives equals() an object literal, which equals no value; write value({ ... })",
+          );
+        if (!isValueObject(other)) return false;
+        const keys = Object.keys(this);
+        const theirs = other as unknown as Record<string, unknown>;
+        return (
+          keys.length === Object.keys(theirs).length &&
+          keys.every((key) => Object.hasOwn(theirs, key) && is(this[key], theirs[key]))
+        );
+      },
+    },
+    hashCode: {
+      value(this: Record<string, unknown>): number {
+        let sum = 0;
+        for (const key of Object.keys(this))
+          sum = (sum + Math.imul(hash(key) ^ 0x2f, hash(this[key]) | 1)) | 0;
+        return sum;
+      },
+    },
+    toString: {
+      value(): string {
+        return "[value object]";
+      },
+    },
+    // All of them would have the same text, and so be equal, and none less than another.
+    [Symbol.toPrimitive]: {
+      value(hint: string): string {
+        if (areIdsNamed()) return "[value object]";
+        const use =
+          hint === "number" ? "with <, or as a number" : hint === "string" ? "as a text" : "with + or ==";
+        throw new RuleError(
+          `uses a value object ${use}; use one of its fields, or compare with is() or equals()`,
+        );
+      },
+    },
+  }),
+);
+
+/** The fields of `T`, frozen, with equality by content. */
+export type Value<T extends object> = Readonly<T> & ValueObject;
+
+/** Makes a value object: `value({ term: 2, command })`. Equal fields make equal value objects. */
+export function value<T extends object>(fields: T): Value<T> {
+  if (isValueObject(fields)) return fields as Value<T>;
+  if (isImmutable(fields))
+    throw new RuleError("gives value() a record or collection, which is a value already; leave value() out");
+  // A stored value has its fields in this order. A new one must not differ from it in JSON.stringify or Object.values.
+  const made = unfinishedValue();
+  for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
+  return Object.freeze(Object.assign(made, fields)) as Value<T>;
+}
+
+/** A value object with some fields changed: `changed(entry, { term: 3 })`. */
+export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): Value<T> {
+  if (isImmutable(old))
+    throw new RuleError("gives changed() a record or collection; write old.merge({ ... })");
+  return value({ ...old, ...fields });
+}
+
+/** Returns an object that is a value object once its fields are assigned and it is frozen. */
+export function unfinishedValue(): Record<string, unknown> {
+  return Object.create(PROTOTYPE);
+}
+
+export function isValueObject(candidate: unknown): candidate is Value<Record<string, unknown>> {
+  return (
+    typeof candidate === "object" && candidate !== null && Object.getPrototypeOf(candidate) === PROTOTYPE
+  );
+}
+
+export function isPlainObject(candidate: unknown): candidate is Record<string, unknown> {
+  if (typeof candidate !== "object" || candidate === null) return false;
+  const prototype = Object.getPrototypeOf(candidate);
+  return prototype === Object.prototype || prototype === null || prototype === ARGUMENTS;
+}
+
+/** Stands behind the arguments of a function of a spec: a name that is none of theirs would be `undefined`. */
+const ARGUMENTS: object = new Proxy(Object.prototype, {
+  get(target, name, given) {
+    if (typeof name === "symbol" || name in target || isProbe(name)) return Reflect.get(target, name, given);
+    // Immutable.js asks by these whether it is given a collection: Entry(given).
+    if (name === "size" || name === "length" || isOptional(name)) return;
+    throw new RuleError(
+      `reads the argument ${name}, which it is not given${didYouMean(name, Object.keys(given))}`,
+    );
+  },
+});
+
+/** An object with these fields, for a function of a spec; it refuses to be asked for others. */
+export function argumentsOf(fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  // To assign a field would ask the proxy, which takes six times as long.
+  return { __proto__: ARGUMENTS, ...fields };
+}

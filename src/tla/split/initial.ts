@@ -1,0 +1,29 @@
+/** Turns the values of initial states into states of the engine, one at a time. */
+import type { State } from "../../spec/state/state.ts";
+import type { Value } from "../values/value.ts";
+import { Access, assigned, readerOf, taken } from "./access.ts";
+import type { Layout } from "./layout.ts";
+import { addWrites, type Write } from "./views.ts";
+
+/** Most states differ from the one before in their last variables alone, and share the assignments of the others with it. */
+export function* initialStates(
+  layout: Layout,
+  blank: State,
+  all: readonly (readonly Value[])[],
+): Generator<State> {
+  const access = new Access(layout, readerOf(layout, blank), false);
+  /** By variable: the state in which those before it are assigned. */
+  const made = [blank];
+  let before: readonly Value[] = [];
+  for (const values of all) {
+    let index = 0;
+    while (index < values.length && values[index] === before[index]) index++;
+    const writes = values.slice(index).map((): Write[] => []);
+    const fits = writes.every((some, at) =>
+      addWrites(layout.cuts[index + at]!, values[index + at]!, null, some),
+    );
+    if (fits) for (const some of writes) made[index + 1] = assigned(layout, made[index++]!, some);
+    before = fits ? values : [];
+    yield fits ? made[index]! : taken(layout, blank, access.stepTo(values));
+  }
+}

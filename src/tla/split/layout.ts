@@ -1,0 +1,130 @@
+/**
+ * Declares the parts of all variables in a Model. The symmetric values in the keys of a part are its owners, so that the engine
+ * renames it. Where there is none, the first key is the owner: the engine groups by that.
+ *
+ * A variable whose value does not have its shape is a *misfit*. All its parts are null then, and the value stands whole in
+ * one cell that all cut variables share. So every state has exactly one form, whatever the shapes are.
+ */
+import { List } from "immutable";
+import { placing } from "../../spec/call-site.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { Cell } from "../../spec/state/variables.ts";
+import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
+import type { Variable } from "../terms/term.ts";
+import { textOf } from "../values/text.ts";
+import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";
+import { type Shape, symmetricIn } from "./shape.ts";
+import type { Store } from "./stored.ts";
+import type { Cut } from "./views.ts";
+
+export interface Part {
+  readonly kind: PartKind;
+  readonly owners: readonly Id[];
+  readonly location: number;
+  readonly variable: Variable;
+  /** The keys that lead to it. Of a bucket: to its collection. */
+  readonly keys: readonly Value[];
+}
+
+/** The stored values of misfits by the index of their variables, with null for the others; null if there is no misfit. */
+export type Misfits = List<unknown> | null;
+
+export function misfitsOf(values: readonly unknown[]): Misfits {
+  return values.every((one) => one === null) ? null : List(values);
+}
+
+export class Layout {
+  readonly store: Store;
+  readonly parts: Part[] = [];
+  readonly byLocation: ReadonlyMap<number, Part>;
+  /** By variable. */
+  readonly cuts: readonly Cut[];
+  /** Null if no variable is cut. */
+  readonly misfits: Cell<Misfits> | null;
+  /** The level of the state; null unless a formula asks for it. */
+  level: Cell<number> | null = null;
+  readonly #model: Model;
+  readonly #kinds = new Map<string, PartKind>();
+  readonly #idSets = new Map<string, IdSet>();
+
+  constructor(model: Model, store: Store, plan: ReadonlyMap<Variable, Shape>) {
+    this.#model = model;
+    this.store = store;
+    this.cuts = [...plan].map(([variable, shape]) =>
+      placing(variable.place, () => this.#cut(variable, shape, [], null)),
+    );
+    this.byLocation = new Map(this.parts.map((part) => [part.location, part]));
+    const isCut = this.cuts.some(({ kind }) => kind !== "whole");
+    this.misfits = isCut
+      ? placing(this.parts[0]!.variable.place, () => model.cell("#misfits", misfitsOf([])))
+      : null;
+  }
+
+  /** `domain`: of the first key. */
+  #cut(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Cut {
+    if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
+    if (shape.kind === "sorted")
+      return {
+        ...shape,
+        parts: shape.buckets.examples.map((label) => this.#part(variable, keys, label, domain)),
+      };
+    const all = keysOf(shape.example);
+    return {
+      ...shape,
+      children: shape.children.map((child, at) =>
+        this.#cut(variable, child, [...keys, all[at]!], domain ?? all),
+      ),
+    };
+  }
+
+  #part(
+    variable: Variable,
+    keys: readonly Value[],
+    label: Value | null,
+    domain: readonly Value[] | null,
+  ): number {
+    const path = [...keys, ...(label instanceof Mapping ? label.values : [])];
+    // The engine takes the last owner for the one that a part belongs to.
+    const atoms = path.flatMap((key) => symmetricIn(key)!).reverse();
+    const sets = atoms.map(({ orbit }) => this.store.sets[orbit]!);
+    const owners = atoms.map((atom) => this.store.idOf(atom));
+    const texts = path.map((key) => textOf(anonymous(key)));
+    if (atoms.length === 0 && domain !== null) {
+      const names = domain.filter((key) => !hasSymmetric(key)).map(textOf);
+      sets.push(this.#idSet(names));
+      owners.push(membersOf(sets[0]!)[names.indexOf(texts[0]!)]!);
+      texts[0] = `#${sets[0]!.ordinal}`;
+    }
+    const fields = label === null ? "" : `{${label instanceof Mapping ? keysOf(label).map(textOf) : "..."}}`;
+    const kind = this.#kind(`${variable.name}${texts.map((text) => `[${text}]`).join("")}${fields}`, sets);
+    return this.parts.push({ kind, owners, location: kind.locate(owners), variable, keys }) - 1;
+  }
+
+  #idSet(names: readonly string[]): IdSet {
+    const name = `{${names.join(", ")}}`;
+    if (!this.#idSets.has(name)) this.#idSets.set(name, this.#model.namedIds(name, names, true));
+    return this.#idSets.get(name)!;
+  }
+
+  /** A location of the kind that no part uses stays null. */
+  #kind(name: string, [first, second]: readonly IdSet[]): PartKind {
+    const m = this.#model;
+    const kind =
+      this.#kinds.get(name) ??
+      (first === undefined
+        ? m.cell(name, null)
+        : second === undefined
+          ? m.perNode(name, first, null)
+          : m.perPair(name, [first, second], null)
+      ).kind;
+    this.#kinds.set(name, kind);
+    return kind;
+  }
+}
+
+/** Replaces each symmetric value in a key by the number of its set. */
+function anonymous(key: Value): Value {
+  if (key instanceof Atom) return key.orbit < 0 ? key : new Atom(`#${key.orbit}`, true, 0);
+  return key instanceof Mapping ? new Mapping(key.keys, key.values.map(anonymous)) : key;
+}

@@ -1,0 +1,115 @@
+/**
+ * Values in the form that the engine stores. The engine has to see a value's structure only to rename symmetric model
+ * values, so a value without any is its code (values/code.ts), a text that is encoded much faster. Numbers and booleans stay as they are.
+ *
+ * A symmetric model value is an id. A set with such values is a Set, and a function with them in its keys is a Map. Any other
+ * function with them is a List: its code with holes for those values, then the values.
+ */
+import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
+import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";
+import { codeOf, HOLE, valueOfCode } from "../values/code.ts";
+import { entriesOf, fromEntries } from "../values/functions.ts";
+import type { Names } from "../values/names.ts";
+import { setOf } from "../values/order.ts";
+import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
+
+/** The texts whose values are remembered have at most so many characters, in each of two generations. */
+const REMEMBERED_MAX = 2 ** 23;
+const ENTRY_SIZE = 32;
+
+export class Store {
+  /** The id set of each symmetry set. */
+  readonly sets: readonly IdSet[];
+  readonly #names: Names;
+  readonly #ids = new Map<Atom, Id>();
+  readonly #orbits = new Map<string, readonly Atom[]>();
+  readonly #ofObjects = new WeakMap<object, Value>();
+  readonly #asObjects = new WeakMap<object, object>();
+  #young = new Map<string, Value>();
+  #old = new Map<string, Value>();
+  #size = 0;
+
+  constructor(names: Names, orbits: readonly (readonly Atom[])[], sets: readonly IdSet[]) {
+    this.#names = names;
+    this.sets = sets;
+    for (const [at, set] of sets.entries()) {
+      this.#orbits.set(set.name, orbits[at]!);
+      for (const [n, id] of membersOf(set).entries()) this.#ids.set(orbits[at]![n]!, id);
+    }
+  }
+
+  idOf(atom: Atom): Id {
+    return this.#ids.get(atom)!;
+  }
+
+  encode(value: Value): unknown {
+    if (typeof value !== "object") return value;
+    if (value instanceof Atom) return value.orbit < 0 ? codeOf(value) : this.idOf(value);
+    if (this.sets.length > 0 && hasSymmetric(value)) {
+      const stored = this.#asObjects.get(value) ?? this.#structure(value);
+      this.#asObjects.set(value, stored);
+      return stored;
+    }
+    const text = codeOf(value);
+    // The text of the first equal value is the one that the engine knows, and finds without comparing characters.
+    value.code = codeOf(this.#young.get(text) ?? this.#remember(text, value));
+    return value.code;
+  }
+
+  decode(stored: unknown): Value {
+    if (typeof stored === "string")
+      return (
+        this.#young.get(stored) ??
+        this.#remember(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
+      );
+    if (typeof stored !== "object") return stored as number | boolean;
+    if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)]!;
+    let value = this.#ofObjects.get(stored!);
+    if (value === undefined) {
+      value = this.#rebuilt(stored!);
+      this.#ofObjects.set(stored!, value);
+      this.#asObjects.set(value, stored!);
+    }
+    return value;
+  }
+
+  #structure(value: FiniteSet | Mapping): object {
+    if (value instanceof FiniteSet) return ImmutableSet(value.members.map((member) => this.encode(member)));
+    if (value.keys?.some(hasSymmetric))
+      return ImmutableMap(entriesOf(value).map(([key, item]) => [this.encode(key), this.encode(item)]));
+    const pattern = new Mapping(
+      value.keys,
+      value.values.map((item) => (hasSymmetric(item) ? HOLE : item)),
+    );
+    return List([pattern, ...value.values.filter(hasSymmetric)].map((item) => this.encode(item)));
+  }
+
+  #rebuilt(stored: object): FiniteSet | Mapping {
+    if (isList(stored)) {
+      const { keys, values } = this.decode(stored.get(0)) as Mapping;
+      let at = 1;
+      return new Mapping(
+        keys,
+        values.map((item) => (item === HOLE ? this.decode(stored.get(at++)) : item)),
+      );
+    }
+    // `every`, as a loop would tell the audit that an order was read. The items are sorted afterwards.
+    if (isSet(stored)) {
+      const members: Value[] = [];
+      stored.every((member) => members.push(this.decode(member)) > 0);
+      return setOf(members);
+    }
+    const entries: [Value, Value][] = [];
+    (stored as ImmutableMap<unknown, unknown>).every(
+      (item, key) => entries.push([this.decode(key), this.decode(item)]) > 0,
+    );
+    return fromEntries(entries);
+  }
+
+  #remember(text: string, value: Value): Value {
+    this.#size += text.length + ENTRY_SIZE;
+    if (this.#size > REMEMBERED_MAX) [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
+    this.#young.set(text, value);
+    return value;
+  }
+}
