@@ -234,5 +234,5 @@ function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
 }
 
 function firstLine(text: string): string {
-  return text.split("\n", 1)[0]!;
+  return text.split("\n", 1)[0];
 }

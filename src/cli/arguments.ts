@@ -209,8 +209,8 @@ export function parseArguments(words: readonly string[]): Arguments {
   const names = Object.keys(OPTIONS);
   refuseSingleDash(words);
   const parsed: Record<string, unknown> & { readonly _: readonly unknown[] } = Parser([...words], {
-    boolean: names.filter((name) => OPTIONS[name]!.value === undefined),
-    string: names.filter((name) => OPTIONS[name]!.value !== undefined),
+    boolean: names.filter((name) => OPTIONS[name].value === undefined),
+    string: names.filter((name) => OPTIONS[name].value !== undefined),
     alias: { help: ["h"] },
     configuration: {
       "camel-case-expansion": false,
@@ -267,8 +267,8 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   if (command === "bugs" || command === "suite" || command === "conform") return null;
   const takes = command === "ci" ? 0 : 1;
   // Two files, or one and --base: the command checks that itself.
-  if (command === "diff" && rest.length === 2) return rest[0]!;
-  if (rest.length > takes && /^\w+=/.test(rest[takes]!))
+  if (command === "diff" && rest.length === 2) return rest[0];
+  if (rest.length > takes && /^\w+=/.test(rest[takes]))
     throw wrongOption(
       `unexpected argument ${rest[takes]}; a value with blanks needs quotes, as in --faults "crash=1, loss=1"`,
     );
@@ -295,7 +295,7 @@ function readOption(
   flags: Set<string>,
 ): void {
   const label = name.length === 1 ? `-${name}` : `--${name}`;
-  const option = Object.hasOwn(OPTIONS, name) ? OPTIONS[name]! : undefined;
+  const option = Object.hasOwn(OPTIONS, name) ? OPTIONS[name] : undefined;
   if (option === undefined) {
     // Every option is similar to a single letter.
     const hint = name.length === 1 ? "" : didYouMean(name, Object.keys(OPTIONS)).replace(/mean /, "mean --");

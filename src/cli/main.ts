@@ -51,7 +51,7 @@ async function run(words: readonly string[]): Promise<number> {
     process.stderr.write(`dscheck: ${message}\n`);
   });
   return (await commandOf(given.command))(
-    { ...given, specs, spec: given.spec === null ? null : specs[0]! },
+    { ...given, specs, spec: given.spec === null ? null : specs[0] },
     json,
   );
 }

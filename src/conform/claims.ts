@@ -198,9 +198,7 @@ function ownedParts(kind: PartKind, owners: readonly Id[], pattern: unknown, whe
   if (set === undefined) return [{ kind, location: kind.locate(owners), pattern }];
   const members = membersOf(set);
   if (!isPlainObject(pattern))
-    throw new MapError(
-      `${where} has a value for each ${set.name}; write { ${nameOfId(members[0]!)}: value }`,
-    );
+    throw new MapError(`${where} has a value for each ${set.name}; write { ${nameOfId(members[0])}: value }`);
   return Object.entries(pattern).flatMap(([name, part]) => {
     const owner = members.find((id) => nameOfId(id) === name);
     if (owner === undefined) throw unknownId(name, members, where);

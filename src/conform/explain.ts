@@ -45,7 +45,7 @@ export class Explainer {
   /** Returns a mismatch for the next line of each machine, with the run that it is about. */
   mismatches(stuck: readonly Run[], log: Log): { readonly mismatch: Mismatch; readonly run: Run }[] {
     const sorted = stuck.toSorted(byPlausibility);
-    const { positions } = sorted[0]!;
+    const { positions } = sorted[0];
     const runs = sorted.filter((run) => String(run.positions) === String(positions)).slice(0, RUNS_MAX);
     return log
       .heads(positions)

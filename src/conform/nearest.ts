@@ -95,7 +95,7 @@ function outOfRange(steps: Steps, parts: Parts, { action, instances, argument }:
     instance === undefined
       ? action!.bindings
       : rangesOf(instance, steps.reader(parts)).map((values, at) => ({
-          name: action!.computed[at]!.name,
+          name: action!.computed[at].name,
           values,
         }));
   return ranges.flatMap(({ name, values }) => {

@@ -74,11 +74,11 @@ export class RunSet {
   add(run: Run): boolean {
     const { runs } = this;
     if (runs.length > 0) {
-      if (this.#buckets.size === 0) this.#bucketOf(runs[0]!).push(0);
+      if (this.#buckets.size === 0) this.#bucketOf(runs[0]).push(0);
       const bucket = this.#bucketOf(run);
-      const twin = bucket.find((at) => this.#areOne(runs[at]!, run));
+      const twin = bucket.find((at) => this.#areOne(runs[at], run));
       if (twin !== undefined) {
-        if (run.unseenCount < runs[twin]!.unseenCount) runs[twin] = run;
+        if (run.unseenCount < runs[twin].unseenCount) runs[twin] = run;
         return false;
       }
       bucket.push(runs.length);

@@ -113,7 +113,7 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     const pass = new Pass(problem, effort, independence);
     const ending = pass.run();
     if (ending.stoppedBy !== null) return { ending, isProof: false };
-    if (pass.hasEnded && ending.frontier[0]!.broken === null) return { ending, isProof: true };
+    if (pass.hasEnded && ending.frontier[0].broken === null) return { ending, isProof: true };
     if (!pass.isExact) return { ending, isProof: false };
     if (pass.missesBudget) continue;
     if (pass.thrown !== null) {
@@ -126,7 +126,7 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     if (independence.hasLearned()) continue;
     // Another order of the same lines may violate nothing.
     const frontier = ending.frontier.map((run) => ({ ...run, broken: null }));
-    return { ending: { ...ending, frontier, suspected: ending.frontier[0]!.broken }, isProof: true };
+    return { ending: { ...ending, frontier, suspected: ending.frontier[0].broken }, isProof: true };
   }
 }
 
@@ -203,7 +203,7 @@ class Pass {
     const { log, onBroken } = this.#problem;
     const { width } = this.#effort;
     for (;;) {
-      const best = this.#frontier[0]!;
+      const best = this.#frontier[0];
       if (best.broken !== null && this.#independence === null) {
         if (!this.isExact || this.missesBudget || this.#hasLostCleanRun) return [];
         onBroken(this.#ending([], null));
@@ -255,7 +255,7 @@ class Pass {
       for (const run of layer) this.#takeAny(run, log.heads(run.positions), next);
       return;
     }
-    const heads = log.heads(layer[0]!.positions);
+    const heads = log.heads(layer[0].positions);
     if (heads.length > 1) this.isExact = false;
     for (const head of heads) {
       for (const run of layer) this.#takeAny(run, [head], next);
@@ -281,7 +281,7 @@ class Pass {
       }
     }
     for (const { machine, line, moves } of taken) {
-      const positions = run.positions.with(machine, run.positions[machine]! + 1);
+      const positions = run.positions.with(machine, run.positions[machine] + 1);
       for (const move of moves) this.#add(next, this.#extended(run, move, line, positions), line);
     }
   }
@@ -313,7 +313,7 @@ class Pass {
         this.isExact = false;
         break;
       }
-      const { line } = log.heads(run.positions)[0]!;
+      const { line } = log.heads(run.positions)[0];
       onLine(line);
       for (const move of this.#as(UNSEEN_MACHINE, () =>
         steps.moves(unseen, run.parts, (call) => this.#guarded(run, line, call)),

@@ -34,7 +34,7 @@ function swapped(stepper: Stepper, parts: Parts, set: IdSet, index: number): Par
   return parts.map((_, location) => {
     const kind = stepper.kindAt(location);
     const positions = kind.ownersAt(location);
-    const owners = kind.owners.map((ids, at) => membersOf(ids)[naming(ids.ordinal, positions[at]!)]!);
+    const owners = kind.owners.map((ids, at) => membersOf(ids)[naming(ids.ordinal, positions[at])]);
     return codec.decode(codec.encode(parts[kind.locate(owners)], naming));
   });
 }

@@ -238,7 +238,7 @@ function computedArguments(
   const ranges = rangesOf(instance, reader);
   return instance.action.computed.reduce(
     (rows: object[], { name }, at) => {
-      const members = ranges[at]!.filter((one) => !Object.hasOwn(pattern, name) || fits(pattern[name], one));
+      const members = ranges[at].filter((one) => !Object.hasOwn(pattern, name) || fits(pattern[name], one));
       return rows.flatMap((row) =>
         members.slice(0, membersMax).map((member) => ({ ...row, [name]: member })),
       );

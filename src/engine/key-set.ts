@@ -22,14 +22,14 @@ export class KeySet {
   hashOf(keys: Int32Array, from: number): number {
     let hash = 0;
     for (let n = 0; n < this.#length; n++)
-      hash = Math.imul(hash ^ keys[from + n]!, 0x9e3779b1) ^ (hash >>> 15);
+      hash = Math.imul(hash ^ keys[from + n], 0x9e3779b1) ^ (hash >>> 15);
     hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
     return hash ^ (hash >>> 13);
   }
 
   /** Reads where a look-up will begin, so that the processor has it in its cache. */
   firstWordAt(hash: number): number {
-    return this.#words[(hash & this.#mask) * this.#length]!;
+    return this.#words[(hash & this.#mask) * this.#length];
   }
 
   /**
@@ -40,7 +40,7 @@ export class KeySet {
     const words = this.#words;
     const length = this.#length;
     const mask = this.#mask;
-    const first = keys[from]! + 1;
+    const first = keys[from] + 1;
     for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
       const at = slot * length;
       if (words[at] === 0) return at;
@@ -58,8 +58,8 @@ export class KeySet {
   add(keys: Int32Array, from = 0, hash = this.hashOf(keys, from)): void {
     const at = this.#find(keys, from, hash);
     if (this.#words[at] !== 0) return;
-    this.#words[at] = keys[from]! + 1;
-    for (let n = 1; n < this.#length; n++) this.#words[at + n] = keys[from + n]!;
+    this.#words[at] = keys[from] + 1;
+    for (let n = 1; n < this.#length; n++) this.#words[at + n] = keys[from + n];
     if (++this.#size > this.#mask * 0.5) this.#grow();
   }
 
@@ -75,7 +75,7 @@ export class KeySet {
     this.#mask = this.#mask * 2 + 1;
     for (let at = 0; at < old.length; at += length) {
       if (old[at] === 0) continue;
-      old[at]!--;
+      old[at]--;
       this.add(old, at);
     }
   }

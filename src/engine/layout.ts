@@ -70,17 +70,17 @@ export function growBits(
 ): boolean {
   const before = bits.slice();
   const countAt = (at: number): number => (used[at] === 0 ? 0 : counts(at >>> 1));
-  const isKnown = (at: number): boolean => isSmallBudget(model.kinds[at >>> 1]!);
+  const isKnown = (at: number): boolean => isSmallBudget(model.kinds[at >>> 1]);
   const isNarrow = (at: number): boolean =>
-    (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at]! * FULL;
-  if (!bits.some((_, at) => isNarrow(at) && before[at]! < WORD_BITS)) return false;
+    (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at] * FULL;
+  if (!bits.some((_, at) => isNarrow(at) && before[at] < WORD_BITS)) return false;
   // Spare bits given earlier may be in the way now: begin again from what is needed.
   for (let at = 0; at < bits.length; at++) {
     const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at)));
     bits[at] = isKnown(at)
-      ? Math.max(needed, before[at]!)
+      ? Math.max(needed, before[at])
       : isNarrow(at)
-        ? Math.max(needed, before[at]! + 1)
+        ? Math.max(needed, before[at] + 1)
         : needed;
   }
   const { wordCount } = layoutFor(model, bits);
@@ -89,9 +89,9 @@ export function growBits(
     .sort((a, b) => countAt(b) - countAt(a));
   for (let spare = 0; spare < SPARE_MAX; spare++)
     for (const at of byCount) {
-      if (bits[at]! >= WORD_BITS) continue;
-      bits[at]!++;
-      if (layoutFor(model, bits).wordCount > wordCount) bits[at]!--;
+      if (bits[at] >= WORD_BITS) continue;
+      bits[at]++;
+      if (layoutFor(model, bits).wordCount > wordCount) bits[at]--;
     }
   return true;
 }
@@ -110,9 +110,9 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   const widths = new Int32Array(model.locationCount);
   for (const kind of model.kinds)
     for (let at = kind.firstLocation; at < kind.firstLocation + kind.locationCount; at++)
-      widths[at] = bits[bitsAt(kind, at)]!;
+      widths[at] = bits[bitsAt(kind, at)];
   const place = (unit: readonly number[], firstWord = 0): void => {
-    const size = unit.reduce((sum, location) => sum + widths[location]!, 0);
+    const size = unit.reduce((sum, location) => sum + widths[location], 0);
     if (size > WORD_BITS) {
       // Words of its own, so that states that differ in other nodes share them.
       const own = used.length;
@@ -123,9 +123,9 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
     if (word < 0) word = used.push(0) - 1;
     for (const location of unit) {
       wordOf[location] = word;
-      shiftOf[location] = used[word]!;
-      maskOf[location] = 2 ** widths[location]! - 1;
-      used[word]! += widths[location]!;
+      shiftOf[location] = used[word];
+      maskOf[location] = 2 ** widths[location] - 1;
+      used[word] += widths[location];
     }
   };
   for (const unit of unitsOf(model)) place(unit);
@@ -134,7 +134,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
 
 /** A layout as words: how many words a state has, and for each location its word, its first bit there, and its mask. */
 export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: Layout): number[] {
-  return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at]!, maskOf[at]!]).flat()];
+  return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at], maskOf[at]]).flat()];
 }
 
 export function placesWords(locationCount: number): number {
@@ -144,7 +144,7 @@ export function placesWords(locationCount: number): number {
 /** The layout that `placesOf` gave. */
 export function layoutIn([wordCount, ...places]: readonly number[]): Layout {
   const column = (at: number): Int32Array => Int32Array.from(places.filter((_, n) => n % 3 === at));
-  return { wordCount: wordCount!, wordOf: column(0), shiftOf: column(1), maskOf: column(2) };
+  return { wordCount: wordCount, wordOf: column(0), shiftOf: column(1), maskOf: column(2) };
 }
 
 /** Locations that belong together: what one node owns, then the global parts. */
@@ -160,7 +160,7 @@ function unitsOf(model: Model): number[][] {
       }
       const owners = kind.ownersAt(location);
       const last = owners.length - 1;
-      const key = `${kind.owners[last]!.ordinal}:${owners[last]}`;
+      const key = `${kind.owners[last].ordinal}:${owners[last]}`;
       const unit = byOwner.get(key);
       if (unit === undefined) byOwner.set(key, [location]);
       else unit.push(location);

@@ -201,7 +201,7 @@ export class StateSpace implements Batch {
   /** Expands states of the range [levelNext, levelEnd) until it is used up or a worker asks for a pause. */
   run(pass: Pass): void {
     const { control } = this.#memory;
-    const span = control[CONTROL.levelEnd]! - control[CONTROL.levelStart]!;
+    const span = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
     const chunk = Math.max(1, Math.min(256, Math.floor(span / (64 * 8))));
     const again = this.postponed.splice(0);
     this.#at = this.#end = 0;
@@ -233,8 +233,8 @@ export class StateSpace implements Batch {
   #next(chunk: number): number {
     if (this.#at < this.#end) return this.#at++;
     const { control } = this.#memory;
-    const end = control[CONTROL.levelEnd]!;
-    if (control[CONTROL.levelNext]! < end) {
+    const end = control[CONTROL.levelEnd];
+    if (control[CONTROL.levelNext] < end) {
       this.#at = Atomics.add(control, CONTROL.levelNext, chunk);
       this.#end = Math.min(end, this.#at + chunk);
       if (this.#at < this.#end) return this.#at++;
@@ -280,7 +280,7 @@ export class StateSpace implements Batch {
     if (this.parentCount > 0) {
       if (this.#isPossible(pass)) pass.work();
       else {
-        for (let n = 0; n < this.parentCount; n++) this.postponed.push(~this.parents[n]!);
+        for (let n = 0; n < this.parentCount; n++) this.postponed.push(~this.parents[n]);
         this.#transitions.overflow = false;
         Atomics.store(this.#memory.control, CONTROL.pause, 1);
       }
@@ -304,10 +304,10 @@ export class StateSpace implements Batch {
     this.outside.fill(0, 0, this.count);
     if (bits === 0) return;
     for (let k = 0; k < this.count; k++) {
-      if ((this.concerned[k]! & bits) === 0) continue;
+      if ((this.concerned[k] & bits) === 0) continue;
       this.loadStep(k);
       for (const check of this.#checks.all) {
-        if (check.kind !== "constraint" || (check.bit & this.concerned[k]!) === 0) continue;
+        if (check.kind !== "constraint" || (check.bit & this.concerned[k]) === 0) continue;
         const found = this.#checks.evaluate(check, this.to, this.to, this.changed);
         if (found === 0) continue;
         this.outside[k] = 1;
@@ -319,17 +319,17 @@ export class StateSpace implements Batch {
   /** Loads the parts before and after a step of the batch, and which locations changed. */
   loadStep(k: number): void {
     const { from, to, table } = this;
-    table.unpack(this.parentValues, this.parentOf[k]! * table.valueCount, from);
+    table.unpack(this.parentValues, this.parentOf[k] * table.valueCount, from);
     table.unpack(this.words, k * table.wordCount, to);
     this.changed.fill(0);
     for (let at = 0; at < from.length; at++)
-      if (from[at] !== to[at]) this.changed[at >>> 5]! |= 1 << (at & 31);
+      if (from[at] !== to[at]) this.changed[at >>> 5] |= 1 << (at & 31);
   }
 
   /** Whether a step of the batch changes the state at all; then it may still lead to the same representative. */
   isChange(k: number): boolean {
     const { wordCount, valueCount } = this.table;
-    const before = this.parentOf[k]! * valueCount;
+    const before = this.parentOf[k] * valueCount;
     const after = k * wordCount;
     for (let w = 0; w < wordCount; w++)
       if (this.words[after + w] !== this.parentValues[before + w]) return true;
@@ -353,11 +353,11 @@ export class StateSpace implements Batch {
 
   /** Whether the action of a successor is a fault. */
   isFault(k: number): boolean {
-    return (this.flags[k]! & FAULT_FLAG) !== 0;
+    return (this.flags[k] & FAULT_FLAG) !== 0;
   }
 
   /** The ordinal of the action that made a successor. */
   actionOf(k: number): number {
-    return this.flags[k]! & ACTION_MASK;
+    return this.flags[k] & ACTION_MASK;
   }
 }

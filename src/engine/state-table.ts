@@ -49,11 +49,11 @@ export class StateTable {
     this.shiftOf = layout.shiftOf;
     this.maskOf = layout.maskOf;
     this.byWord = Int32Array.from(
-      [...layout.wordOf.keys()].sort((a, b) => layout.wordOf[a]! - layout.wordOf[b]!),
+      [...layout.wordOf.keys()].sort((a, b) => layout.wordOf[a] - layout.wordOf[b]),
     );
     this.wordStart = new Int32Array(layout.wordCount + 1);
-    for (const word of layout.wordOf) this.wordStart[word + 1]!++;
-    for (let word = 0; word < layout.wordCount; word++) this.wordStart[word + 1]! += this.wordStart[word]!;
+    for (const word of layout.wordOf) this.wordStart[word + 1]++;
+    for (let word = 0; word < layout.wordCount; word++) this.wordStart[word + 1] += this.wordStart[word];
     const tree = pairing(layout.wordCount);
     this.left = tree.left;
     this.right = tree.right;
@@ -63,7 +63,7 @@ export class StateTable {
     this.#scratch = new Int32Array(this.valueCount);
     this.roots.refresh();
     this.inner.refresh();
-    const chunk = this.#memory.control[CONTROL.chunk]!;
+    const chunk = this.#memory.control[CONTROL.chunk];
     this.roots.chunk = chunk;
     this.inner.chunk = chunk;
   }
@@ -83,20 +83,19 @@ export class StateTable {
   decode(state: number, values: Int32Array, base: number): void {
     const roots = this.roots.pairs;
     const inner = this.inner.pairs;
-    values[base + this.rootLeft] = roots[2 * state]!;
-    values[base + this.rootRight] = roots[2 * state + 1]!;
+    values[base + this.rootLeft] = roots[2 * state];
+    values[base + this.rootRight] = roots[2 * state + 1];
     for (let n = this.left.length - 1; n >= 0; n--) {
-      const id = values[base + this.wordCount + n]!;
-      values[base + this.left[n]!] = inner[2 * id]!;
-      values[base + this.right[n]!] = inner[2 * id + 1]!;
+      const id = values[base + this.wordCount + n];
+      values[base + this.left[n]] = inner[2 * id];
+      values[base + this.right[n]] = inner[2 * id + 1];
     }
   }
 
   /** The parts of which words consist that begin at `base`. */
   unpack(words: Int32Array, base: number, ids: Int32Array): void {
     const { wordOf, shiftOf, maskOf } = this;
-    for (let at = 0; at < ids.length; at++)
-      ids[at] = (words[base + wordOf[at]!]! >>> shiftOf[at]!) & maskOf[at]!;
+    for (let at = 0; at < ids.length; at++) ids[at] = (words[base + wordOf[at]] >>> shiftOf[at]) & maskOf[at];
   }
 
   /** Packs parts into words from `base` on; false when an id does not fit the layout. */
@@ -106,14 +105,14 @@ export class StateTable {
     // Each word is put together before it is written: to add to it in memory, part by part, takes ten times as long.
     for (let word = 0; word < wordCount; word++) {
       let packed = 0;
-      for (const end = wordStart[word + 1]!; n < end; n++) {
-        const at = byWord[n]!;
-        const id = ids[at]!;
-        if (id > maskOf[at]!) {
+      for (const end = wordStart[word + 1]; n < end; n++) {
+        const at = byWord[n];
+        const id = ids[at];
+        if (id > maskOf[at]) {
           this.#transitions.noteOverflow(at);
           return false;
         }
-        packed |= id << shiftOf[at]!;
+        packed |= id << shiftOf[at];
       }
       words[base + word] = packed;
     }
@@ -131,14 +130,14 @@ export class StateTable {
     const values = this.#scratch;
     if (!this.pack(ids, values, 0)) return -1;
     for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]!]!;
-      const right = values[this.right[n]!]!;
+      const left = values[this.left[n]];
+      const right = values[this.right[n]];
       const id = this.inner.insert(left, right, hashPair(left, right));
       if (id < 0) return -1;
       values[this.wordCount + n] = id;
     }
-    const left = values[this.rootLeft]!;
-    const right = values[this.rootRight]!;
+    const left = values[this.rootLeft];
+    const right = values[this.rootRight];
     return this.roots.insert(left, right, hashPair(left, right));
   }
 
@@ -147,14 +146,14 @@ export class StateTable {
     const values = this.#scratch;
     if (!this.pack(ids, values, 0)) return -1;
     for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]!]!;
-      const right = values[this.right[n]!]!;
+      const left = values[this.left[n]];
+      const right = values[this.right[n]];
       const id = this.inner.find(left, right, hashPair(left, right));
       if (id < 0) return -1;
       values[this.wordCount + n] = id;
     }
-    const left = values[this.rootLeft]!;
-    const right = values[this.rootRight]!;
+    const left = values[this.rootLeft];
+    const right = values[this.rootRight];
     return this.roots.find(left, right, hashPair(left, right));
   }
 
@@ -214,12 +213,12 @@ export class StateTable {
     const values = this.#scratch;
     this.pack(ids, values, 0);
     for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]!]!;
-      const right = values[this.right[n]!]!;
+      const left = values[this.left[n]];
+      const right = values[this.right[n]];
       values[this.wordCount + n] = this.inner.insert(left, right, hashPair(left, right));
     }
-    this.roots.pairs[2 * state] = values[this.rootLeft]!;
-    this.roots.pairs[2 * state + 1] = values[this.rootRight]!;
+    this.roots.pairs[2 * state] = values[this.rootLeft];
+    this.roots.pairs[2 * state + 1] = values[this.rootRight];
   }
 }
 
@@ -232,14 +231,14 @@ export function readerOf(
   const { left, right, rootLeft, rootRight } = pairing(wordCount);
   const values = new Int32Array(wordCount + left.length);
   return (state, ids) => {
-    values[rootLeft] = states[2 * state]!;
-    values[rootRight] = states[2 * state + 1]!;
+    values[rootLeft] = states[2 * state];
+    values[rootRight] = states[2 * state + 1];
     for (let n = left.length - 1; n >= 0; n--) {
-      const id = values[wordCount + n]!;
-      values[left[n]!] = innerPairs[2 * id]!;
-      values[right[n]!] = innerPairs[2 * id + 1]!;
+      const id = values[wordCount + n];
+      values[left[n]] = innerPairs[2 * id];
+      values[right[n]] = innerPairs[2 * id + 1];
     }
-    for (let at = 0; at < ids.length; at++) ids[at] = (values[wordOf[at]!]! >>> shiftOf[at]!) & maskOf[at]!;
+    for (let at = 0; at < ids.length; at++) ids[at] = (values[wordOf[at]] >>> shiftOf[at]) & maskOf[at];
   };
 }
 
@@ -257,19 +256,19 @@ function pairing(wordCount: number): {
     const next: number[] = [];
     for (let n = 0; n < row.length; n += 2) {
       if (n + 1 === row.length) {
-        next.push(row[n]!);
+        next.push(row[n]);
         continue;
       }
       next.push(wordCount + left.length);
-      left.push(row[n]!);
-      right.push(row[n + 1]!);
+      left.push(row[n]);
+      right.push(row[n + 1]);
     }
     row = next;
   }
   return {
     left: Int32Array.from(left),
     right: Int32Array.from(right),
-    rootLeft: row[0]!,
-    rootRight: row[1]!,
+    rootLeft: row[0],
+    rootRight: row[1],
   };
 }

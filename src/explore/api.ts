@@ -156,6 +156,6 @@ export function linkText({ path, digest }: Link): string {
 /** Null for a text that is no link. */
 export function parseLink(text: string): Link | null {
   const match = /^([\d.]*)(?:-([0-9a-f]{8}))?$/.exec(text);
-  const path = match === null ? null : parsePath(match[1]!);
+  const path = match === null ? null : parsePath(match[1]);
   return path === null ? null : { path, digest: match![2] ?? null };
 }

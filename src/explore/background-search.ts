@@ -64,7 +64,7 @@ export class BackgroundSearch {
       this.#status =
         result.failure === null
           ? { state: "done", summary: summaryOf(result), found: this.#foundIn(result) }
-          : { state: "failed", message: result.failure.message.split("\n", 1)[0]! };
+          : { state: "failed", message: result.failure.message.split("\n", 1)[0] };
     } catch (error) {
       this.#status = { state: "failed", message: error instanceof Error ? error.message : String(error) };
     }

@@ -151,7 +151,7 @@ class ExploreServer {
 
   /** Addresses in numbers cannot be rebound; of names only localhost and the one that was given. */
   #isOwnHost(header: string): boolean {
-    const name = /^(.*?)(?::\d+)?$/.exec(header)![1]!.toLowerCase();
+    const name = /^(.*?)(?::\d+)?$/.exec(header)![1].toLowerCase();
     const bare = name.startsWith("[") && name.endsWith("]") ? name.slice(1, -1) : name;
     return isIP(bare) !== 0 || bare === "localhost" || bare === this.#host.toLowerCase();
   }
@@ -265,7 +265,7 @@ function quoted(text: string): string {
 
 /** What a spec throws is the user's to see; anything else of dscheck's own as well, as nobody else asks. */
 function described(error: unknown): readonly [status: number, message: string] {
-  const message = (error instanceof Error ? error.message : String(error)).split("\n", 1)[0]!;
+  const message = (error instanceof Error ? error.message : String(error)).split("\n", 1)[0];
   if (error instanceof RequestError) return [error.status, message];
   if (error instanceof SpecError || (error instanceof Error && error.name === "UserError"))
     return [422, message];

@@ -211,7 +211,7 @@ export class Session {
       if (at < 0)
         throw new Error(`step ${step} of the trace (${action ?? "initial state"}) is not found again`);
       path.push(at);
-      choices = this.#choicesAt(choices[at]!.parts);
+      choices = this.#choicesAt(choices[at].parts);
     }
     return path;
   }
@@ -239,7 +239,7 @@ export class Session {
     const initial = into.#initial.findIndex((parts) => into.#stepper.keyOf(parts) === keys[0]);
     const carried = [Math.max(0, initial)];
     let isSame = initial >= 0;
-    let parts = into.#initial[carried[0]!]!;
+    let parts = into.#initial[carried[0]];
     for (const [at, step] of made.entries()) {
       const choices = into.#choicesAt(parts);
       const wanted = JSON.stringify(argumentsOf(step.instance, step.argument));
@@ -331,7 +331,7 @@ export class Session {
   }
 
   #initialOffer(parts: Parts, at: number): Offer {
-    const first = this.#stateOf(this.#initial[0]!);
+    const first = this.#stateOf(this.#initial[0]);
     return {
       action: `initial state ${at + 1}`,
       actionName: null,

@@ -77,7 +77,7 @@ function changed(url: string, target: object, index: number, owner: object | tru
   if (depth === 0 || !(owner === true || outer.has(owner) || outer.has(target))) return;
   if (isCall && !changesInPlace(target)) return;
   const file = bundlePath(url);
-  const [name, kind, [line, column]] = factsAt({ file })!.watched[index]!;
+  const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
   const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
   const message = `${name} ${WHAT[kind]}. No state has it, so what depends on it is not checked; declare it in the model, or compute it anew`;
   changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });

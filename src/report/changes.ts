@@ -47,7 +47,7 @@ export function isSetChange(change: Change): change is SetChange {
 export function itemTexts(change: SetChange, which: "added" | "removed"): string[] {
   const positions = change.positions?.[which];
   return change[which].map(
-    (item, n) => format(item) + (positions === undefined ? "" : ` at ${position(positions[n]!)}`),
+    (item, n) => format(item) + (positions === undefined ? "" : ` at ${position(positions[n])}`),
   );
 }
 
@@ -70,8 +70,8 @@ export function listChangesIn(changes: readonly Change[]): ListChanges {
     if (!isSetChange(change) || change.positions === undefined) continue;
     const { added, removed, positions } = change;
     found[change.path] = {
-      added: added.map((item, n) => ({ at: positions.added[n]!, item })),
-      removed: removed.map((item, n) => ({ at: positions.removed[n]!, item })),
+      added: added.map((item, n) => ({ at: positions.added[n], item })),
+      removed: removed.map((item, n) => ({ at: positions.removed[n], item })),
     };
   }
   return found;

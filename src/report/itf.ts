@@ -79,11 +79,11 @@ export function commonItems(before: readonly Itf[], after: readonly Itf[]): (rea
     for (let i = rows - 1; i >= 0; i--)
       for (let j = columns - 1; j >= 0; j--)
         longest[i * width + j] = equal(i, j)
-          ? longest[(i + 1) * width + j + 1]! + 1
-          : Math.max(longest[(i + 1) * width + j]!, longest[i * width + j + 1]!);
+          ? longest[(i + 1) * width + j + 1] + 1
+          : Math.max(longest[(i + 1) * width + j], longest[i * width + j + 1]);
     for (let i = 0, j = 0; i < rows && j < columns; ) {
       if (equal(i, j)) pairs.push([start + i++, start + j++]);
-      else if (longest[(i + 1) * width + j]! >= longest[i * width + j + 1]!) i++;
+      else if (longest[(i + 1) * width + j] >= longest[i * width + j + 1]) i++;
       else j++;
     }
   }

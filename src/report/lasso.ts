@@ -69,22 +69,22 @@ function isTaken({ takenAt }: FairProcess): boolean {
 }
 
 function withOthers([first, ...others]: readonly FairProcess[]): string {
-  return others.length === 0 ? first!.name : `${first!.name} and ${plural(others.length, "other")}`;
+  return others.length === 0 ? first.name : `${first.name} and ${plural(others.length, "other")}`;
 }
 
 /** `taken at step 3`, `not possible after steps 3 and 5`. */
 function whyFair(group: readonly FairProcess[]): string {
-  if (group[0]!.isNeverPossible === true) return "not possible anywhere in the loop";
+  if (group[0].isNeverPossible === true) return "not possible anywhere in the loop";
   const steps = [...new Set(group.map(({ takenAt, impossibleAt }) => takenAt ?? impossibleAt ?? 0))];
   steps.sort((a, b) => a - b);
-  if (!isTaken(group[0]!) && steps.length === 1 && steps[0] === 0) return "not possible in the initial state";
+  if (!isTaken(group[0]) && steps.length === 1 && steps[0] === 0) return "not possible in the initial state";
   const told =
     steps.length === 1
       ? `step ${steps[0]}`
       : steps.length <= STEPS_MAX
         ? `steps ${listed(steps.map(String))}`
         : `steps between ${steps[0]} and ${steps.at(-1)}`;
-  return `${isTaken(group[0]!) ? "taken at" : "not possible after"} ${told}`;
+  return `${isTaken(group[0]) ? "taken at" : "not possible after"} ${told}`;
 }
 
 /** What comes of it, in sentences. `named`: the property with the values for which it is broken. */

@@ -46,7 +46,7 @@ export type MessageRun = Pick<RunInfo, "networks" | "budgets">;
 export function followMessages(trace: readonly TraceStep[], run: MessageRun): MessageCopy[] {
   const copies = new Copies();
   trace.forEach((step, at) => {
-    const before = at === 0 ? null : trace[at - 1]!;
+    const before = at === 0 ? null : trace[at - 1];
     for (const network of networksOf(step, run)) {
       if (before === null) copies.begin(network, step);
       else copies.follow(network, before, step, isTransport(before, step, run));
@@ -147,9 +147,9 @@ class Copies {
     const now = part.content ?? [];
     const shorter = Math.min(queue.length, now.length);
     let start = 0;
-    while (start < shorter && same(queue[start]!.message, now[start]!)) start++;
+    while (start < shorter && same(queue[start].message, now[start]!)) start++;
     let end = 0;
-    while (end < shorter - start && same(queue[queue.length - 1 - end]!.message, now[now.length - 1 - end]!))
+    while (end < shorter - start && same(queue[queue.length - 1 - end].message, now[now.length - 1 - end]!))
       end++;
     for (const copy of queue.splice(start, queue.length - start - end)) copy.lostAt = at;
     const added = now.slice(start, now.length - end);
@@ -274,7 +274,7 @@ function partsOf(network: string, { state, sent, received }: TraceStep): Part[] 
   if (owned !== null)
     return owned.map(([owner, content]) => {
       const ends = (tupleItems(owner) ?? [owner]).map(nameOf);
-      const from = ends.length > 1 ? ends[0]! : null;
+      const from = ends.length > 1 ? ends[0] : null;
       const ordered = mapEntries(content) === null;
       return { network, owner: ends.join("->"), from, to: ends.at(-1)!, content: copiesIn(content), ordered };
     });

@@ -39,8 +39,8 @@ export function storyOf(
 
 /** `, a fault (restart)`: by the budget that it is of. */
 function faultText({ trace }: Violation, step: number, budgets: readonly string[]): string {
-  if (!trace[step]!.fault) return "";
-  const [before, after] = [trace[step - 1]!.state, trace[step]!.state];
+  if (!trace[step].fault) return "";
+  const [before, after] = [trace[step - 1].state, trace[step].state];
   const spent = budgets.filter((name) => format(before[name] ?? 0) !== format(after[name] ?? 0));
   return spent.length === 0 ? ", a fault" : `, a fault (${spent.join(", ")})`;
 }
@@ -69,11 +69,11 @@ function decidingValues(causes: readonly Cause[], faultAt: (step: number) => str
 function faultCauses({ trace }: Violation, causes: readonly Cause[]): Cause[] {
   const isTold = new Set(deciding(causes).map(({ step }) => step));
   const steps = [...new Set(causes.map(({ step }) => step))].filter(
-    (step) => trace[step]!.fault && !isTold.has(step),
+    (step) => trace[step].fault && !isTold.has(step),
   );
   return steps
     .sort((a, b) => a - b)
-    .map((step) => causes.filter((cause) => cause.step === step).sort(byDetail)[0]!)
+    .map((step) => causes.filter((cause) => cause.step === step).sort(byDetail)[0])
     .slice(0, FAULTS_MAX);
 }
 
@@ -90,15 +90,15 @@ function faults(
 ): string[] {
   const { trace } = violation;
   return faultCauses(violation, causes).map(({ step, what, before, after, by, missing }) => {
-    const meaning = meanings.get(trace[step]!.actionName ?? "") ?? "";
-    const head = `Step ${step}, ${trace[step]!.action}${faultAt(step)}${meaning === "" ? "," : `: ${meaning}. That`}`;
+    const meaning = meanings.get(trace[step].actionName ?? "") ?? "";
+    const head = `Step ${step}, ${trace[step].action}${faultAt(step)}${meaning === "" ? "," : `: ${meaning}. That`}`;
     const otherwise =
       missing === null
         ? "been possible"
         : "message" in missing
           ? `sent ${formatMessage(missing.message.message, missing.message.from, missing.message.to)} to ${missing.message.to}`
           : `made ${missing.what} ${short(missing.value)}`;
-    return `${head} changed ${what} from ${short(before)} to ${short(after)}; without that, step ${by}, ${trace[by!]!.action}, would not have ${otherwise}.`;
+    return `${head} changed ${what} from ${short(before)} to ${short(after)}; without that, step ${by}, ${trace[by!].action}, would not have ${otherwise}.`;
   });
 }
 

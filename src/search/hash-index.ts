@@ -3,7 +3,7 @@ import { avalanche } from "../engine/parts/part-store.ts";
 
 export function hashOfIds(ids: Int32Array): number {
   let hash = 0;
-  for (let at = 0; at < ids.length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ ids[at]!, 0x9e3779b1) + at;
+  for (let at = 0; at < ids.length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ ids[at], 0x9e3779b1) + at;
   return avalanche(hash | 0) | 0;
 }
 
@@ -19,14 +19,14 @@ export class HashIndex {
     const slots = this.#slots;
     const mask = slots.length - 2;
     let at = hash & mask;
-    while (slots[at] !== 0 && !(slots[at + 1] === hash && isEqual(slots[at]! - 1))) at = (at + 2) & mask;
+    while (slots[at] !== 0 && !(slots[at + 1] === hash && isEqual(slots[at] - 1))) at = (at + 2) & mask;
     this.#last = at;
     if (slots[at] === 0) {
       slots[at] = number + 1;
       slots[at + 1] = hash;
       this.#count++;
     }
-    return slots[at]! - 1;
+    return slots[at] - 1;
   }
 
   /** Puts a number in the place of the one that `add` returned last. */
@@ -40,10 +40,10 @@ export class HashIndex {
     const mask = slots.length - 2;
     for (let from = 0; from < old.length; from += 2) {
       if (old[from] === 0) continue;
-      let at = old[from + 1]! & mask;
+      let at = old[from + 1] & mask;
       while (slots[at] !== 0) at = (at + 2) & mask;
-      slots[at] = old[from]!;
-      slots[at + 1] = old[from + 1]!;
+      slots[at] = old[from];
+      slots[at + 1] = old[from + 1];
     }
     this.#slots = slots;
   }

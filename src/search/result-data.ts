@@ -110,7 +110,7 @@ export class ResultData {
   total(at: number): number {
     const { stats, statsStride } = this.#engine.memory;
     let sum = 0;
-    for (let worker = 0; worker < this.#options.workers; worker++) sum += stats[worker * statsStride + at]!;
+    for (let worker = 0; worker < this.#options.workers; worker++) sum += stats[worker * statsStride + at];
     return sum;
   }
 
@@ -118,7 +118,7 @@ export class ResultData {
     const { model, memory, parts, transitions, checks, findings, space, values, wholeReads } = this.#engine;
     const { control, levels } = memory;
     const distinct = this.total(STATS.distinct);
-    let depth = control[CONTROL.levelCount]! - 1;
+    let depth = control[CONTROL.levelCount] - 1;
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
     return {
       stop: this.stop,
@@ -131,7 +131,7 @@ export class ResultData {
       // In TLA+ a step that changes nothing is the usual way to say that an end is meant.
       idle: memory.control[CONTROL.returnedSame] === 0 || model.dialect !== null ? 0 : this.total(STATS.idle),
       depth,
-      levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]!),
+      levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]),
       properties: joinedByName(this.#properties()),
       bounds: model.dialect === null ? this.#bounds() : joinedBounds(this.#bounds()),
       undecided: this.#undecided(),
@@ -186,7 +186,7 @@ export class ResultData {
   /** Returns why the search ended before it was complete; see STOP. An interrupt may also have ended a marking pass. */
   get stop(): number {
     const { control } = this.#engine.memory;
-    const stop = control[CONTROL.stoppedBy]! || control[CONTROL.interrupt]!;
+    const stop = control[CONTROL.stoppedBy] || control[CONTROL.interrupt];
     const isOpen = this.#options.keepGoing || this.#engine.findings.violations().length === 0;
     if ((stop === STOP.none || stop === STOP.depth) && isOpen && this.isSampled) return STOP.sample;
     return stop === STOP.none && isOpen && this.#undecided().length > 0 ? STOP.bounds : stop;
@@ -214,8 +214,8 @@ export class ResultData {
   get isSampled(): boolean {
     const { control, levels } = this.#engine.memory;
     const width = this.#options.sample?.width ?? Number.POSITIVE_INFINITY;
-    for (let depth = 0; depth < control[CONTROL.levelCount]! - 1; depth++)
-      if (levels[2 * depth + 1]! > width) return true;
+    for (let depth = 0; depth < control[CONTROL.levelCount] - 1; depth++)
+      if (levels[2 * depth + 1] > width) return true;
     return false;
   }
 
@@ -226,7 +226,7 @@ export class ResultData {
     // Most violations of temporal properties are found after the last level, but some of TLA+ end the search early.
     const wasAllExpanded =
       violations.every(({ kind }) => kind === "temporal") &&
-      levels[2 * control[CONTROL.levelCount]! - 1] === 0;
+      levels[2 * control[CONTROL.levelCount] - 1] === 0;
     // A reduction may rest on a property that fails. Then a property that holds in the states of the reduction may fail
     // in those that it leaves out.
     const isGrounded = !this.#engine.model.reductions.some(({ restsOn }) =>
@@ -288,7 +288,7 @@ export class ResultData {
   }
 
   #bounds(): BoundResult[] {
-    const hit = this.#engine.memory.control[CONTROL.boundsHit]!;
+    const hit = this.#engine.memory.control[CONTROL.boundsHit];
     const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
     const view = appliedView(this.#engine.model.dialect, this.#options.trustsView);
     return [

@@ -244,7 +244,7 @@ class Search {
 
   /** How many workers take part in the search. */
   get #taking(): number {
-    return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined]!;
+    return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined];
   }
 
   #hear(message: WorkerMessage, from: Worker): void {
@@ -286,7 +286,7 @@ class Search {
         this.#violations[message.place] = message.violation;
         return;
       case "causes":
-        this.#violations[message.place] = withCauses(this.#violations[message.place]!, message.causes);
+        this.#violations[message.place] = withCauses(this.#violations[message.place], message.causes);
         return;
       case "refusal":
         this.#refusals.push(message);

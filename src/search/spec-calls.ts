@@ -120,7 +120,7 @@ export class CallReader {
 
   /** A name that is torn, because the thread goes on meanwhile, is replaced at the next look. */
   #nameOf(thread: number): string | null {
-    const length = this.#words[thread * SLOT_WORDS + LENGTH]!;
+    const length = this.#words[thread * SLOT_WORDS + LENGTH];
     if (length === 0) return null;
     // A decoder takes no shared memory.
     const name = new Uint8Array(this.#memory, thread * SLOT_BYTES + NAME_BYTE, length).slice();

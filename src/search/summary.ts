@@ -33,7 +33,7 @@ export function resultOf(
   // Workers that were ended had not repeated all that they would have to be sure.
   const stop =
     outcomes === null || givenUp !== null
-      ? control[CONTROL.stoppedBy]! || control[CONTROL.interrupt]!
+      ? control[CONTROL.stoppedBy] || control[CONTROL.interrupt]
       : outcomes.stop;
   const { generated, distinct, queued, boundTerminal } = counted;
   const { walks } = options;
@@ -74,7 +74,7 @@ export function resultOf(
     stopped: stoppedAt(
       {
         stop,
-        full: FULL[control[CONTROL.full]!]!,
+        full: FULL[control[CONTROL.full]],
         growing: outcomes?.growing ?? "",
         unended: givenUp?.unended ?? null,
         undecided: outcomes?.undecided ?? [],
@@ -96,7 +96,7 @@ export function resultOf(
 export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
   const { trace } = violation;
   const decided = new Set(
-    causes.filter(({ by, step }) => by === null || trace[step]!.fault).map(({ step }) => step),
+    causes.filter(({ by, step }) => by === null || trace[step].fault).map(({ step }) => step),
   );
   return {
     ...violation,
@@ -119,13 +119,13 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
     distinct,
     queued: distinct - total(memory, STATS.expanded),
     boundTerminal: total(memory, STATS.boundTerminal),
-    depth: Math.max(0, control[CONTROL.depth]!),
+    depth: Math.max(0, control[CONTROL.depth]),
     levels: [],
     actions: {},
   };
   // Of a model that failed nothing else is of use.
   if (failure !== null) return counted;
-  const levels = Array.from({ length: control[CONTROL.levelCount]! }, (_, at) => memory.levels[2 * at + 1]!);
+  const levels = Array.from({ length: control[CONTROL.levelCount] }, (_, at) => memory.levels[2 * at + 1]);
   const coverage = actions.map((name, at) => [
     name,
     { enabled: total(memory, STATS.first + 2 * at), generated: total(memory, STATS.first + 2 * at + 1) },

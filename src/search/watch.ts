@@ -158,7 +158,7 @@ export class Watch {
     const { user, system } = process.cpuUsage(this.#usageBefore);
     const seconds = (user + system) / 1e6;
     const queued = total(memory, STATS.distinct) - expanded;
-    const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]!) + 1]!;
+    const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]) + 1];
     const isGrowing = queued >= Math.max(WIDE, width);
     return (queued * seconds) / expanded + (isGrowing ? Math.max(0, seconds - WARM_SECONDS) : 0);
   }
@@ -225,10 +225,10 @@ export class Watch {
     if (onProgress === undefined) return;
     const { control } = memory;
     const distinct = total(memory, STATS.distinct);
-    const depth = Math.max(0, control[CONTROL.depth]!);
+    const depth = Math.max(0, control[CONTROL.depth]);
     // A worker writes how wide a level is before it announces the level.
-    for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1]! > 0; at++)
-      this.#levels.push(memory.levels[2 * at + 1]!);
+    for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1] > 0; at++)
+      this.#levels.push(memory.levels[2 * at + 1]);
     onProgress({
       depth,
       levels: this.#levels.slice(0, depth + 1),
@@ -237,7 +237,7 @@ export class Watch {
       queued: distinct - total(memory, STATS.expanded),
       seconds: this.seconds,
       memoryBytes,
-      ...(control[CONTROL.explored] === 0 && DECIDING.has(control[CONTROL.phase]!)
+      ...(control[CONTROL.explored] === 0 && DECIDING.has(control[CONTROL.phase])
         ? { isDeciding: true }
         : {}),
       growing: this.growing,
@@ -248,6 +248,6 @@ export class Watch {
 /** What all workers have counted together. */
 export function total({ stats, statsStride }: SharedMemory, at: number): number {
   let sum = 0;
-  for (let row = at; row < stats.length; row += statsStride) sum += stats[row]!;
+  for (let row = at; row < stats.length; row += statsStride) sum += stats[row];
   return sum;
 }

@@ -306,7 +306,7 @@ export class WorkerProgram {
     for (;;) {
       if (control[CONTROL.reindex] !== 0) this.#reindex();
       this.#refresh();
-      const phase = control[CONTROL.phase]!;
+      const phase = control[CONTROL.phase];
       if (phase === PHASE.end) break;
       this.#work(phase);
       this.#space.release();
@@ -334,7 +334,7 @@ export class WorkerProgram {
     if (ON_DISK.has(phase)) return this.#workOnDisk(phase);
     const { rank } = this.#barrier;
     if (phase === PHASE.view)
-      return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]!) : undefined;
+      return rank === 0 ? this.#applyView(this.#memory.control[CONTROL.levelEnd]) : undefined;
     const target = this.#target;
     if (this.#temporal instanceof FormulaSearch)
       return this.#show(this.#temporal.work(phase, rank, target, () => this.#traceContext()));
@@ -348,7 +348,7 @@ export class WorkerProgram {
 
   /** `first`: the first state of the level that is complete now. */
   #applyView(first: number): void {
-    this.#stats(this.#worker)[STATS.distinct]! -= this.#viewFilter?.thin(first) ?? 0;
+    this.#stats(this.#worker)[STATS.distinct] -= this.#viewFilter?.thin(first) ?? 0;
   }
 
   #workOnDisk(phase: number): void {
@@ -363,11 +363,11 @@ export class WorkerProgram {
 
   /** The finding that is being explained, or null. */
   get #target(): Finding | null {
-    return this.#findings.violations()[this.#memory.control[CONTROL.targetIndex]!] ?? null;
+    return this.#findings.violations()[this.#memory.control[CONTROL.targetIndex]] ?? null;
   }
 
   #show(violation: Violation | null): void {
-    if (violation !== null) this.#tell.violation(this.#memory.control[CONTROL.targetIndex]!, violation);
+    if (violation !== null) this.#tell.violation(this.#memory.control[CONTROL.targetIndex], violation);
   }
 
   /** Shows what can be shown at the end alone. */
@@ -421,7 +421,7 @@ export class WorkerProgram {
     const { control } = this.#memory;
     const { roots, inner } = this.#table;
     const { rank, size } = this.#barrier;
-    const tables = [roots, inner].filter((_, n) => (control[CONTROL.reindex]! & (1 << n)) !== 0);
+    const tables = [roots, inner].filter((_, n) => (control[CONTROL.reindex] & (1 << n)) !== 0);
     for (const table of tables) table.clearShare(rank, size);
     this.#barrier.meet(() => {});
     for (const table of tables) table.indexShare(rank, size);
@@ -437,7 +437,7 @@ export class WorkerProgram {
     const { control } = this.#memory;
     // Within a level every worker checks the same things, so that what is found does not depend on when.
     if (this.#retiredAt !== control[CONTROL.depth]) {
-      this.#retiredAt = control[CONTROL.depth]!;
+      this.#retiredAt = control[CONTROL.depth];
       this.#findings.retire();
     }
     if (control[CONTROL.phase] === PHASE.mark) {
@@ -476,7 +476,7 @@ export class WorkerProgram {
     const hasBehaviour = this.#model.dialect?.hasBehaviour ?? true;
     let insideCount = 0;
     for (const ids of hasBehaviour ? states : []) {
-      stats[STATS.generated]!++;
+      stats[STATS.generated]++;
       if (this.#ignoredAudit !== null)
         for (const [location, part] of ids.entries())
           this.#ignoredAudit.note(location, part, part, ids, null);
@@ -485,7 +485,7 @@ export class WorkerProgram {
       if (!this.#findings.checkInitial(ids)) continue;
       insideCount++;
       this.#insert(this.#space.canonicalizer.representative(ids, this.#memory.arena));
-      if (this.#table.roots.inserted) stats[STATS.distinct]!++;
+      if (this.#table.roots.inserted) stats[STATS.distinct]++;
     }
     if (hasBehaviour) refuseAllOutside(this.#engine, insideCount);
     this.#space.release();
@@ -528,7 +528,7 @@ export class WorkerProgram {
     this.#savepoint!.takeAtStart();
     if (this.#mustJudgeEarly()) this.#memory.control[CONTROL.phase] = PHASE.judge;
     else if (this.#mustEndLevels()) this.#endLevels();
-    else this.#endIfSlow(this.#memory.control[CONTROL.depth]!);
+    else this.#endIfSlow(this.#memory.control[CONTROL.depth]);
   }
 
   /** Puts in its place what was kept, and makes anew what follows from it. */
@@ -542,7 +542,7 @@ export class WorkerProgram {
     // All that was ever read is in the keys from now on.
     control[CONTROL.groupsGrew] = 1;
     this.#transitions.regroup();
-    control[CONTROL.depth] = control[CONTROL.levelCount]! - 1;
+    control[CONTROL.depth] = control[CONTROL.levelCount] - 1;
     this.#setChunk();
     this.#transitions.refresh();
     this.#table.refresh();
@@ -556,7 +556,7 @@ export class WorkerProgram {
    */
   #expectRepresentatives(): void {
     const { canonicalizer } = this.#space;
-    const depth = this.#memory.control[CONTROL.depth]!;
+    const depth = this.#memory.control[CONTROL.depth];
     const states = this.#isOnDisk
       ? this.#disk!.search.statesAt(depth, LOOKED_AT_AGAIN)
       : this.#statesAt(depth, LOOKED_AT_AGAIN);
@@ -606,10 +606,10 @@ export class WorkerProgram {
   /** Goes on to the next level, or phase, if this one is done. */
   #advance(): void {
     const { control } = this.#memory;
-    const postponed = control[CONTROL.postponed]!;
+    const postponed = control[CONTROL.postponed];
     control[CONTROL.postponed] = 0;
-    const levelDone = postponed === 0 && control[CONTROL.levelNext]! >= control[CONTROL.levelEnd]!;
-    const phase = control[CONTROL.phase]!;
+    const levelDone = postponed === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
+    const phase = control[CONTROL.phase];
     if (ON_DISK.has(phase)) return this.#afterDisk(phase);
     if (phase === PHASE.repeat) return this.#afterAudit();
     if (phase === PHASE.explore) {
@@ -643,7 +643,7 @@ export class WorkerProgram {
   #mustWrite(levelDone: boolean): boolean {
     const disk = this.#disk;
     const { control } = this.#memory;
-    const reason = control[CONTROL.interrupt]!;
+    const reason = control[CONTROL.interrupt];
     if (disk === null || reason === STOP.capacity || control[CONTROL.isTorn] === 1) return false;
     if (!disk.search.mustWrite(levelDone || reason !== STOP.none)) return false;
     if (this.#isOnDisk || disk.states.hasRoom) return true;
@@ -705,7 +705,7 @@ export class WorkerProgram {
    */
   #saveWithin(): void {
     const { control } = this.#memory;
-    const reason = control[CONTROL.interrupt]!;
+    const reason = control[CONTROL.interrupt];
     // A view removes states when their level is complete, and a checkpoint is only ever added to.
     if (this.#viewFilter !== null) return;
     // With states on disk there is one whenever all of them are there.
@@ -726,7 +726,7 @@ export class WorkerProgram {
     // No index grows ahead of need: one that fills up in the middle of a level is grown there, at a pause.
     const plans = [roots, inner].map((table) => table.planGrowth());
     plans.forEach(({ mustReindex }, n) => {
-      if (mustReindex) control[CONTROL.reindex]! |= 1 << n;
+      if (mustReindex) control[CONTROL.reindex] |= 1 << n;
     });
     if (plans.some(({ fits }) => !fits)) this.#findings.noteCapacity("states");
     if (this.#parts.full) this.#findings.noteCapacity("values");
@@ -743,7 +743,7 @@ export class WorkerProgram {
     const reader = this.#table.reader(states, inner.pairs.slice(0, 2 * inner.idCount));
     const { bits, bitsUsed, places } = this.#transitions;
     if (!growBits(this.#model, bits, bitsUsed, (kind) => this.#parts.countOf(kind))) return;
-    control[CONTROL.layoutVersion]!++;
+    control[CONTROL.layoutVersion]++;
     this.#transitions.reset();
     const rewrite = (): void => {
       inner.clear();
@@ -772,7 +772,7 @@ export class WorkerProgram {
     this.#setChunk();
     levels[2 * depth] = start;
     const stored = this.#resultData.total(STATS.distinct);
-    levels[2 * depth + 1] = stored - control[CONTROL.storedBefore]!;
+    levels[2 * depth + 1] = stored - control[CONTROL.storedBefore];
     control[CONTROL.storedBefore] = stored;
     control[CONTROL.levelCount] = depth + 1;
   }
@@ -780,14 +780,14 @@ export class WorkerProgram {
   /** Ids for new states are taken by as many at once as pays where a level is as wide as this one. */
   #setChunk(): void {
     const { control } = this.#memory;
-    const width = control[CONTROL.levelEnd]! - control[CONTROL.levelStart]!;
+    const width = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
     control[CONTROL.chunk] = Math.max(1, Math.min(512, Math.floor(width / (this.#options.workers * 16))));
   }
 
   #nextLevel(): void {
     const { control } = this.#memory;
-    const depth = control[CONTROL.depth]!;
-    this.#beginLevel(depth + 1, control[CONTROL.levelEnd]!);
+    const depth = control[CONTROL.depth];
+    this.#beginLevel(depth + 1, control[CONTROL.levelEnd]);
     this.#savepoint?.takeAtStart();
     if (this.#mustJudgeEarly()) control[CONTROL.phase] = PHASE.judge;
     else this.#expandLevel();
@@ -799,14 +799,14 @@ export class WorkerProgram {
     if (!(temporal instanceof FormulaSearch && temporal.isNeeded && temporal.isEarly)) return false;
     const { keepGoing, depthMax, sample } = this.#options;
     if (sample != null || (!keepGoing && this.#findings.violations().length > 0)) return false;
-    return this.#memory.control[CONTROL.levelCount]! - 1 === depthMax || (!keepGoing && temporal.isDue);
+    return this.#memory.control[CONTROL.levelCount] - 1 === depthMax || (!keepGoing && temporal.isDue);
   }
 
   /** Expands the last level, unless the search ends before it. */
   #expandLevel(): void {
     if (this.#mustEndLevels()) return this.#endLevels();
     const { control } = this.#memory;
-    const depth = control[CONTROL.levelCount]! - 1;
+    const depth = control[CONTROL.levelCount] - 1;
     control[CONTROL.phase] = PHASE.explore;
     control[CONTROL.depth] = depth;
     this.#endIfSlow(depth);
@@ -818,7 +818,7 @@ export class WorkerProgram {
     const { splitFrom } = this.#options;
     if (splitFrom === undefined || this.#isOnDisk || this.#resultData.total(STATS.distinct) > STORED_MAX)
       return;
-    const width = this.#memory.levels[2 * depth + 1]!;
+    const width = this.#memory.levels[2 * depth + 1];
     const states = (): Iterable<Int32Array> => this.#statesAt(depth, Number.POSITIVE_INFINITY);
     const plans = finerPlans(this.#engine, { width, states }, splitFrom);
     if (plans !== null) throw new SplitWanted(plans);
@@ -829,14 +829,14 @@ export class WorkerProgram {
     if (now < this.#growthAt) return;
     const { levels } = this.#memory;
     // An endless search has levels that do not shrink, so the worker looks for growth only at those.
-    if (levels[2 * depth + 1]! < levels[2 * depth - 1]!) return this.#tell.growing("");
+    if (levels[2 * depth + 1] < levels[2 * depth - 1]) return this.#tell.growing("");
     this.#growthAt = 2 * now;
     this.#tell.growing(this.#growing(false));
   }
 
   #mustEndLevels(): boolean {
     const { control, levels } = this.#memory;
-    const next = control[CONTROL.levelCount]! - 1;
+    const next = control[CONTROL.levelCount] - 1;
     if (levels[2 * next + 1] === 0) return true;
     if (this.#findings.violations().length > 0 && !this.#options.keepGoing) return true;
     if (
@@ -878,7 +878,7 @@ export class WorkerProgram {
     const next = this.#temporal.next(phase, this.#target);
     if (next !== null) control[CONTROL.phase] = next;
     else if (phase === PHASE.judge) this.#endExploration();
-    else if (phase === PHASE.begin) this.#markFrom(control[CONTROL.targetDepth]!);
+    else if (phase === PHASE.begin) this.#markFrom(control[CONTROL.targetDepth]);
     else this.#nextTarget();
   }
 
@@ -897,7 +897,7 @@ export class WorkerProgram {
     const { control } = this.#memory;
     expectSameAsWhole(this.#engine, this.#options.keepGoing);
     control[CONTROL.explored] = 1;
-    control[CONTROL.stoppedBy] = control[CONTROL.interrupt]!;
+    control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
     control[CONTROL.interrupt] = STOP.none;
     control[CONTROL.statesMax] = 0;
     if (this.#audit === null && !this.#hasSecondOpinion) this.#explainFindings();
@@ -907,7 +907,7 @@ export class WorkerProgram {
   /** A limit or an interrupt may have ended the audit; then it has ended the search, too. */
   #afterAudit(): void {
     const { control } = this.#memory;
-    const reason = control[CONTROL.interrupt]!;
+    const reason = control[CONTROL.interrupt];
     if (this.#brokenRules.any) control[CONTROL.phase] = PHASE.end;
     else {
       const isCut = control[CONTROL.unshown] !== 0;
@@ -929,10 +929,10 @@ export class WorkerProgram {
     const { control } = this.#memory;
     const targets = this.#targets();
     for (;;) {
-      const at = control[CONTROL.targetIndex]! + 1;
+      const at = control[CONTROL.targetIndex] + 1;
       control[CONTROL.targetIndex] = at;
       if (at >= targets.length) return this.#finish();
-      const target = targets[at]!;
+      const target = targets[at];
       if (target.kind === "temporal") {
         control[CONTROL.phase] = PHASE.aim;
         return;
@@ -960,7 +960,7 @@ export class WorkerProgram {
 
   #nextMark(): void {
     if (this.#isOnDisk) return this.#afterMarking(PHASE.mark);
-    const depth = this.#memory.control[CONTROL.depth]!;
+    const depth = this.#memory.control[CONTROL.depth];
     if (depth > 0) {
       takeLevel(this.#memory, depth - 1, this.#table.roots.idCount);
       return;
@@ -975,9 +975,9 @@ export class WorkerProgram {
 
   #explain(): void {
     const { control } = this.#memory;
-    const finding = this.#targets()[control[CONTROL.targetIndex]!]!;
+    const finding = this.#targets()[control[CONTROL.targetIndex]];
     this.#refresh();
-    const place = control[CONTROL.targetIndex]!;
+    const place = control[CONTROL.targetIndex];
     const { violation, path } = explained(finding, this.#traceContext());
     this.#tell.violation(place, violation);
     if (path !== null) this.#failed.push({ place, path });
@@ -986,7 +986,7 @@ export class WorkerProgram {
   readonly #markOf = (ids: Int32Array, depth: number): number => {
     const { marks, levels } = this.#memory;
     const state = this.#space.find(ids);
-    return state < levels[2 * depth]! ? 0 : marks[state]!;
+    return state < levels[2 * depth] ? 0 : marks[state];
   };
 
   #traceContext(): TraceContext {
@@ -1023,7 +1023,7 @@ export class WorkerProgram {
       storedBytes: this.#storedBytes(),
       isOnDisk: this.#isOnDisk,
       audit: this.#auditPlan?.share ?? null,
-      lookedAgain: this.#hasSecondOpinion ? this.#memory.control[CONTROL.lookedAgain]! : null,
+      lookedAgain: this.#hasSecondOpinion ? this.#memory.control[CONTROL.lookedAgain] : null,
     });
     this.#tell.outcomes(concluded(this.#engine, this.#options, outcomes));
   }
@@ -1038,14 +1038,14 @@ export class WorkerProgram {
   /** See unbounded.ts. */
   #growing(isExact: boolean): string {
     const { control, levels } = this.#memory;
-    const depth = control[CONTROL.levelCount]! - 1;
+    const depth = control[CONTROL.levelCount] - 1;
     const disk = this.#isOnDisk ? this.#disk!.search : null;
     const { dialect } = this.#model;
     return growing(
       {
         kinds: this.#model.kinds,
         depth,
-        width: (at) => levels[2 * at + 1]!,
+        width: (at) => levels[2 * at + 1],
         statesAt: (at, count) => disk?.statesAt(at, count) ?? this.#statesAt(at, count),
         value: (kind, part) => this.#parts.value(kind, part),
       },
@@ -1059,9 +1059,9 @@ export class WorkerProgram {
   /** States of a level in memory. */
   *#statesAt(depth: number, count: number): Iterable<Int32Array> {
     const { control, levels } = this.#memory;
-    const first = levels[2 * depth]!;
-    const isLast = depth === control[CONTROL.levelCount]! - 1;
-    const end = isLast ? control[CONTROL.levelEnd]! : levels[2 * depth + 2]!;
+    const first = levels[2 * depth];
+    const isLast = depth === control[CONTROL.levelCount] - 1;
+    const end = isLast ? control[CONTROL.levelEnd] : levels[2 * depth + 2];
     const stride = Math.max(1, Math.ceil((end - first) / count));
     const parts = new Int32Array(this.#model.locationCount);
     for (let state = first; state < end; state += stride) {

@@ -44,7 +44,7 @@ export function callSite(error?: Error): SourceLocation | null {
   for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
     const match = FRAME.exec(line.trim());
     if (match === null) continue;
-    const url = match[1]!;
+    const url = match[1];
     const file = pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
     if (file.startsWith(OWN_DIRECTORY) || IMMUTABLE.test(file)) continue;
     return { file, line: Number(match[2]), column: Number(match[3]) };

@@ -30,7 +30,7 @@ interface Iterated {
 function refuseLiterals(): void {
   for (const [prototype, names] of LOOKUPS)
     for (const name of names) {
-      const original = prototype[name]!;
+      const original = prototype[name];
       const value = function (this: Iterated, wanted: unknown): unknown {
         const found = original.call(this, wanted);
         if ((found === false || found === -1) && isLiteral(wanted)) expectLiterals(this, name);

@@ -132,7 +132,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   #declare(values: Readonly<Record<string, ParameterValue>>, lookahead: Answers): Model {
     const model = new Model();
     model.lookahead = lookahead;
-    const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]!]));
+    const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Faults that are added can be asked for by name, as a reduction may not hold with them. They are not enumerable: a spec
     // that hands on all its parameters would else declare faults that it does not know, a second time.
     for (const [name, value] of Object.entries(values))

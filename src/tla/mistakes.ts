@@ -43,7 +43,7 @@ function smallSymmetrySets(program: Program): Remark[] {
   }
   return operandsOf(term).flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
-    const set = program.constant(operand.args[0]!);
+    const set = program.constant(operand.args[0]);
     if (!(set instanceof FiniteSet) || set.members.length > 1) return [];
     const message = `SYMMETRY ${name} permutes ${textOf(set)}, which has fewer than two members, so that saves no states`;
     return [{ name, message, location: term.place }];

@@ -49,7 +49,7 @@ function callOf(
   const call = path[at];
   const args =
     call?.kind === "call"
-      ? call.args.map((term, n) => ({ name: call.definition.parameters[n]!.name, term }))
+      ? call.args.map((term, n) => ({ name: call.definition.parameters[n].name, term }))
       : [];
   const written = call?.kind === "call" ? call.written : undefined;
   const inner = path.slice(at + 1).flatMap(localsOf);
@@ -61,13 +61,13 @@ function callOf(
       if (term.kind === "lambda" || levelOf(term) > LEVEL.constant || factsOf(term).draws)
         return { name, value: null };
       compiled[n] ??= tla.program.compiler.value(term, locals);
-      return { name, value: attempt(() => compiled[n]!(NO_STATE, row), null) };
+      return { name, value: attempt(() => compiled[n](NO_STATE, row), null) };
     });
     const isOpen = given.some(({ value }) => value === null);
     const chosen = locals.flatMap((local, n) =>
       inner.includes(local) ||
       (isOpen && !given.some(({ name, value }) => value !== null && name === local.name))
-        ? [{ name: local.name, value: row[n]! }]
+        ? [{ name: local.name, value: row[n] }]
         : [],
     );
     const texts = [

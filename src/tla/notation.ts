@@ -29,7 +29,7 @@ export function declareNotation(tla: TlaModel): Printing {
     partOf: (partAt, location) => {
       const path = tla.pathAt(location);
       if (path === null) return null;
-      let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]!];
+      let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]];
       for (const key of path.keys) {
         const inner =
           value instanceof Mapping
@@ -79,7 +79,7 @@ export function shownState(
   modelValues = program.modelValues,
 ): ShownState {
   return Object.fromEntries(
-    program.variables.map(({ name, index }) => [name, shownValue(values[index]!, modelValues)]),
+    program.variables.map(({ name, index }) => [name, shownValue(values[index], modelValues)]),
   );
 }
 

@@ -37,7 +37,7 @@ function tokensOf(text: string): string[] {
 function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, string[]>()): string[] {
   const result: string[] = [];
   for (let at = 0; at < tokens.length; at++) {
-    const token = tokens[at]!;
+    const token = tokens[at];
     if (token === "macro" && tokens[at + 2] === "(") {
       const start = closing(tokens, at + 2, ")") + 1;
       const end = tokens[start] === "{" ? closing(tokens, start, "}") : tokens.indexOf("macro", start);
@@ -45,7 +45,7 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
       const parameters = tokens.slice(at + 3, start - 1).filter((one) => one !== ",");
       // A parameter is cut out as `self` is, and so is `[parameter]`: the argument may be `self`.
       const body = tokens.slice(start, end).map((one) => (parameters.includes(one) ? "self" : one));
-      macros.set(tokens[at + 1]!, withMacrosExpanded(tokensOf(body.join(" ")), macros));
+      macros.set(tokens[at + 1], withMacrosExpanded(tokensOf(body.join(" ")), macros));
       result.push(";");
       at = end;
     } else if (macros.has(token) && tokens[at + 1] === "(") {
@@ -108,6 +108,6 @@ function count(tokens: readonly string[], sought: string): number {
 function occursIn(tokens: readonly string[], phrase: readonly string[]): boolean {
   const renamed = phrase.map((word) => `${word}_`);
   return tokens.some((_, start) =>
-    phrase.every((word, at) => tokens[start + at] === word || tokens[start + at]?.startsWith(renamed[at]!)),
+    phrase.every((word, at) => tokens[start + at] === word || tokens[start + at]?.startsWith(renamed[at])),
   );
 }

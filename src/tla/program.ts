@@ -96,7 +96,7 @@ export class Program {
 
   constructor(input: ProgramInput) {
     const files = input.modules.map(parseModule);
-    const root = files[0]!.module;
+    const root = files[0].module;
     this.#config = parseConfig(input.config);
     const constants = withValues(this.#config.constants, input);
     this.name = root.name;
@@ -283,7 +283,7 @@ function behaviourOf({ name, place, term: whole }: Named): Behaviour {
   const temporal: Term[] = [];
   const sort = (written: Term): void => {
     const term = unfolded(written);
-    const always = isOperation(term, "[]") ? unfolded(term.args[0]!) : null;
+    const always = isOperation(term, "[]") ? unfolded(term.args[0]) : null;
     if (levelOf(term) <= LEVEL.state) initial.push(written);
     else if (isOperation(term, "and")) term.args.forEach(sort);
     else if (always !== null && isOperation(always, "[A]_v")) steps.push(always.args);
@@ -302,7 +302,7 @@ function behaviourOf({ name, place, term: whole }: Named): Behaviour {
       "write it as Init /\\ [][Next]_v, and fairness",
     );
   const [next, subscript] = steps[0] as [Term, Term];
-  return { init: operation("and", initial, initial[0]!.place), next, subscript, temporal };
+  return { init: operation("and", initial, initial[0].place), next, subscript, temporal };
 }
 
 function withValues(constants: readonly ConfigConstant[], input: ProgramInput): ConfigConstant[] {

@@ -42,8 +42,8 @@ export function environmentNames(modules: readonly SourceText[]): string[] {
   const tokens = modules.filter(({ text }) => text.includes("IOEnv")).flatMap(tokensOfModule);
   const names = tokens.flatMap(({ text }, at) => {
     if (text !== "IOEnv") return [];
-    if (tokens[at - 1]!.text === "DOMAIN") return tokens[at - 3]!.text;
-    return [".", "["].includes(tokens[at + 1]!.text) ? tokens[at + 2]!.text : [];
+    if (tokens[at - 1].text === "DOMAIN") return tokens[at - 3].text;
+    return [".", "["].includes(tokens[at + 1].text) ? tokens[at + 2].text : [];
   });
   return [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
 }

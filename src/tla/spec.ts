@@ -42,13 +42,13 @@ export interface TlaOptions {
 }
 
 export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
-  const { file } = sources.modules[0]!;
+  const { file } = sources.modules[0];
   const parameters = parametersOf(sources.modules, sources.config);
   const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
     const changed = Object.keys(parameters).filter(
-      (name) => name !== SEED && values[name] !== parameters[name]!.default,
+      (name) => name !== SEED && values[name] !== parameters[name].default,
     );
-    const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name]!)]));
+    const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name])]));
     try {
       declare(
         declared,

@@ -18,7 +18,7 @@ export function* textsInOrder(
     ...BUILT_IN,
     ...files.map((file) => [file.module.name, readingOf(file)] as const),
   ]);
-  const root = files[0]!.module.name;
+  const root = files[0].module.name;
   const parsed = new Set([root]);
   /** SANY parses next the first module that it misses: among those that a module names, and then within each of them. */
   const missed = (

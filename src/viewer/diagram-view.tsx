@@ -196,8 +196,8 @@ interface RowProps {
 
 function Row({ view, at, row, textWidth, height }: RowProps) {
   const steps = view.steps.value;
-  const step = steps[at]!;
-  const mark = view.diagram.value.marks[at]!;
+  const step = steps[at];
+  const mark = view.diagram.value.marks[at];
   const selected = view.position.value === at;
   const { subject } = view.snapshot.value;
   const [head, tail] = nameParts(step.actionName ?? step.action ?? "initial state");
@@ -205,15 +205,15 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   const { announcement, summary } = useMemo(() => {
     const before = steps[at - 1] ?? null;
     return {
-      announcement: announcementOf(steps[at]!, before, steps.length, subject.networks),
-      summary: summaryOf(steps[at]!, before, subject),
+      announcement: announcementOf(steps[at], before, steps.length, subject.networks),
+      summary: summaryOf(steps[at], before, subject),
     };
   }, [steps, at, subject]);
   const classes = ["row"];
   if (selected) classes.push("selected");
   if (step.relevant && at > 0) classes.push("relevant");
   if (step.fault) classes.push("fault");
-  const skipped = row === 0 ? 0 : at - view.shown.value[row - 1]! - 1;
+  const skipped = row === 0 ? 0 : at - view.shown.value[row - 1] - 1;
   if (skipped > 0) classes.push("after-hidden");
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the list box select rows

@@ -49,7 +49,7 @@ export function diagramOf(
     ...nodes.map((name): Lane => ({ name, kind: "node" })),
     ...variables.map((name): Lane => ({ name, kind: "variable" })),
   ];
-  const outside = steps.filter((_, at) => at > 0 && marks[at]!.lane === null);
+  const outside = steps.filter((_, at) => at > 0 && marks[at].lane === null);
   if (lanes.length > 0 && outside.length > 0) {
     const name = outside.every(({ fault }) => fault) ? "network" : "environment";
     lanes.push({ name, kind: "outside" });
@@ -125,7 +125,7 @@ function changedOwners(before: TraceStep, after: TraceStep, networks: readonly s
     const [was, is] = [mapEntries(old), mapEntries(value)];
     if (was === null || is === null || was.length !== is.length) return [];
     return is.flatMap(([owner, part], at) =>
-      same(part, was[at]![1])
+      same(part, was[at][1])
         ? []
         : (tupleItems(owner) ?? [owner]).filter((one): one is string => typeof one === "string"),
     );
@@ -144,7 +144,7 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
     // From the last one sent: whoever arrives after one that was sent later was overtaken.
     let earliest = Number.POSITIVE_INFINITY;
     for (let at = sent.length - 1; at >= 0; ) {
-      const together = sent.filter(({ sentAt }) => sentAt === sent[at]!.sentAt);
+      const together = sent.filter(({ sentAt }) => sentAt === sent[at].sentAt);
       for (const { id, receivedAt } of together) if (receivedAt! > earliest) found.add(id);
       earliest = Math.min(earliest, ...together.map(({ receivedAt }) => receivedAt!));
       at -= together.length;
@@ -167,9 +167,9 @@ export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter
   const { hiddenLanes, causeOnly } = filter;
   return Array.from(steps.keys()).filter((at) => {
     if (at === 0 || at === steps.length - 1) return true;
-    const { step, relevant } = steps[at]!;
+    const { step, relevant } = steps[at];
     if (causeOnly && !(diagram.chain.size > 0 ? diagram.mostRelevant.has(step) : relevant)) return false;
-    const { concerns, lane } = diagram.marks[at]!;
+    const { concerns, lane } = diagram.marks[at];
     const all = concerns.size === 0 && lane !== null ? [lane] : [...concerns];
     return all.length === 0 || all.some((one) => !hiddenLanes.has(one));
   });
@@ -180,7 +180,7 @@ export function rowOf(shown: readonly number[], position: number): number {
   let [low, high] = [0, shown.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (shown[middle]! < position) low = middle + 1;
+    if (shown[middle] < position) low = middle + 1;
     else high = middle;
   }
   return shown[low] === position ? low : low - 0.5;

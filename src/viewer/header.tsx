@@ -202,7 +202,7 @@ export function Toolbar({ view }: { readonly view: View }) {
         type="button"
         disabled={row === 0}
         aria-label="First step"
-        onClick={() => view.select(shown[0]!)}
+        onClick={() => view.select(shown[0])}
       >
         ⇤
       </button>
@@ -217,7 +217,7 @@ export function Toolbar({ view }: { readonly view: View }) {
         value={row}
         aria-label="Step"
         aria-valuetext={`Step ${step?.step} of ${steps.length - 1}: ${step?.action ?? "initial state"}`}
-        onInput={(event) => view.select(shown[Number(event.currentTarget.value)]!)}
+        onInput={(event) => view.select(shown[Number(event.currentTarget.value)])}
       />
       <button
         type="button"
@@ -231,7 +231,7 @@ export function Toolbar({ view }: { readonly view: View }) {
         type="button"
         disabled={row === shown.length - 1}
         aria-label="Last step"
-        onClick={() => view.select(shown[shown.length - 1]!)}
+        onClick={() => view.select(shown[shown.length - 1])}
       >
         ⇥
       </button>

@@ -41,7 +41,7 @@ export function sharedVariables(
   const shared = declared.variables.filter(({ owners }) => owners.length === 0);
   const cells = shared.filter(({ role }) => role === "cell").map(({ name }) => name);
   const hasChanged = (name: string): boolean =>
-    steps.some(({ state }, at) => at > 0 && state[name] !== steps[at - 1]!.state[name]);
+    steps.some(({ state }, at) => at > 0 && state[name] !== steps[at - 1].state[name]);
   const told = [...(failure?.reads ?? []), ...(failure?.causes ?? [])].map(({ what }) => what);
   const mattered = shared
     .filter(({ name, role }) => role !== "budget" && told.some((what) => isPartOf(what, name)))

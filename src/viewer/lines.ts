@@ -64,7 +64,7 @@ export function linesOf(
     if (!Number.isInteger(row)) continue;
     // An equal one was there already, which is drawn itself.
     if (copy.mergedInto !== null) continue;
-    const label = diagram.labels[copy.id]!;
+    const label = diagram.labels[copy.id];
     const side = to < from ? -1 : 1;
     const key = JSON.stringify([copy.network, copy.sentAt, from, side, label]);
     const line: Draft = lines.get(key) ?? {
@@ -91,7 +91,7 @@ export function linesOf(
 function wayOf({ id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy, diagram: Diagram): Way {
   if (receivedAt === null) return discarded ? "discarded" : "lost";
   // The network made it, or let its receiver have the same one again.
-  if (duplicateOf !== null) return diagram.copies[duplicateOf]!.sentAt === sentAt ? "again" : "copy";
+  if (duplicateOf !== null) return diagram.copies[duplicateOf].sentAt === sentAt ? "again" : "copy";
   return diagram.overtaken.has(id) ? "overtaken" : "received";
 }
 

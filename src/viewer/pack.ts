@@ -125,9 +125,9 @@ function unpackValues({ shapes, values }: PackedSnapshot): Itf[] {
     else {
       const [shape, ...parts] = entry;
       const items = parts.map((part) => made[part]!);
-      const fields = shapes[shape!];
+      const fields = shapes[shape];
       made.push(
-        fields === undefined ? items : Object.fromEntries(fields.map((field, at) => [field, items[at]!])),
+        fields === undefined ? items : Object.fromEntries(fields.map((field, at) => [field, items[at]])),
       );
     }
   }
@@ -198,15 +198,15 @@ function unpackTrace(trace: PackedTrace, values: readonly Itf[], texts: readonly
     if (set.length > 0) {
       const touched = new Set<string>();
       for (let i = 0; i < set.length; i += 2) {
-        filled[set[i]!] = values[set[i + 1]!]!;
-        touched.add(slots[set[i]!]![0]);
+        filled[set[i]] = values[set[i + 1]]!;
+        touched.add(slots[set[i]][0]);
       }
       state = stateOf(state, slots, filled, touched);
     }
     const message = ([network, from, to, content]: PackedMessage): TraceMessage => ({
-      network: texts[network]!,
-      from: from < 0 ? null : texts[from]!,
-      to: texts[to]!,
+      network: texts[network],
+      from: from < 0 ? null : texts[from],
+      to: texts[to],
       message: values[content]!,
     });
     return {
@@ -224,7 +224,7 @@ function unpackTrace(trace: PackedTrace, values: readonly Itf[], texts: readonly
       discarded: (step.discarded ?? []).map(message),
       lost: (step.lost ?? []).map(message),
       doubled: (step.doubled ?? []).map(message),
-      enabled: (step.enabled ?? []).map((text) => texts[text]!),
+      enabled: (step.enabled ?? []).map((text) => texts[text]),
       state,
     };
   });

@@ -98,7 +98,7 @@ function valuesIn(view: View, rows: RowWindow): Value[] {
   const lanes = [...view.lanes.value.entries()].filter(([, { kind }]) => kind === "variable");
   return view.shown.value.slice(rows.first, rows.end).flatMap((at, n) =>
     lanes.flatMap(([lane, { name }]): Value[] => {
-      const text = valueChange(name, steps[at - 1] ?? null, steps[at]!);
+      const text = valueChange(name, steps[at - 1] ?? null, steps[at]);
       return text === null ? [] : [{ row: rows.first + n, lane, text }];
     }),
   );
@@ -224,8 +224,8 @@ interface MarksProps {
 
 /** A step on its lane, and the values that it gave to variables. */
 function Marks({ view, at, row, places, values }: MarksProps) {
-  const step = view.steps.value[at]!;
-  const { look, lane } = view.diagram.value.marks[at]!;
+  const step = view.steps.value[at];
+  const { look, lane } = view.diagram.value.marks[at];
   const lanes = view.lanes.value;
   const y = places.yOf(row);
   const here = lanes.findIndex(({ name }) => name === lane);

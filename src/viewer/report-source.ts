@@ -55,7 +55,7 @@ export class ReportSource implements TraceSource {
     close: () => this.#show(this.#own, null),
     link: async (trace) => {
       const { traces, ...rest } = this.#shown;
-      const text = await toText(packSnapshot({ ...rest, traces: [traces[trace]!] }));
+      const text = await toText(packSnapshot({ ...rest, traces: [traces[trace]] }));
       return text.length > LINK_MAX ? null : text;
     },
   };

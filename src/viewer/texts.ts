@@ -78,7 +78,7 @@ export function textsOf(
     rows.set(row, new Row(row, places.width, measure));
   const laneOf = (name: string | null): number => lanes.findIndex((lane) => lane.name === name);
   for (const [row, room] of rows) {
-    const mark: StepMark = diagram.marks[shown[row]!]!;
+    const mark: StepMark = diagram.marks[shown[row]];
     const lane = laneOf(mark.lane);
     if (lane >= 0) room.block(places.xOf(lane), MARK_ROOM);
   }

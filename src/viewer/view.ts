@@ -39,7 +39,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
   /** Something that a screen reader is told besides the step. */
   const notice = signal("");
 
-  const trace = computed<ShownTrace>(() => snapshot.value.traces[traceAt.value] ?? snapshot.value.traces[0]!);
+  const trace = computed<ShownTrace>(() => snapshot.value.traces[traceAt.value] ?? snapshot.value.traces[0]);
   const steps = computed(() => trace.value.steps);
   /** Position of the first step that repeats for ever; null where none does. */
   const loopStart = computed(() => {
@@ -94,13 +94,13 @@ export function createView(source: TraceSource, start: LinkTarget) {
       wanted.value = shown.value.find((at) => at >= again)!;
       return;
     }
-    wanted.value = shown.value[Math.min(Math.max(0, from + rows), last)]!;
+    wanted.value = shown.value[Math.min(Math.max(0, from + rows), last)];
   }
 
   /** To the next or the last step before that the failed property depends on. */
   function moveToRelevant(direction: 1 | -1): void {
     for (let at = position.value + direction; at >= 0 && at < steps.value.length; at += direction)
-      if (steps.value[at]!.relevant) {
+      if (steps.value[at].relevant) {
         select(at);
         return;
       }
@@ -135,7 +135,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
   /** When the selected step was hidden: the one before it that is shown. */
   function selectShown(): void {
     if (shown.value.length === 0) return;
-    wanted.value = shown.value[Math.floor(rowOf(shown.value, position.value))]!;
+    wanted.value = shown.value[Math.floor(rowOf(shown.value, position.value))];
   }
 
   function open(target: LinkTarget): void {

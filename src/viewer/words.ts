@@ -61,7 +61,7 @@ export function announcementOf(
     ...(step.fault ? ["A fault."] : []),
     ...(step.relevant ? ["The failed property depends on it."] : []),
     ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
-      (word) => `${word[0]!.toUpperCase()}${word.slice(1)} ${told(step[word])}.`,
+      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${told(step[word])}.`,
     ),
     changes === 0 ? "No value changed." : `${changes} ${changes === 1 ? "value" : "values"} changed.`,
   ].join(" ");

@@ -82,13 +82,13 @@ class Causes {
   find(): Cause[] {
     this.#examineFailure();
     for (let step = this.#steps.length; step > 0; step--)
-      if (this.#needed[step]!.length > 0) this.#examineStep(step);
+      if (this.#needed[step].length > 0) this.#examineStep(step);
     return this.#causes;
   }
 
   #examineFailure(): void {
     const last = this.#states.length - 1;
-    const after = this.#states[last]!;
+    const after = this.#states[last];
     const recorder = new Recorder();
     if ("instance" in this.#failure) {
       const { instance, argument } = this.#failure;
@@ -107,7 +107,7 @@ class Causes {
     }
     const { question, bound } = this.#failure;
     const isStep = question.kind === "step" && last > 0;
-    const before = isStep ? this.#states[last - 1]! : after;
+    const before = isStep ? this.#states[last - 1] : after;
     const asked = (from: Parts, to: Parts, told: Recorder | null = null): boolean =>
       ask(question, bound, partsOf(at(from)), partsOf(at(to)), told) !== true;
     asked(before, after, recorder);
@@ -136,9 +136,9 @@ class Causes {
   }
 
   #examineStep(step: number): void {
-    const { instance, argument } = this.#steps[step - 1]!;
-    const from = this.#states[step - 1]!;
-    const needed = this.#needed[step]!;
+    const { instance, argument } = this.#steps[step - 1];
+    const from = this.#states[step - 1];
+    const needed = this.#needed[step];
     const message = instance.action.receive === null ? null : argument;
     const recorder = new Recorder();
     runAction(instance, message, partsOf(at(from)), recorder);
@@ -146,7 +146,7 @@ class Causes {
     const differs = (parts: Parts): Difference | null => {
       const { successors } = this.#stepper.expandBy(instance, message, parts);
       const missing = successors.map(({ parts: made }) =>
-        needed.find((item) => !this.#isSame(item, made, this.#states[step]!)),
+        needed.find((item) => !this.#isSame(item, made, this.#states[step])),
       );
       if (missing.includes(undefined)) return null;
       return { missing: missing.length === 0 ? null : this.#effectOf(missing[0]!, step) };
@@ -156,7 +156,7 @@ class Causes {
 
   /** Notes which of the values that were read in a state mattered: `differs` is asked of states with one of them changed. */
   #examine(reads: readonly Read[], state: number, differs: Differs, by: number | null): void {
-    const parts = this.#states[state]!;
+    const parts = this.#states[state];
     const found: (Difference & { readonly item: Item; readonly writer: number })[] = [];
     const possible: typeof found = [];
     for (const item of reads) {
@@ -166,13 +166,13 @@ class Causes {
       possible.push({ item, writer, missing: null });
       // A function that throws on a state that cannot be does something else.
       const tried = supposing(() => ({
-        difference: differs(withItem(parts, item, this.#states[writer - 1]!)),
+        difference: differs(withItem(parts, item, this.#states[writer - 1])),
       }));
       const difference = tried === null ? { missing: null } : tried.difference;
       if (difference !== null) found.push({ item, writer, ...difference });
     }
     for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
-      this.#needed[writer]!.push({ location: item.location, field: item.field });
+      this.#needed[writer].push({ location: item.location, field: item.field });
       const { what, value: after } = this.#shown(item, writer);
       this.#causes.push({
         step: writer,
@@ -194,18 +194,18 @@ class Causes {
   /** The last step up to a state that changed something; 0 if it is as it was at first. */
   #writerOf(item: Item, state: number): number {
     let writer = state;
-    while (writer > 0 && this.#isSame(item, this.#states[writer - 1]!, this.#states[writer]!)) writer--;
+    while (writer > 0 && this.#isSame(item, this.#states[writer - 1], this.#states[writer])) writer--;
     return writer;
   }
 
   #needMessage(item: Item, state: number): void {
     let sender = state;
     while (sender > 0 && !this.#sends(sender, item)) sender--;
-    if (sender > 0) this.#needed[sender]!.push(item);
+    if (sender > 0) this.#needed[sender].push(item);
   }
 
   #sends(step: number, { location, message }: Item): boolean {
-    return this.#steps[step - 1]!.sent.some(
+    return this.#steps[step - 1].sent.some(
       (sent) => sent.location === location && isEqual(this.#stepper, sent.message, message),
     );
   }
@@ -222,7 +222,7 @@ class Causes {
   }
 
   #shown({ location, field }: Item, step: number): ReturnType<typeof shownAt> {
-    return shownAt(this.#stepper, this.#states[step]!, location, field);
+    return shownAt(this.#stepper, this.#states[step], location, field);
   }
 }
 

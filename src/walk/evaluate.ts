@@ -113,7 +113,7 @@ export function failedActions(stepper: Stepper, path: Path): Failure[] {
 
 function firstFailure(stepper: Stepper, path: Path, name: string): Failure | null {
   const step = path.states.length - 1;
-  const partAt = at(path.states[step]!);
+  const partAt = at(path.states[step]);
   for (const instance of stepper.instances) {
     if (instance.action.name !== name) continue;
     for (const message of messagesFor(instance, partAt)) {
@@ -161,17 +161,17 @@ export function readValues(
 ): ReadValue[] {
   const last = states.length - 1;
   const { dialect } = stepper.model;
-  const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]!), location) !== null;
+  const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]), location) !== null;
   const values = (dialect === null ? reads : wholeReads(reads).filter(isShown))
     .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
     .map(({ side, location, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
-      const value = valueAt(states[at]!, location, field);
+      const value = valueAt(states[at], location, field);
       let writtenAt = at;
-      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1]!, location, field), value))
+      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], location, field), value))
         writtenAt--;
-      const shown = shownAt(stepper, states[at]!, location, field);
+      const shown = shownAt(stepper, states[at], location, field);
       return {
         what: shown.what,
         side: isBeforeStep || by === "action" ? "before" : "after",

@@ -38,7 +38,7 @@ export function endingOf(
   const refuse = (why: string): never => {
     throw new Error(`the run that should break ${property.name} ${why}`);
   };
-  if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo]!)) refuse("does not close");
+  if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not close");
   if (!isBroken(property, bound, run)) refuse("does not break it");
   const fair = processesOf(stepper, run);
   const unfair = fair.find(({ takenAt, impossibleAt }) => takenAt === null && impossibleAt === null);
@@ -160,7 +160,7 @@ function neverPossible(stepper: Stepper, able: ReadonlySet<Instance>, loopTo: nu
       const own = instances.filter(({ action }) => action.name === name);
       if (!own.some((one) => able.has(one))) return [never(name, strength)];
       const isKnown =
-        per === "instance" && own[0]!.action.receive === null && own[0]!.action.computed.length === 0;
+        per === "instance" && own[0].action.receive === null && own[0].action.computed.length === 0;
       const idle = isKnown ? own.filter((one) => !able.has(one)) : [];
       return idle.map((one) => never(actionText(one, one.bound), strength));
     });

@@ -72,7 +72,7 @@ export class Reference {
       frontier = [];
       for (const parts of level) {
         const { successors, errors, cut } = stepper.expand(parts);
-        if (errors.length > 0) throw new Error(errors[0]!.message);
+        if (errors.length > 0) throw new Error(errors[0].message);
         if (successors.length === 0 && !cut && !stepper.isFinal(parts) && options.deadlock !== false)
           note(violated, "deadlock", depth);
         for (const name of new Set(successors.map(({ instance }) => instance.action.name)))

@@ -187,7 +187,7 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: 
     typeof wanted === "function"
       ? asRecorded(recording, 0, all, (parts) => wanted(stepper.stateOf(parts), recording.networks))
       : all.filter((parts) => wanted === null || matches(wanted, stepper.stateOf(parts)));
-  if (left.length === 1) return left[0]!;
+  if (left.length === 1) return left[0];
   if (left.length === 0)
     throw new ScenarioError(0, {
       kind: "no-match",
@@ -244,7 +244,7 @@ function successorFor(
     if (chosen === undefined) throw new ScenarioError(step, { kind: "no-choice", count: left.length });
     return chosen;
   }
-  if (left.length === 1) return left[0]!;
+  if (left.length === 1) return left[0];
   throw new ScenarioError(step, {
     kind: "ambiguous",
     before: stepper.stateOf(parts),

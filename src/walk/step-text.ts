@@ -82,7 +82,7 @@ export function stateToItf(model: Model, valueAt: (location: number) => unknown)
     const entries: Itf[] = [];
     for (let location = kind.firstLocation; location < kind.firstLocation + kind.locationCount; location++) {
       const names = kind.ownerIds(location).map(nameOfId);
-      entries.push([names.length === 1 ? names[0]! : { "#tup": names }, toItf(valueAt(location))]);
+      entries.push([names.length === 1 ? names[0] : { "#tup": names }, toItf(valueAt(location))]);
     }
     state[kind.name] = { "#map": entries };
   }

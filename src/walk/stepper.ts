@@ -217,7 +217,7 @@ export class Stepper {
 
   /** The variable that has a part at a location. */
   kindAt(location: number): PartKind {
-    return this.#kindAt[location]!;
+    return this.#kindAt[location];
   }
 
   /** Equal for equal states, and for no others. */

@@ -166,7 +166,7 @@ function startOf(pid: number): string | null {
     const text = readFileSync(`/proc/${pid}/stat`, "utf8");
     // The name may have blanks in it. After it come the state and, as field 22 of the line, the start time.
     const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
-    return /[ZX]/.test(fields[0]!) ? null : fields[19]!;
+    return /[ZX]/.test(fields[0]) ? null : fields[19];
   } catch {
     return null;
   }

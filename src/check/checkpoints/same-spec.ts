@@ -115,7 +115,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
     found.set(file, text);
     const [, bases = ""] = /"extends"\s*:\s*(\[[^\]]*\]|"[^"]*")/.exec(text) ?? [];
     for (const [, base] of bases.matchAll(/"(\.[^"]+)"/g))
-      add(join(dirname(file), extname(base!) === ".json" ? base! : `${base}.json`));
+      add(join(dirname(file), extname(base) === ".json" ? base : `${base}.json`));
   };
   for (const input of inputs.some(isTla) ? [] : inputs) {
     if (/[\\/]node_modules[\\/]/.test(input)) continue;

@@ -397,7 +397,7 @@ export default /* @__PURE__ */ Object.freeze({ ...original, Record, update, upda
       }));
       onResolve({ filter: /^file:/, namespace: "own-package" }, ({ path }) => ({ path, external: true }));
       onLoad({ filter: /.*/, namespace: "own-package" }, ({ path }) => ({
-        contents: modules[path]!,
+        contents: modules[path],
         loader: "js",
       }));
     },
@@ -422,7 +422,7 @@ function otherTexts(texts: Texts): Plugin {
  */
 function reExport(url: string, without: readonly string[]): string {
   const text = readFileSync(fileURLToPath(url), "utf8");
-  const list = /\{([^}]*)\}/.exec(text.slice(text.lastIndexOf("\nexport {")))![1]!;
+  const list = /\{([^}]*)\}/.exec(text.slice(text.lastIndexOf("\nexport {")))![1];
   const names = list.split(",").map((name) => name.replace(/^.* as /s, "").trim());
   const kept = names.filter((name) => name !== "" && !without.includes(name));
   return `export { ${kept.join(", ")} } from ${JSON.stringify(url)};`;

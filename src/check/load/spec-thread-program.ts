@@ -34,7 +34,7 @@ parentPort!.on("message", ({ name, given }: ThreadCall) => {
   // it.
   parentPort!.unref();
   functions
-    .then((all) => all[name]!(...given))
+    .then((all) => all[name](...given))
     .then((made) => tell({ answer: made }))
     .catch(fail);
 });

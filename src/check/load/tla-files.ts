@@ -28,7 +28,7 @@ export function mapFiles({ config, library }: TlaFiles, change: (path: string) =
 export function foundFiles(spec: string, files: TlaFiles, directory = "."): TlaFiles {
   return mapFiles(files, (path) => {
     const places = [resolve(directory, path), resolve(dirname(spec), path)];
-    return places.find((place) => statOf(place) !== undefined) ?? places[0]!;
+    return places.find((place) => statOf(place) !== undefined) ?? places[0];
   });
 }
 

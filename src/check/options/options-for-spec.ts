@@ -25,7 +25,7 @@ export function givenParameters(
       throw wrongOption(`${label} has no effect: ${spec.name} has no parameter nodes`);
     if (by === "faults") {
       const faults = Object.keys(spec.parameters).filter((key) => {
-        const other = spec.parameters[key]!;
+        const other = spec.parameters[key];
         return other.type === "integer" && other.fault;
       });
       const known = [...new Set([...faults, ...STANDARD_FAULT_NAMES])];

@@ -279,9 +279,7 @@ class Reader {
     const outcome = OUTCOMES.find((known) => known === word);
     const name = rest.length === 0 ? null : rest.join(":");
     if (outcome === undefined)
-      throw wrongOption(
-        `${this.label(key)}: there is no outcome ${show(word)}${didYouMean(word!, OUTCOMES)}`,
-      );
+      throw wrongOption(`${this.label(key)}: there is no outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
     if (name === "" || (name !== null && outcome !== "violated" && outcome !== "unreached"))
       throw wrongOption(
         `${this.label(key)} ${given}: write ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,

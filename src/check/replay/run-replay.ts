@@ -100,8 +100,8 @@ export async function runReplay(
       .filter(([name]) => parameters[name] !== scenarioValue(spec, request, name))
       .map(([parameter]) => ({
         parameter,
-        scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter]! : null,
-        used: parameters[parameter]!,
+        scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter] : null,
+        used: parameters[parameter],
       }));
     const instantiate = (): Model => loaded.instantiate(parameters);
     const exact = modelForScenario(instantiate(), instantiate, request);
@@ -169,7 +169,7 @@ function scenarioValue(spec: Spec, { parameters }: ReplayRequest, name: string):
 
 /** A fault that `--faults` added is recorded among the parameters. */
 function parameterOf({ parameters }: Spec, name: string): Parameter | null {
-  if (Object.hasOwn(parameters, name)) return parameters[name]!;
+  if (Object.hasOwn(parameters, name)) return parameters[name];
   return isStandardFault(name) ? STANDARD_FAULT : null;
 }
 

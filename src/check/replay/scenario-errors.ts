@@ -25,8 +25,8 @@ export function scenarioError(error: ScenarioError, { steps, initial }: Scenario
   const { step, reason } = error;
   const code = reason.kind === "ambiguous" ? EXIT.option : EXIT.different;
   if (step === 0) return new UserError(code, `${place}${initialText(reason, initial)}`);
-  const wanted = steps[step - 1]!;
-  const after = step === 1 ? "in the initial state" : `after step ${step - 1}, ${steps[step - 2]!.action}`;
+  const wanted = steps[step - 1];
+  const after = step === 1 ? "in the initial state" : `after step ${step - 1}, ${steps[step - 2].action}`;
   const what = `step ${step}, ${wanted.action}`;
   return new UserError(code, `${place}${stepText(reason, what, after, wanted)}`);
 }

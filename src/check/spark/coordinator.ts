@@ -55,7 +55,7 @@ export class Coordinator {
       blocks: [...tables.stored(0, partitions)],
       progressed: {
         stats: [...stats],
-        boundsHit: control[CONTROL.boundsHit]!,
+        boundsHit: control[CONTROL.boundsHit],
         returnedSame: false,
         notes: [...this.#notes],
         failure: null,
@@ -124,12 +124,12 @@ export class Coordinator {
     }
     const marks = marked.flatMap((blocks) => blocks.flatMap((one) => [...one.marks]));
     this.#store(states);
-    const { violation, path } = explained(findings.violations()[target]!, {
+    const { violation, path } = explained(findings.violations()[target], {
       ...engine,
       initialStates: initialStates(engine),
       markOf: (ids, depth) => {
         const state = space.find(ids);
-        return state >= starts[depth]! && state < starts[depth + 1]! ? marks[state]! : 0;
+        return state >= starts[depth] && state < starts[depth + 1] ? marks[state] : 0;
       },
       isSampled: false,
       audit: null,

@@ -63,8 +63,8 @@ export function progressOf({ levels, stats }: Progressed): {
   const distinct = levels.reduce((sum, width) => sum + width, 0);
   return {
     depth: levels.length - 1,
-    generated: stats[STATS.generated]!,
+    generated: stats[STATS.generated],
     distinct,
-    queued: distinct - stats[STATS.expanded]!,
+    queued: distinct - stats[STATS.expanded],
   };
 }

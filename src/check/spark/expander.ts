@@ -74,13 +74,13 @@ export class Expander {
     for (const block of blocks)
       for (let left = this.#tables.read(block); left.length > 0; ) {
         left = this.#expandSome(left);
-        yield* this.#tables.stored(this.#tables.engine.memory.control[CONTROL.levelEnd]!, partitions);
+        yield* this.#tables.stored(this.#tables.engine.memory.control[CONTROL.levelEnd], partitions);
       }
     engine.checkIgnoredSteps();
     if (brokenRules.first !== null) throw brokenRules.first.error;
     return {
       stats: [...stats],
-      boundsHit: control[CONTROL.boundsHit]!,
+      boundsHit: control[CONTROL.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
       notes: [...this.#notes],
       failure: null,
@@ -160,12 +160,11 @@ export class Expander {
       space.run(pass satisfies Pass);
       space.release();
       if (control[CONTROL.interrupt] !== 0) throw new Error("a level was interrupted");
-      const isDone =
-        space.postponed.length === 0 && control[CONTROL.levelNext]! >= control[CONTROL.levelEnd]!;
+      const isDone = space.postponed.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
       if (isDone) return [];
       if (tables.mustWiden || this.#isFull) {
         const rest = space.postponed.splice(0).map((state) => (state < 0 ? ~state : state));
-        for (let state = control[CONTROL.levelNext]!; state < control[CONTROL.levelEnd]!; state++)
+        for (let state = control[CONTROL.levelNext]; state < control[CONTROL.levelEnd]; state++)
           rest.push(state);
         return rest;
       }
@@ -189,7 +188,7 @@ export class Expander {
     const { engine } = tables;
     const { control } = engine.memory;
     this.#begin(level);
-    const finding = engine.findings.violations()[target]!;
+    const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[CONTROL.targetDepth] = finding.levelDepth;
     // In the tables the states of the level come after those of the next level, as if they were read from disk.
@@ -241,11 +240,11 @@ export class Expander {
     }
     const ids = new Int32Array(length);
     const marks: number[] = [];
-    for (let state = memory.control[CONTROL.levelStart]!; state < table.roots.idCount; state++) {
+    for (let state = memory.control[CONTROL.levelStart]; state < table.roots.idCount; state++) {
       if (memory.marks[state] === 0) continue;
       table.load(state, ids);
       tables.writer.add(ids);
-      marks.push(memory.marks[state]!);
+      marks.push(memory.marks[state]);
     }
     if (marks.length > 0) yield { block: tables.writer.finish(), marks: Uint8Array.from(marks) };
   }

@@ -73,7 +73,7 @@ export class LevelTables {
       }
       return id;
     });
-    return places.map((place) => ids[place]!);
+    return places.map((place) => ids[place]);
   }
 
   /** Removes all states, and makes the layout as wide as the parts need. */
@@ -86,7 +86,7 @@ export class LevelTables {
     if (this.mustWiden) {
       control[CONTROL.layoutOverflow] = 0;
       if (growBits(model, transitions.bits, transitions.bitsUsed, (kind) => parts.countOf(kind))) {
-        control[CONTROL.layoutVersion]!++;
+        control[CONTROL.layoutVersion]++;
         transitions.reset();
       }
     }
@@ -153,15 +153,15 @@ export class LevelTables {
       partitionOf[state - first] = this.#hashOf(ids) % partitions;
     }
     const counts = new Int32Array(partitions + 1);
-    for (const partition of partitionOf) counts[partition + 1]!++;
-    for (let n = 0; n < partitions; n++) counts[n + 1]! += counts[n]!;
+    for (const partition of partitionOf) counts[partition + 1]++;
+    for (let n = 0; n < partitions; n++) counts[n + 1] += counts[n];
     const sorted = new Int32Array(end - first);
     const next = counts.slice();
-    for (let n = 0; n < sorted.length; n++) sorted[next[partitionOf[n]!]!++] = first + n;
+    for (let n = 0; n < sorted.length; n++) sorted[next[partitionOf[n]]++] = first + n;
     for (let partition = 0; partition < partitions; partition++) {
       if (counts[partition] === counts[partition + 1]) continue;
-      for (let n = counts[partition]!; n < counts[partition + 1]!; n++) {
-        table.load(sorted[n]!, ids);
+      for (let n = counts[partition]; n < counts[partition + 1]; n++) {
+        table.load(sorted[n], ids);
         writer.add(ids);
       }
       yield { partition, block: writer.finish() };
@@ -171,7 +171,7 @@ export class LevelTables {
   #hashOf(ids: Int32Array): number {
     let hash = 0;
     for (let at = 0; at < ids.length; at++)
-      hash = avalanche(Math.imul(hash, 31) ^ this.#hashes.of(at, ids[at]!));
+      hash = avalanche(Math.imul(hash, 31) ^ this.#hashes.of(at, ids[at]));
     return hash >>> 0;
   }
 }

@@ -27,7 +27,7 @@ export class Merge {
     this.#reserve(this.#count + stateCount);
     for (let n = 0; n < stateCount; n++) {
       const at = this.#count * locationCount;
-      for (let k = 0; k < locationCount; k++) this.#states[at + k] = ids[places[n * locationCount + k]!]!;
+      for (let k = 0; k < locationCount; k++) this.#states[at + k] = ids[places[n * locationCount + k]];
       const slot = this.#find(this.#states, at);
       if (this.#slots[slot] === 0) this.#slots[slot] = ++this.#count;
     }
@@ -63,9 +63,9 @@ export class Merge {
     const states = this.#states;
     const mask = this.#slots.length - 1;
     let hash = 0;
-    for (let k = 0; k < length; k++) hash = avalanche(Math.imul(hash, 31) ^ words[start + k]!);
+    for (let k = 0; k < length; k++) hash = avalanche(Math.imul(hash, 31) ^ words[start + k]);
     for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
-      const other = this.#slots[slot]! - 1;
+      const other = this.#slots[slot] - 1;
       if (other < 0) return slot;
       let k = 0;
       while (k < length && states[other * length + k] === words[start + k]) k++;
@@ -83,11 +83,11 @@ export class Merge {
     for (let n = 0; n < stateCount; n++) {
       let isFound = true;
       for (let k = 0; k < locationCount && isFound; k++) {
-        state[k] = ids[places[n * locationCount + k]!]!;
-        isFound = state[k]! >= 0;
+        state[k] = ids[places[n * locationCount + k]];
+        isFound = state[k] >= 0;
       }
       if (!isFound) continue;
-      const found = this.#slots[this.#find(state, 0)]!;
+      const found = this.#slots[this.#find(state, 0)];
       if (found > 0) this.#isKnown[found - 1] = 1;
     }
   }
@@ -100,7 +100,7 @@ export class Merge {
     let places = new Int32Array(0);
     let stateCount = 0;
     const made = (): { readonly block: Uint8Array; readonly stateCount: number } => {
-      const contents = parts.map((part) => this.#parts[part]!);
+      const contents = parts.map((part) => this.#parts[part]);
       const block = encodeBlock(contents, places.subarray(0, stateCount * length), length);
       for (const part of parts) placeOf[part] = 0;
       const told = { block, stateCount };
@@ -112,9 +112,9 @@ export class Merge {
       if (this.#isKnown[n] === 1) continue;
       if (places.length === 0) places = new Int32Array(Math.min(blockStates, this.#count) * length);
       for (let k = 0; k < length; k++) {
-        const part = this.#states[n * length + k]!;
+        const part = this.#states[n * length + k];
         if (placeOf[part] === 0) placeOf[part] = parts.push(part);
-        places[stateCount * length + k] = placeOf[part]! - 1;
+        places[stateCount * length + k] = placeOf[part] - 1;
       }
       if (++stateCount === blockStates) yield made();
     }

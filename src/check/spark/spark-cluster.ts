@@ -123,8 +123,8 @@ export class SparkCluster implements Cluster {
     const marked: Marked[] = [];
     let at = 0;
     for (let n = 0; n < head.lengths.length; n += 2) {
-      const end = at + head.lengths[n]!;
-      const next = end + head.lengths[n + 1]!;
+      const end = at + head.lengths[n];
+      const next = end + head.lengths[n + 1];
       marked.push({ marks: data.subarray(at, end), block: data.subarray(end, next) });
       at = next;
     }

@@ -145,7 +145,7 @@ export class SparkDriver {
 
   async #take(length: number): Promise<Buffer> {
     await this.#until(() => this.#received.reduce((sum, bytes) => sum + bytes.length, 0) >= length);
-    const all = this.#received.length === 1 ? this.#received[0]! : Buffer.concat(this.#received);
+    const all = this.#received.length === 1 ? this.#received[0] : Buffer.concat(this.#received);
     this.#received = all.length === length ? [] : [all.subarray(length)];
     return all.subarray(0, length);
   }
@@ -177,7 +177,7 @@ function whyEnded(code: number | null, log: string): string {
 /** Returns the line of a Python or Java traceback that names the error. */
 function lineOf(error: string): string {
   const lines = error.split("\n").map((line) => line.trim());
-  return lines.find((line) => /^(?:\w+\.)*\w*(?:Error|Exception): /.test(line)) ?? lines[0]!;
+  return lines.find((line) => /^(?:\w+\.)*\w*(?:Error|Exception): /.test(line)) ?? lines[0];
 }
 
 /** Returns the path of spark-submit. Throws a UserError if there is none. */

@@ -36,12 +36,12 @@ export class BlockWriter {
     const end = this.#length + ids.length;
     if (end > this.#places.length) this.#places = grown(this.#places, end);
     for (let at = 0; at < ids.length; at++)
-      this.#places[this.#length + at] = this.#place(this.#kindAt[at]!, ids[at]!);
+      this.#places[this.#length + at] = this.#place(this.#kindAt[at], ids[at]);
     this.#length = end;
   }
 
   #place(kind: number, id: number): number {
-    let places = this.#placeOf[kind]!;
+    let places = this.#placeOf[kind];
     if (id >= places.length) {
       places = grown(places, id + 1);
       this.#placeOf[kind] = places;
@@ -50,15 +50,15 @@ export class BlockWriter {
       this.#kinds.push(kind);
       places[id] = this.#ids.push(id);
     }
-    return places[id]! - 1;
+    return places[id] - 1;
   }
 
   /** Returns a block of all states that were added since the last one. */
   finish(): Uint8Array {
-    const contents = this.#ids.map((id, n) => this.#bytesOf(this.#kinds[n]!, id));
-    for (const [n, id] of this.#ids.entries()) this.#placeOf[this.#kinds[n]!]![id] = 0;
+    const contents = this.#ids.map((id, n) => this.#bytesOf(this.#kinds[n], id));
+    for (const [n, id] of this.#ids.entries()) this.#placeOf[this.#kinds[n]][id] = 0;
     const block = encodeBlock(
-      contents.map((bytes, n) => ({ kind: this.#kinds[n]!, bytes })),
+      contents.map((bytes, n) => ({ kind: this.#kinds[n], bytes })),
       this.#places.subarray(0, this.#length),
       this.#kindAt.length,
     );
@@ -98,7 +98,7 @@ export function encodeBlock(
   }
   let at = placesAt;
   for (let n = 0; n < places.length; n++) {
-    const place = places[n]!;
+    const place = places[n];
     block[at++] = place;
     if (width > 1) block[at++] = place >>> 8;
     if (width > 2) {
@@ -138,10 +138,10 @@ export class StateBlock {
     for (let n = 0; n < places.length; n++, at += width)
       places[n] =
         width === 1
-          ? block[at]!
+          ? block[at]
           : width === 2
-            ? block[at]! | (block[at + 1]! << 8)
-            : block[at]! | (block[at + 1]! << 8) | (block[at + 2]! << 16) | (block[at + 3]! << 24);
+            ? block[at] | (block[at + 1] << 8)
+            : block[at] | (block[at + 1] << 8) | (block[at + 2] << 16) | (block[at + 3] << 24);
     this.places = places;
   }
 }

@@ -43,9 +43,9 @@ const UNITS: Readonly<Record<string, number>> = {
 export function parseMemory(text: string, limitBytes: number): number | null {
   const match = /^([\d_]+(?:\.\d+)?(?:e\+?\d+)?)\s*(%|[a-z]*)$/i.exec(text.trim());
   if (match === null) return null;
-  const amount = positiveNumber(match[1]!);
+  const amount = positiveNumber(match[1]);
   if (amount === null) return null;
   if (match[2] === "%") return amount > 100 ? null : Math.floor((limitBytes * amount) / 100);
-  const unit = UNITS[match[2]!.toLowerCase()];
+  const unit = UNITS[match[2].toLowerCase()];
   return unit === undefined ? null : Math.floor(amount * unit);
 }

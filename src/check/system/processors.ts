@@ -17,7 +17,7 @@ export function processorCount(machine = availableParallelism(), root = "/"): nu
       version === 2
         ? (read("cpu.max") ?? "").split(" ").map(Number)
         : [Number(read("cpu.cfs_quota_us") ?? -1), Number(read("cpu.cfs_period_us"))];
-    const share = quota! / period!;
+    const share = quota / period;
     return share > 0 ? share : Number.POSITIVE_INFINITY;
   });
   return Math.max(1, Math.floor(Math.min(machine, ...limits)));

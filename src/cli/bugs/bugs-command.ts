@@ -24,9 +24,9 @@ export async function bugsCommand(given: Arguments, json: boolean): Promise<numb
       id,
       system,
       symptom,
-      property: propertyOf(first!),
-      steps: first!.steps,
-      seconds: first!.seconds,
+      property: propertyOf(first),
+      steps: first.steps,
+      seconds: first.seconds,
     };
   });
   const { all: patterns, most } = searchPatterns(await readPatterns(), given.specs);

@@ -69,7 +69,7 @@ function heading(state: GraphState): string {
 
 function labelLines(state: GraphState, { states }: StateGraph, { networks }: DotRun): string[] {
   if (state.from === null) return stateLines(state.state).map(shortened);
-  const changes = changesOf(states[state.from - 1]!.state, state.state, networks);
+  const changes = changesOf(states[state.from - 1].state, state.state, networks);
   return changes.map((change) => shortened(`${change.path}: ${changeText(change)}`));
 }
 

@@ -116,5 +116,5 @@ function nameOf({ property, instance }: PropertyInstance): string {
 }
 
 function firstLine(text: string): string {
-  return text.split("\n", 1)[0]!;
+  return text.split("\n", 1)[0];
 }

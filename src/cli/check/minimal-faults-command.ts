@@ -96,7 +96,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
       : commandOf(
           given.spec!,
           raw,
-          first.breaking[0]!.faults,
+          first.breaking[0].faults,
           declared.includes(first.property) ? [first.property] : [],
         );
   const exitCode = undecided !== null ? EXIT.stopped : first === undefined ? EXIT.ok : EXIT.different;

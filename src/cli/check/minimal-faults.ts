@@ -113,5 +113,5 @@ export function combinationsOf(limits: Budgets): Budgets[] {
 }
 
 function isWithin(few: Budgets, many: Budgets): boolean {
-  return Object.entries(few).every(([name, count]) => count <= many[name]!);
+  return Object.entries(few).every(([name, count]) => count <= many[name]);
 }

@@ -37,7 +37,7 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
         EXIT.option,
         `--report: there is no kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`,
       );
-    if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind]!.of, values);
+    if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     const directory = statOf(dirname(resolve(file)));
     if (directory === undefined || !directory.isDirectory())
       throw new UserError(EXIT.option, `--report ${text}: the directory ${dirname(file)} does not exist`);
@@ -53,7 +53,7 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
   const repeated = targets.findIndex(({ file }, at) =>
     targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
   );
-  if (repeated >= 0) throw new UserError(EXIT.option, `--report: ${targets[repeated]!.file} is given twice`);
+  if (repeated >= 0) throw new UserError(EXIT.option, `--report: ${targets[repeated].file} is given twice`);
   return targets;
 }
 
@@ -79,7 +79,7 @@ export async function writeReports(targets: readonly Target[], given: ReportInpu
   const input: ReportInput = { ...given, sourceRoot: sourceRoot(), category };
   let printed = "";
   for (const { kind, file } of targets)
-    for (const written of await reportFiles(REPORT_KINDS[kind]!, file, input, specFrom(input)))
+    for (const written of await reportFiles(REPORT_KINDS[kind], file, input, specFrom(input)))
       if (file === STANDARD_OUTPUT) printed += written.text ?? "";
       else writeReport(kind, written);
   return printed;

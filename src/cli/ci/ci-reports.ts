@@ -80,7 +80,7 @@ export class ReportDirectory {
     for (const [kind, ending] of TRACE_FILES) {
       if (!this.#reports.has(kind)) continue;
       const at = join(this.#directory, "traces", `${name}${ending}`);
-      for (const { file, text } of await reportFiles(REPORT_KINDS[kind]!, at, input, specFrom(input)))
+      for (const { file, text } of await reportFiles(REPORT_KINDS[kind], at, input, specFrom(input)))
         if (text !== null) this.#write(index, kind, relative(this.#directory, file), text);
     }
   }

@@ -62,7 +62,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
           : ["FAILED", paint.bad];
   const painted = colour(word.padEnd(MARK_COLUMNS));
   const [first, ...rest] = hang(indent, name, WIDTH);
-  const lines = [`${painted}${first!.slice(MARK_COLUMNS)}`, ...rest];
+  const lines = [`${painted}${first.slice(MARK_COLUMNS)}`, ...rest];
   const say = (text: string): void => {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };

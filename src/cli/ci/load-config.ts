@@ -184,7 +184,7 @@ class Reader {
       const quoted = [`"${value}"`, `'${value}'`, `\`${value}\``, ` ${value}:`];
       found = this.#lines.flatMap((line, at) => (quoted.some((text) => line.includes(text)) ? [at + 1] : []));
     }
-    const line = found.length === 1 ? found[0]! : this.#line;
+    const line = found.length === 1 ? found[0] : this.#line;
     return { file: displayPath(this.#file), line, column: 1 };
   }
 

@@ -160,7 +160,7 @@ async function judgeAll(
         return opened;
       }),
     );
-    return { info: info!, judged };
+    return { info: info, judged };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ERR_WORKER_OUT_OF_MEMORY") throw error;
     throw new UserError(
@@ -193,7 +193,7 @@ function inTime(
 function writeFormats(targets: readonly Target[], input: FormatInput): string {
   let printed = "";
   for (const { kind, file } of targets) {
-    const text = FORMATS[kind]!(input);
+    const text = FORMATS[kind](input);
     if (file === "-") printed += text;
     else writeReport(kind, { file, text });
   }

@@ -85,7 +85,7 @@ function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly 
 function html({ report, run, traces }: FormatInput): string {
   const shown = report.logs.flatMap((log, at): ShownTrace[] => {
     const [finding] = findingsOf(log);
-    const trace = { steps: traces[at]!, omitsEnabled: true } as const;
+    const trace = { steps: traces[at], omitsEnabled: true } as const;
     if (finding === undefined)
       return at === 0 && report.verdict === "conforms"
         ? [{ ...trace, title: `${log.files.join(", ")} conforms`, failure: null }]

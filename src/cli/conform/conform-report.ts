@@ -45,7 +45,7 @@ export function conformReport(
     file: run.file,
     map,
     parameters: run.parameters,
-    verdict: worst!.verdict,
+    verdict: worst.verdict,
     properties,
     unseen,
     lifted,
@@ -57,6 +57,6 @@ export function conformReport(
       onlyUnseen: unlogged.filter((action) => isTaken(action, "unseen")),
     },
     seconds,
-    exitCode: worst!.exitCode,
+    exitCode: worst.exitCode,
   };
 }

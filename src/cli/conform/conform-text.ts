@@ -28,7 +28,7 @@ export function conformText(report: ConformReport, paint: Paint, width: number):
     ]);
   const summary = summaryOf(report).flatMap(([label, text]) => row(label.padEnd(10), text));
   const [headline] = WORDS[report.verdict];
-  summary[0] = summary[0]!.replace(
+  summary[0] = summary[0].replace(
     headline,
     report.verdict === "conforms" ? paint.good(headline) : paint.bad(headline),
   );

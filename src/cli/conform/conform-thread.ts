@@ -60,8 +60,8 @@ class Judge {
 
   constructor(files: readonly string[]) {
     this.#files = files;
-    this.#isLive = files[0] === STANDARD_INPUT || statOf(files[0]!)?.isFile() !== true;
-    this.#at = { file: files[0]!, line: 1 };
+    this.#isLive = files[0] === STANDARD_INPUT || statOf(files[0])?.isFile() !== true;
+    this.#at = { file: files[0], line: 1 };
   }
 
   /** A violation stands, whatever ends the search after it. */
@@ -81,7 +81,7 @@ class Judge {
     try {
       const log = setup.isMerged
         ? mergedLog(sources, reader, setup.skew)
-        : orderedLog(sources[0]!, reader, this.#isLive);
+        : orderedLog(sources[0], reader, this.#isLive);
       if (log.heads(Array(log.machineCount).fill(0)).length === 0)
         throw new LogError(
           this.#at,
@@ -116,7 +116,7 @@ class Judge {
         this.#checkTime();
       },
       onBroken: (soFar) => {
-        if (this.#isLive && this.#violated === null) this.#tellViolation(soFar.frontier[0]!);
+        if (this.#isLive && this.#violated === null) this.#tellViolation(soFar.frontier[0]);
         this.#violated = soFar;
       },
     });
@@ -135,7 +135,7 @@ class Judge {
     const { stepper, source } = subject;
     const { frontier, stuck, stoppedBy, widest } = ending;
     const explainer = new Explainer(stepper, this.#steps, source);
-    const best = frontier[0]!;
+    const best = frontier[0];
     const found = log === null || stuck.length === 0 ? [] : explainer.mismatches(stuck, log);
     const violation = best.broken && explainer.violation(best.broken);
     const [first] = found;
@@ -167,7 +167,7 @@ class Judge {
   /** Returns the limits that may be the reason why no run explains the log without a violation. */
   #limits({ isCut, frontier, stoppedBy }: Ending): string[] {
     const spent = [...this.#steps.budgetsRead].filter(
-      ({ firstLocation, limit }) => limit > 0 && (frontier[0]!.parts[firstLocation] as number) <= 0,
+      ({ firstLocation, limit }) => limit > 0 && (frontier[0].parts[firstLocation] as number) <= 0,
     );
     const unseen = `runs with more than ${plural(subject.info.unseen.max, "unseen step")} between two lines were not tried; see --unseen`;
     return [

@@ -101,7 +101,7 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
 
 function violationFinding(violation: BrokenProperty, { files }: LogResult): Finding {
   const { kind, property, instance, meaning, location, step, reads } = violation;
-  const at = step ?? { file: files[0]!, line: 1 };
+  const at = step ?? { file: files[0], line: 1 };
   const by =
     step === null
       ? "in the initial state"

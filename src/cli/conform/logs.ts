@@ -27,17 +27,17 @@ export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLi
     machineCount: 1,
     emptySources: [],
     heads([position]) {
-      const line = lineAt(position!);
+      const line = lineAt(position);
       return line === undefined ? [] : [{ machine: 0, line }];
     },
     doubts([position]) {
       try {
         // A line that stands too early shows only in the time of the next one.
-        if (!isLive) lineAt(position! + 1);
+        if (!isLive) lineAt(position + 1);
       } catch (error) {
         if (!(error instanceof LogError)) throw error;
       }
-      const early = lines.findLast(({ time }, at) => at > 0 && time !== null && time < lines[at - 1]!.time!);
+      const early = lines.findLast(({ time }, at) => at > 0 && time !== null && time < lines[at - 1].time!);
       if (early === undefined) return [];
       return [
         `the time goes back at line ${early.line}; if lines of different machines are out of order, use --merge`,
@@ -78,15 +78,15 @@ export function mergedLog(
     emptySources: [...empty],
     heads(positions) {
       const heads = machines
-        .map((lines, machine) => ({ machine, line: lines[positions[machine]!]! }))
+        .map((lines, machine) => ({ machine, line: lines[positions[machine]] }))
         .filter(({ line }) => line !== undefined)
         .sort((one, other) => rank(one) - rank(other));
-      return skew === null ? heads : heads.filter((head) => rank(head) <= rank(heads[0]!) + skew);
+      return skew === null ? heads : heads.filter((head) => rank(head) <= rank(heads[0]) + skew);
     },
     doubts(positions) {
-      const ended = [...byMachine.keys()].filter((_, at) => positions[at] === machines[at]!.length);
+      const ended = [...byMachine.keys()].filter((_, at) => positions[at] === machines[at].length);
       const free = this.heads(positions).map(({ machine }) => machine);
-      const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]!] ?? [])));
+      const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]] ?? [])));
       return [
         ...held.map(({ file, line }) => `--skew ${skew} keeps ${file}:${line} from coming first`),
         ...(ended.length === 0

@@ -110,12 +110,12 @@ function inOwnTerms(described: Description, model: Model): Description {
     actions: model.actions.map(({ bindings, call }, at) => {
       const first = Object.fromEntries(bindings.map(({ name, values }) => [name, values[0]]));
       return {
-        ...described.actions[at]!,
+        ...described.actions[at],
         parameters: Object.keys(call!(first).arguments).map((name) => ({ name, values: null })),
       };
     }),
     properties: byName(model.properties).map(({ ordinal, refusal }) => ({
-      ...described.properties[ordinal]!,
+      ...described.properties[ordinal],
       parameters: [],
       ...(refusal && { meaning: `cannot be decided: ${refusal.message}` }),
     })),
@@ -144,7 +144,7 @@ function description(
     parameters: Object.entries(spec.parameters).map(([name, parameter]) => ({
       name,
       type: parameter.type,
-      value: values[name]!,
+      value: values[name],
       default: parameter.default,
       meaning: parameter.meaning,
       fault: parameter.type === "integer" && parameter.fault,

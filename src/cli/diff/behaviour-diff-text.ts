@@ -244,7 +244,7 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
     : `A behaviour (--max-states ${grouped(input.limits.states)} was reached; there may be a shorter one)`;
   const lines = hang("", `${which} that only ${side} has:`, width).map(paint.strong);
   lines.push("", ...traceLines(trace, input[side], options), "");
-  const last = word[word.length - 1]!;
+  const last = word[word.length - 1];
   const isHidden = trace.slice(1).some((step) => !step.relevant);
   if (isHidden && word.length > 1)
     lines.push(...hang("", `Observed before: ${word.slice(0, -1).join(" | ")}`, width));

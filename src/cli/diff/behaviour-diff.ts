@@ -262,7 +262,7 @@ function actionChanges(before: SearchResult, after: SearchResult): ActionChange[
 }
 
 function countsOf(actions: Readonly<Record<string, ActionCounts>>, name: string): ActionCounts | null {
-  return Object.hasOwn(actions, name) ? actions[name]! : null;
+  return Object.hasOwn(actions, name) ? actions[name] : null;
 }
 
 function actionChange(old: ActionCounts | null, now: ActionCounts | null): ActionChange["change"] {

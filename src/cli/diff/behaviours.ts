@@ -104,12 +104,12 @@ export function replay(
   path: readonly number[],
 ): { readonly initial: Parts; readonly successors: readonly Successor[] } {
   const [first, ...rest] = path;
-  const initial = stepper.initialStates()[system.choice[first!]!]!;
+  const initial = stepper.initialStates()[system.choice[first]];
   const successors: Successor[] = [];
   let parts = initial;
   for (const step of rest) {
     if (system.target[step] === ENDED) break;
-    const successor = stepper.expand(parts).successors[system.choice[step]!]!;
+    const successor = stepper.expand(parts).successors[system.choice[step]];
     successors.push(successor);
     parts = successor.parts;
   }
@@ -124,7 +124,7 @@ export function withCommonLabels(
   const common = new Labels();
   const renumbered = (system: TransitionSystem): Int32Array => {
     const numbers = system.labels.map((text) => common.idOf(text));
-    return system.label.map((label) => numbers[label]!);
+    return system.label.map((label) => numbers[label]);
   };
   const [ofA, ofB] = [renumbered(a), renumbered(b)];
   return [

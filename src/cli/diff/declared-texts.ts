@@ -28,7 +28,7 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
   const starts = lineStarts(text);
   const offsets = placesIn(model).flatMap(({ location, ...of }) =>
     location?.file === file
-      ? [{ ...of, at: starts[location.line - 1]! + beforeEdits(shifts, location).column - 1 }]
+      ? [{ ...of, at: starts[location.line - 1] + beforeEdits(shifts, location).column - 1 }]
       : [],
   );
   const declared: DeclaredText[] = [];

@@ -186,7 +186,7 @@ function isComplete({ expandedCount, stateCount }: TransitionSystem): boolean {
 
 function sizeOf(system: TransitionSystem): { states: number; steps: number; isComplete: boolean } {
   // Without the states 0 and 1, and without the steps to the initial states.
-  const steps = system.label.length - system.firstStep[1]!;
+  const steps = system.label.length - system.firstStep[1];
   return { states: system.stateCount - 2, steps, isComplete: isComplete(system) };
 }
 
@@ -221,7 +221,7 @@ async function direction(
   if (difference === null) return { pairs, undecided, difference };
   const { word, path, instead, isShortest } = difference;
   const trace = await thread.trace(path);
-  const textsOf = (labels: readonly number[]): string[] => labels.map((label) => system.labels[label]!);
+  const textsOf = (labels: readonly number[]): string[] => labels.map((label) => system.labels[label]);
   return {
     pairs,
     undecided,

@@ -61,7 +61,7 @@ export function parameterChanges(
   const names = new Set([...Object.keys(older.parameters), ...Object.keys(newer.parameters)]);
   return [...names].flatMap((name): ParameterChange[] => {
     const [before, after] = [older, newer].map(({ parameters, values }) =>
-      Object.hasOwn(parameters, name) ? { default: parameters[name]!.default, value: values[name]! } : null,
+      Object.hasOwn(parameters, name) ? { default: parameters[name].default, value: values[name] } : null,
     ) as [ParameterChange["old"], ParameterChange["new"]];
     const isSame = before?.default === after?.default && before?.value === after?.value;
     return isSame ? [] : [{ name, old: before, new: after }];
@@ -86,7 +86,7 @@ function readPair(text: string, by: "set" | "faults"): Given {
       `--${by} ${text}: write ${by === "set" ? "name=value" : "fault=count, or several with commas"}; old:${by === "set" ? "name=value" : "fault=count"} for one version alone`,
     );
   const [, side, name, value] = match;
-  return { side: side === "old" || side === "new" ? side : null, name: name!, value: value!, by };
+  return { side: side === "old" || side === "new" ? side : null, name: name, value: value, by };
 }
 
 /** Throws if a value for both versions has an effect in only one of them: then different things would be compared. */

@@ -94,6 +94,6 @@ export function trace(path: readonly number[]): TraceStep[] {
     ...step,
     // It is a place in the bundle, which means nothing to a reader.
     location: null,
-    relevant: system.label[path[at]!] !== 0 && system.target[path[at]!] !== ENDED,
+    relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,
   }));
 }

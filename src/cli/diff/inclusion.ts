@@ -72,8 +72,8 @@ export function* inclusionInParts(
     // Pairs that were left out up to this level can only show differences that are not shorter.
     const isShortest = !isPartial;
     for (let at = 0; at < level.size; at++) {
-      const state = level.state[at]!;
-      const set = level.set[at]!;
+      const state = level.state[at];
+      const set = level.set[at];
       if (!taken.take(state, set)) continue;
       if (state >= a.expandedCount) {
         isPartial = true;
@@ -82,10 +82,10 @@ export function* inclusionInParts(
       if (pairs === pairsMax || sets.isFull) return { pairs, difference: null, undecided: "pairs" };
       pairs++;
       if (pairs % PAIRS_AT_ONCE === 0) yield;
-      const self = history.add(state, set, level.before[at]!, level.label[at]!);
-      for (let step = a.firstStep[state]!; step < a.firstStep[state + 1]!; step++) {
-        const label = a.label[step]!;
-        const target = a.target[step]!;
+      const self = history.add(state, set, level.before[at], level.label[at]);
+      for (let step = a.firstStep[state]; step < a.firstStep[state + 1]; step++) {
+        const label = a.label[step];
+        const target = a.target[step];
         if (label === HIDDEN) {
           level.add(target, set, self, HIDDEN);
           continue;
@@ -132,8 +132,8 @@ class Pairs {
   /** Returns the observed steps on the way to a pair. */
   labelsTo(pair: number): number[] {
     const labels: number[] = [];
-    for (let at = pair; at >= 0; at = this.before[at]!)
-      if (this.label[at] !== HIDDEN) labels.push(this.label[at]!);
+    for (let at = pair; at >= 0; at = this.before[at])
+      if (this.label[at] !== HIDDEN) labels.push(this.label[at]);
     return labels.reverse();
   }
 }
@@ -162,7 +162,7 @@ class Antichains {
     seen.add(set);
     const least = this.#least.get(state)!;
     const from = Math.max(0, least.length - Antichains.#LOOKED_AT_MAX);
-    for (let at = from; at < least.length; at++) if (this.#sets.isWithin(least[at]!, set)) return false;
+    for (let at = from; at < least.length; at++) if (this.#sets.isWithin(least[at], set)) return false;
     least.push(set);
     return true;
   }
@@ -201,16 +201,16 @@ class StateSets {
 
   /** Whether a member of the set has not been expanded. */
   isOpen(set: number): boolean {
-    return this.#isOpen[set]!;
+    return this.#isOpen[set];
   }
 
   /** Returns the set after an observed step, or EMPTY. */
   after(set: number, label: number): number {
-    let after = this.#after[set]!.get(label);
+    let after = this.#after[set].get(label);
     if (after === undefined) {
       const targets = this.#targetsOf(set).get(label);
       after = targets === undefined ? EMPTY : this.#closed(targets);
-      this.#after[set]!.set(label, after);
+      this.#after[set].set(label, after);
     }
     return after;
   }
@@ -222,11 +222,11 @@ class StateSets {
 
   /** Whether all members of `inner` are members of `outer`. */
   isWithin(inner: number, outer: number): boolean {
-    const [few, many] = [this.#members[inner]!, this.#members[outer]!];
+    const [few, many] = [this.#members[inner], this.#members[outer]];
     if (few.length > many.length) return false;
     let at = 0;
     for (const member of few) {
-      while (at < many.length && many[at]! < member) at++;
+      while (at < many.length && many[at] < member) at++;
       if (many[at] !== member) return false;
     }
     return true;
@@ -237,12 +237,12 @@ class StateSets {
     if (targets !== undefined) return targets;
     targets = new Map();
     const { firstStep, label, target } = this.#system;
-    for (const state of this.#members[set]!)
-      for (let step = firstStep[state]!; step < firstStep[state + 1]!; step++) {
+    for (const state of this.#members[set])
+      for (let step = firstStep[state]; step < firstStep[state + 1]; step++) {
         if (label[step] === HIDDEN) continue;
-        const known = targets.get(label[step]!);
-        if (known === undefined) targets.set(label[step]!, [target[step]!]);
-        else known.push(target[step]!);
+        const known = targets.get(label[step]);
+        if (known === undefined) targets.set(label[step], [target[step]]);
+        else known.push(target[step]);
       }
     this.#targets[set] = targets;
     return targets;
@@ -259,9 +259,9 @@ class StateSets {
     };
     states.forEach(reach);
     for (let at = 0; at < members.length; at++) {
-      const state = members[at]!;
-      for (let step = firstStep[state]!; step < firstStep[state + 1]!; step++)
-        if (label[step] === HIDDEN) reach(target[step]!);
+      const state = members[at];
+      for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
+        if (label[step] === HIDDEN) reach(target[step]);
     }
     return this.#intern(Int32Array.from(members).sort());
   }
@@ -271,12 +271,12 @@ class StateSets {
     for (const member of members) hash = Math.imul(hash ^ member, 0x01000193);
     const candidates = this.#byHash.get(hash) ?? [];
     for (const set of candidates) {
-      const known = this.#members[set]!;
+      const known = this.#members[set];
       if (known.length === members.length && known.every((member, at) => member === members[at])) return set;
     }
     const set = this.#members.length;
     this.#members.push(members);
-    this.#isOpen.push(members[members.length - 1]! >= this.#system.expandedCount);
+    this.#isOpen.push(members[members.length - 1] >= this.#system.expandedCount);
     this.#after.push(new Map());
     this.#byHash.set(hash, [...candidates, set]);
     this.#memberCount += members.length;
@@ -299,10 +299,10 @@ function shortestPath({ firstStep, label, target }: TransitionSystem, word: read
       for (let at = node; at !== start; at = cameBy.get(at)!.from) path.push(cameBy.get(at)!.step);
       return path.reverse();
     }
-    for (let step = firstStep[state]!; step < firstStep[state + 1]!; step++) {
+    for (let step = firstStep[state]; step < firstStep[state + 1]; step++) {
       const isSeen = label[step] === word[seen];
       if (!isSeen && label[step] !== HIDDEN) continue;
-      const to = target[step]! * width + seen + (isSeen ? 1 : 0);
+      const to = target[step] * width + seen + (isSeen ? 1 : 0);
       if (to === start || cameBy.has(to)) continue;
       cameBy.set(to, { step, from: node });
       queue.push(to);

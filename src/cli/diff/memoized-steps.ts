@@ -87,11 +87,11 @@ export class RememberedSteps {
   }
 
   #outcomesOf(instance: Instance, numbers: Numbers): Remembered {
-    const tree = this.#trees[instance.ordinal]!;
+    const tree = this.#trees[instance.ordinal];
     let node = tree.root;
     while (node !== null && node.at !== -1) {
       const { at, few, many } = node as TreeNode<Remembered>;
-      const id = numbers[at]!;
+      const id = numbers[at];
       node = (id < FEW ? few[id] : many.get(id)) ?? null;
     }
     if (node !== null) return (node as TreeLeaf<Remembered>).result;
@@ -101,7 +101,7 @@ export class RememberedSteps {
     if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
     const reads = recorder.reads.map(({ location }) => location);
     try {
-      tree.add(reads, (at) => numbers[at]!, made);
+      tree.add(reads, (at) => numbers[at], made);
     } catch (error) {
       if (!(error instanceof NotDeterministicError)) throw error;
       throw new RuleError(
@@ -114,7 +114,7 @@ export class RememberedSteps {
   #run(instance: Instance, numbers: Numbers, recorder: Recorder): Remembered {
     const outcomes: Remembered["outcomes"][number][] = [];
     let isCut = false;
-    const partAt = (location: number): unknown => this.#values[numbers[location]!];
+    const partAt = (location: number): unknown => this.#values[numbers[location]];
     if (instance.action.receive !== null) recorder.note(0, instance.location, null);
     for (const message of messagesFor(instance, partAt)) {
       const run = runAction(instance, message, partAt, recorder);
@@ -132,7 +132,7 @@ export class RememberedSteps {
     const made = [...numbers];
     let isSpent = false;
     for (const operation of operations) {
-      const number = this.#applyOne(operation, made[operation.location]!);
+      const number = this.#applyOne(operation, made[operation.location]);
       if (number === NOT_POSSIBLE) return NOT_POSSIBLE;
       if (number === BUDGET_SPENT) isSpent = true;
       else made[operation.location] = number;
@@ -147,9 +147,9 @@ export class RememberedSteps {
       const key = `${link.network.ordinal} ${numbers[link.location]} ${numbers[link.receiver]}`;
       let known = this.#left.get(key);
       if (known === undefined) {
-        const dropped = droppedFrom(link, (location) => this.#values[numbers[location]!]);
+        const dropped = droppedFrom(link, (location) => this.#values[numbers[location]]);
         known = {
-          number: dropped === null ? numbers[link.location]! : this.#numberOf(dropped.left),
+          number: dropped === null ? numbers[link.location] : this.#numberOf(dropped.left),
           ignored: (dropped?.messages ?? []).map((message) => messageToItf(link.network, message)),
         };
         this.#left.set(key, known);

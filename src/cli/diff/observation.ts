@@ -226,7 +226,7 @@ class ObservedVariable {
       const part =
         owners.length === 0
           ? kind.name
-          : partPath(kind.name, owners.length === 1 ? owners[0]! : { "#tup": owners });
+          : partPath(kind.name, owners.length === 1 ? owners[0] : { "#tup": owners });
       return [part, ...path].join(".");
     });
   }

@@ -38,7 +38,7 @@ export class ReadTree<Leaf> {
     }
     let node: TreeNode<Leaf>;
     if (this.root === null || this.root.at === -1) {
-      node = { at: reads[0]!, few: [], many: new Map() };
+      node = { at: reads[0], few: [], many: new Map() };
       this.root = node;
     } else node = this.root as TreeNode<Leaf>;
     for (let n = 0; ; n++) {
@@ -51,7 +51,7 @@ export class ReadTree<Leaf> {
       }
       const next = id < FEW ? node.few[id] : node.many.get(id);
       if (next === undefined) {
-        const made: TreeNode<Leaf> = { at: reads[n + 1]!, few: [], many: new Map() };
+        const made: TreeNode<Leaf> = { at: reads[n + 1], few: [], many: new Map() };
         put(node, id, made);
         node = made;
       } else if (next.at === -1) {

@@ -47,7 +47,7 @@ export default defineConfig({
 ${pattern.runs.map((run) => checkText(spec, run)).join("")}  ],
 });
 `;
-  const { parameters, properties } = pattern.runs[0]!;
+  const { parameters, properties } = pattern.runs[0];
   const firstCheck = [
     spec,
     ...parameterWords(Object.entries(parameters).map(([name, value]) => ({ name, value, by: "set" }))),
@@ -61,7 +61,7 @@ function withImports(first: string): string[] {
   const files = new Set([first]);
   for (const file of files)
     for (const [, path] of packaged(file).matchAll(/ from "(\.[^"]+)";/g))
-      files.add(posix.join(posix.dirname(file), path!));
+      files.add(posix.join(posix.dirname(file), path));
   return [...files];
 }
 

@@ -36,11 +36,11 @@ function noticedIn(
   const unreached = properties.find(({ verdict }) => verdict === "unreached");
   if (unreached !== undefined) return unreached.name;
   const idle = Object.keys(actions).find(
-    (name) => actions[name]!.enabled === 0 && original.actions[name]!.enabled > 0,
+    (name) => actions[name].enabled === 0 && original.actions[name].enabled > 0,
   );
   if (idle !== undefined) return `${idle} is never enabled`;
   const vacuous = properties.find(
-    ({ verdict }, at) => verdict === "vacuous" && original.properties[at]!.verdict !== "vacuous",
+    ({ verdict }, at) => verdict === "vacuous" && original.properties[at].verdict !== "vacuous",
   );
   return vacuous === undefined ? null : `${vacuous.name} is vacuous`;
 }
@@ -68,7 +68,7 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
       noticedBy,
       states: outcome === "noticed" ? null : (searched?.states ?? null),
       // If this one is like a change that is itself like another, the other is named.
-      like: other === -1 ? null : (changes[other]!.like ?? other),
+      like: other === -1 ? null : (changes[other].like ?? other),
     });
   }
   return changes;

@@ -87,7 +87,7 @@ export async function load(given: MutantSpec): Promise<void> {
     [SWITCH]: (mutant: number): boolean => {
       const kind = running.at(-1);
       const isRule = RULES.has(kind);
-      ran[mutant]! |= isRule ? RUN.byRules : RUN.elsewhere;
+      ran[mutant] |= isRule ? RUN.byRules : RUN.elsewhere;
       // Which messages a receiver ignores depends on its rules, so `ignore` runs the mutant, too.
       return mutant === current && (isRule || kind === "ignore");
     },

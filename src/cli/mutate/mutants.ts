@@ -179,11 +179,11 @@ class Finder {
         // The rest of `isLeader && s.set(...)` must be a state, so the last operand is kept.
         if (!isTold && at > 0 && at === operands.length - 1 && !answers(operand)) continue;
         const ends = operands.map((one) => this.#withParentheses(one));
-        const from = at === 0 ? node.start : ends[at - 1]!.end;
-        const to = at === 0 ? ends[1]!.start : ends[at]!.end;
+        const from = at === 0 ? node.start : ends[at - 1].end;
+        const to = at === 0 ? ends[1].start : ends[at].end;
         const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
         const [one, other] = operands;
-        const { start, end } = at === 0 ? other! : one!;
+        const { start, end } = at === 0 ? other : one;
         this.#add("condition", node, operands.length > 2 ? text : this.#source.slice(start, end));
       }
     }
@@ -246,7 +246,7 @@ class Finder {
     const { properties } = node;
     for (const [at, { start, end }] of properties.entries()) {
       const next = properties[at + 1];
-      const [from, to] = next === undefined ? [properties[at - 1]!.end, end] : [start, next.start];
+      const [from, to] = next === undefined ? [properties[at - 1].end, end] : [start, next.start];
       const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
       this.#add("field", node, text);
     }

@@ -57,19 +57,19 @@ export async function mutate(
   let notRun = 0;
   try {
     const started = performance.now();
-    const original = await unchanged(searches[0]!, report);
+    const original = await unchanged(searches[0], report);
     const msMax = Math.max(TIME_MS_MIN, TIME_FACTOR * (performance.now() - started));
-    const places = await searches[0]!.placesRun();
-    wanted = all.flatMap((_, at) => ((places[at]! & RUN.byRules) === 0 ? [] : [at]));
+    const places = await searches[0].placesRun();
+    wanted = all.flatMap((_, at) => ((places[at] & RUN.byRules) === 0 ? [] : [at]));
     notRun = places.filter((place) => place === 0).length;
     let next = 0;
     let survived = 0;
     const lane = async (thread: MutantSearch): Promise<void> => {
       while (next < wanted.length && !interrupted.aborted) {
-        const at = wanted[next++]!;
+        const at = wanted[next++];
         const searched = await searchWith(at, thread, original, msMax);
         const judged = judge(searched, original);
-        tried.push({ at, placed: all[at]!, searched, ...judged });
+        tried.push({ at, placed: all[at], searched, ...judged });
         if (judged.outcome === "survived") survived++;
         onProgress(tried.length, wanted.length, survived);
       }

@@ -74,7 +74,7 @@ function partsOf(kind: PartKind, state: StateView): unknown {
 
 /** Returns a Map by the owners that are not in `given`. */
 function byOwner(kind: PartKind, state: StateView, given: readonly Id[]): object {
-  const entries = membersOf(kind.owners[given.length]!).map((id): [Id, unknown] => {
+  const entries = membersOf(kind.owners[given.length]).map((id): [Id, unknown] => {
     const owners = [...given, id];
     if (owners.length < kind.owners.length) return [id, byOwner(kind, state, owners)];
     const [first, second] = owners as [Id, Id?];
@@ -87,10 +87,10 @@ function byOwner(kind: PartKind, state: StateView, given: readonly Id[]): object
 
 function messagesOn(kind: PartKind, state: StateView): object {
   const network = { kind } as Network<{ to: Id; from?: Id }>;
-  const entries = membersOf(kind.owners[1]!).map((to): [Id, List<unknown>] => [
+  const entries = membersOf(kind.owners[1]).map((to): [Id, List<unknown>] => [
     to,
     kind.role === "channel"
-      ? List(membersOf(kind.owners[0]!).flatMap((from) => [...state.channel(network, from, to)]))
+      ? List(membersOf(kind.owners[0]).flatMap((from) => [...state.channel(network, from, to)]))
       : List(
           [...state.mailbox(network, to)].flatMap(([message, copies]) =>
             Array.from({ length: copies }, () => message),

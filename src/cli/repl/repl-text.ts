@@ -41,7 +41,7 @@ export class ReplText {
   step(now: StateAnswer): string[] {
     const step = now.steps.at(-1);
     if (step === undefined) return [`${plural(now.offers.length, "initial state")}; pick one.`];
-    const previous = step.step === 0 ? null : now.steps[step.step - 1]!;
+    const previous = step.step === 0 ? null : now.steps[step.step - 1];
     return stepLines(step, previous, this.#run, this.#options);
   }
 

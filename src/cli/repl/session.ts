@@ -162,7 +162,7 @@ export class Session {
         ? exact
         : offers.flatMap(({ actionName }, at) => (actionName === name ? [at] : []));
     if (meant.length === 1) {
-      await this.#advance([...path, meant[0]!]);
+      await this.#advance([...path, meant[0]]);
       return true;
     }
     const hint = didYouMean(
@@ -174,7 +174,7 @@ export class Session {
         EXIT.different,
         `${text} is not possible here${hint.startsWith("; did") ? hint : "; steps lists what is"}`,
       );
-    const told = meant.map((at) => `${at + 1} (${`${offers[at]!.action} ${offers[at]!.detail}`.trim()})`);
+    const told = meant.map((at) => `${at + 1} (${`${offers[at].action} ${offers[at].detail}`.trim()})`);
     throw new UserError(EXIT.different, `${text} can be ${told.join(" or ")}; take one by its number`);
   }
 

@@ -75,7 +75,7 @@ export function fromStandard(value: Itf): Itf {
   if (Array.isArray(value)) return value.map(fromStandard);
   if (same(value, NONE)) return null;
   const fields = Object.entries(value as ItfState);
-  const [name, text] = fields.length === 1 ? fields[0]! : [];
+  const [name, text] = fields.length === 1 ? fields[0] : [];
   if (name === "#bigint" && Number.isSafeInteger(Number(text))) return Number(text);
   if (name === "#unserializable" && Number.isFinite(Number(text))) return Number(text);
   return Object.fromEntries(fields.map(([field, item]) => [field, fromStandard(item)]));

@@ -42,7 +42,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
 async function checkTargets(targets: readonly Target[]): Promise<void> {
   const { REPORT_KINDS } = await import("../../report/kinds.ts");
   const ofTraces = Object.keys(REPORT_KINDS).filter(
-    (kind) => REPORT_KINDS[kind]!.of === "trace" || SHOWS_TRACES.includes(kind),
+    (kind) => REPORT_KINDS[kind].of === "trace" || SHOWS_TRACES.includes(kind),
   );
   for (const { kind, file } of targets)
     if (!ofTraces.includes(kind))

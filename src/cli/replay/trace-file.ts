@@ -101,7 +101,7 @@ class Reader {
         const known = Object.entries(recorded).filter(([name]) => Object.hasOwn(state, name));
         const now = Object.entries(state).map(([name, value]) => [name, toStandard(value)]);
         const [was, is] = [known, now].map((all) => fromStandard(Object.fromEntries(all)) as ItfState);
-        return stateDifferences(was!, is!, networks);
+        return stateDifferences(was, is, networks);
       };
     const steps = states.slice(1).map((state, at): ScenarioStep => {
       const action = state["mbt::actionTaken"];

@@ -47,11 +47,11 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
   let told = 0;
   const lane = async (): Promise<void> => {
     while (next < groups.length && !options.signal.aborted) {
-      const group = groups[next++]!;
-      const report = await reportOf(rows[group[0]!]!, options.resources, options.signal);
+      const group = groups[next++];
+      const report = await reportOf(rows[group[0]], options.resources, options.signal);
       // An interrupt also ends the runs, so their counts are no result.
       if (options.signal.aborted) return;
-      for (const at of group) ran[at] = rowOf(rows[at]!, report, options.resources);
+      for (const at of group) ran[at] = rowOf(rows[at], report, options.resources);
       for (let done = ran[told]; done !== undefined; done = ran[++told]) options.onRow(done);
     }
   };

@@ -65,5 +65,5 @@ function statesOf({ trace, ending }: Violation): Message[] {
 
 function stateText(state: ItfState): string {
   const lines = Object.entries(state).map(([name, value]) => `${name} = ${format(value)}`);
-  return lines.length === 1 ? lines[0]! : lines.map((line) => `/\\ ${line}`).join("\n");
+  return lines.length === 1 ? lines[0] : lines.map((line) => `/\\ ${line}`).join("\n");
 }

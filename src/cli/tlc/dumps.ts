@@ -43,7 +43,7 @@ export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
 
 /** Makes the directory of a file, as TLC does. */
 function prepared(file: string, { words: [spec] }: TlcRun): string {
-  if (isSameFile(file, spec!) || statOf(file)?.isDirectory() === true)
+  if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
     throw wrongFlag(`${file} is the spec or a directory, and cannot be written; name another file`);
   try {
     mkdirSync(dirname(file), { recursive: true });

@@ -67,7 +67,7 @@ export function translate(line: readonly string[]): TlcRun {
     throw wrongFlag(
       `write dscheck tlc [options] Spec, with one spec; this names ${specs.join(", ") || "none"}`,
     );
-  const spec = `${specs[0]!.replace(/\.tla$/, "")}.tla`;
+  const spec = `${specs[0].replace(/\.tla$/, "")}.tla`;
   run.words.unshift(spec);
   run.words.push(...fileWords(spec, run), ...searchWords(run), ...checkpointWords(spec, run));
   return run;
@@ -89,7 +89,7 @@ function readFlag(flag: string, rest: string[], { words, idle, given, traces }: 
     if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
     given.set("-dstopafter", []);
   } else if (why !== undefined) idle.set([flag, ...values].join(" "), why);
-  else if (name === "-dumptrace") traces.push([values[0]!, values[1]!]);
+  else if (name === "-dumptrace") traces.push([values[0], values[1]]);
   else if (VALUE_COUNTS.has(name)) given.set(name, values);
   else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
     throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);

@@ -28,7 +28,7 @@ export function differenceText(before: CheckReport, after: WatchedResult, option
   const known = new Map(before.violations.map((one) => [keyOf(one), one]));
   const blocks = result.violations
     .filter(
-      (_, at) => !options.quiet && !isSame(known.get(keyOf(report.violations[at]!)), report.violations[at]!),
+      (_, at) => !options.quiet && !isSame(known.get(keyOf(report.violations[at])), report.violations[at]),
     )
     .map((violation) => violationLines(violation, run, options));
   const verdict = hang("Verdict   ", verdictInWords(run, result), width).map(colour);

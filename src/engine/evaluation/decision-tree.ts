@@ -61,7 +61,7 @@ export class DecisionTree {
   reset(): void {
     this.words.fill(0, 0, DecisionTree.rootWords(this.#rootCount));
     this.#header[HEADER.top] = DecisionTree.rootWords(this.#rootCount);
-    this.#header[HEADER.version]!++;
+    this.#header[HEADER.version]++;
     this.#edges.reset(2 ** 14);
     // This worker may go on in the serial section, and the words that it had taken from the region are not its own any
     // more.
@@ -71,7 +71,7 @@ export class DecisionTree {
   /** Called after a barrier. */
   refresh(): void {
     this.#edges.refresh();
-    const version = this.#header[HEADER.version]!;
+    const version = this.#header[HEADER.version];
     if (this.#version === version) return;
     this.#version = version;
     this.#next = this.#end = 0;
@@ -92,17 +92,17 @@ export class DecisionTree {
 
   /** Changes when everything is forgotten. */
   get version(): number {
-    return this.#header[HEADER.version]!;
+    return this.#header[HEADER.version];
   }
 
   get #isFull(): boolean {
-    return this.#header[HEADER.top]! > this.words.length * 0.9;
+    return this.#header[HEADER.top] > this.words.length * 0.9;
   }
 
   /** Returns what is at a node. */
   at(node: number): number {
     // A plain load suffices: `put` and `#cut` write the word after what it leads to, and that is read through the word.
-    return this.words[node * NODE_WORDS]!;
+    return this.words[node * NODE_WORDS];
   }
 
   /** Sets what is at a node, if it is not set yet. Returns what was there before, or 0. */
@@ -113,7 +113,7 @@ export class DecisionTree {
   /** Returns the node behind an edge, or 0. */
   next(node: number, number: number): number {
     // Plain loads suffice here, too: `grow` writes a node before the edge to it.
-    const first = this.words[node * NODE_WORDS + FIRST_CHILD]!;
+    const first = this.words[node * NODE_WORDS + FIRST_CHILD];
     if (first === 0 || this.words[first * NODE_WORDS + NUMBER] === number) return first;
     return this.#edges.peek(node, number);
   }
@@ -174,7 +174,7 @@ export class DecisionTree {
       const header = this.#header;
       const size = Math.max(CHUNK, count);
       if (this.#isFull) header[HEADER.isCrowded] = 1;
-      if (header[HEADER.top]! + size > this.words.length) return this.#refuse();
+      if (header[HEADER.top] + size > this.words.length) return this.#refuse();
       this.#next = Atomics.add(header, HEADER.top, size);
       this.#end = this.#next + size;
       if (this.#end > this.words.length) return this.#refuse();

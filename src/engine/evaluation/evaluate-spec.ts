@@ -319,7 +319,7 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
   if (taken == null || kept == null) return false;
   // The first operation of each takes the message out.
   return (
-    taken.length !== kept.length || taken.some((operations, at) => !areSame(operations.slice(1), kept[at]!))
+    taken.length !== kept.length || taken.some((operations, at) => !areSame(operations.slice(1), kept[at]))
   );
 }
 
@@ -327,7 +327,7 @@ function areSame(some: readonly Operation[], others: readonly Operation[]): bool
   return (
     some.length === others.length &&
     some.every(({ location, code, operand }, at) => {
-      const other = others[at]!;
+      const other = others[at];
       return location === other.location && code === other.code && is(operand, other.operand);
     })
   );
@@ -633,7 +633,7 @@ export function ignores(
   parts: PartSource,
   recorder: Recorder | null = null,
 ): boolean {
-  const { name } = rules[0]!.network;
+  const { name } = rules[0].network;
   const answer = evaluateValue("ignore", name, [parts], (copies) => {
     const source = new ObservedSource(copies?.parts(parts, false) ?? parts, recorder, false);
     const given = copies === null ? message : copyOf(message);

@@ -59,7 +59,7 @@ export class RunTree {
         this.record = tree.words;
         return 0 - what;
       }
-      node = tree.next(node, what <= ids.length ? ids[what - 1]! : idAt(what - 1, ids));
+      node = tree.next(node, what <= ids.length ? ids[what - 1] : idAt(what - 1, ids));
     }
     return 0;
   }
@@ -75,7 +75,7 @@ export class RunTree {
     tree.words.set(record, run);
     let root = this.#firstRoot + instance;
     if (message >= 0) root = tree.grow(root, message);
-    const reads = mapped(record.slice(RUN.reads, RUN.reads + record[RUN.readCount]!), (at) => at + 1);
+    const reads = mapped(record.slice(RUN.reads, RUN.reads + record[RUN.readCount]), (at) => at + 1);
     tree.remember(root, reads, (read) => idAt(read - 1), -run);
     this.record = tree.words;
     return run;

@@ -56,7 +56,7 @@ class PlainSource implements Source {
       this.#notedIn[location] = this.#reads;
       this.#reads.push(this.#first + this.#step * location);
     }
-    return this.#parts.value(this.#parts.kindAt[location]!, this.#ids[location]!);
+    return this.#parts.value(this.#parts.kindAt[location], this.#ids[location]);
   }
 
   hitBound(): void {}
@@ -117,7 +117,7 @@ export class PlainRuns {
       Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {
         const made = ids.slice();
         const steps = this.#stepsTo(state);
-        for (let n = 0; n < steps.length; n += 2) made[steps[n]!] = -1 - steps[n + 1]!;
+        for (let n = 0; n < steps.length; n += 2) made[steps[n]] = -1 - steps[n + 1];
         this.#parts.makeRoomIfCrowded();
         return made;
       }),

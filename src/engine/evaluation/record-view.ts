@@ -220,7 +220,7 @@ export class RecordView implements ProxyHandler<object> {
     const isField = typeof first === "string" && sample.has(first);
     // This record has the value of one field, and default values for all others, so no other field is read.
     const record = isField ? sample.set(first, this.#field(first)) : this.#whole();
-    const made = (record as unknown as Record<string, (...all: unknown[]) => AnyRecord>)[method]!(
+    const made = (record as unknown as Record<string, (...all: unknown[]) => AnyRecord>)[method](
       path,
       ...given,
     );

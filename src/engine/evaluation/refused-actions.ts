@@ -57,25 +57,25 @@ export class RefusedActions {
       (steps.some(({ length }) => length > 0) ? KNOWN.wrote : 0) |
       (missesMessage ? KNOWN.missed : 0);
     // Other workers do not wait for these bits: they are read when the search is over, after a barrier.
-    if ((this.#tables[at]! & known) !== known) Atomics.or(this.#tables, at, known);
-    if ((this.#tables[at + 1]! & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
+    if ((this.#tables[at] & known) !== known) Atomics.or(this.#tables, at, known);
+    if ((this.#tables[at + 1] & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
   }
 
   /** Whether an action ever did more than return the state that it was given. */
   everWrote({ ordinal }: ActionDefinition): boolean {
-    return (this.#tables[this.#at + WORDS * ordinal]! & KNOWN.wrote) !== 0;
+    return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.wrote) !== 0;
   }
 
   /** Whether an action ever did something else because the message that it handles was not in the mailbox. */
   everMissedMessage({ ordinal }: ActionDefinition): boolean {
-    return (this.#tables[this.#at + WORDS * ordinal]! & KNOWN.missed) !== 0;
+    return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.missed) !== 0;
   }
 
   /** Returns why an action was enabled in no state, as the end of a sentence. */
   reason({ ordinal, receive, computed }: ActionDefinition): string {
     const at = this.#at + WORDS * ordinal;
-    const known = this.#tables[at]!;
-    const limits = this.#limits.filter((_, bit) => (this.#tables[at + 1]! & (1 << bit)) !== 0);
+    const known = this.#tables[at];
+    const limits = this.#limits.filter((_, bit) => (this.#tables[at + 1] & (1 << bit)) !== 0);
     const named = (some: typeof limits): string =>
       some.map(({ name, limit }) => `${name}=${limit}`).join(", ");
     if (known === 0)

@@ -168,9 +168,9 @@ function slipBetween(one: Shape, other: Shape): { readonly message: string; read
   if (lacked === undefined)
     return {
       message: `some have no field ${only.join(", ")}, which others have; give them null if that is meant`,
-      word: only[0]!,
+      word: only[0],
     };
-  if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0]!, lacked)) return null;
+  if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0], lacked)) return null;
   return { message: `some have a field ${only[0]}, others ${lacked}`, word: lacked };
 }
 

@@ -57,7 +57,7 @@ export class Attempt {
     if (known !== undefined) return known;
     if (this.#used === CHOICES_MAX) throw new RuleError(TOO_MANY);
     this.choices[this.#used] ??= { answer: true, stack: new Error() };
-    const { answer } = this.choices[this.#used++]!;
+    const { answer } = this.choices[this.#used++];
     this.#answers.set(a, (this.#answers.get(a) ?? new Map<object, boolean>()).set(b, answer));
     return answer;
   }
@@ -149,7 +149,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   for (let count = 1; ; count++) {
     const at = last.choices.findLastIndex(({ answer }) => answer);
     if (at === -1) return result;
-    const { stack } = last.choices[at]!;
+    const { stack } = last.choices[at];
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
     last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
     const other = run(last);

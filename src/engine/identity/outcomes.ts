@@ -7,11 +7,10 @@ import { haveSameContent } from "./same.ts";
 /** Whether both lead to the same successors, in every state that agrees with what they and this function read. */
 export function haveSameOutcomes(one: Made, other: Made): boolean {
   const [bounds, otherBounds] = [one, other].map(({ source }) => new Set(source.boundsHit));
-  if (bounds!.size !== otherBounds!.size || ![...bounds!].every((bound) => otherBounds!.has(bound)))
-    return false;
+  if (bounds.size !== otherBounds.size || ![...bounds].every((bound) => otherBounds.has(bound))) return false;
   if (one.outcomes.length !== other.outcomes.length) return false;
   return one.outcomes.every(({ operations, fault }, at) => {
-    const theirs = other.outcomes[at]!;
+    const theirs = other.outcomes[at];
     const locations = new Set([...operations, ...theirs.operations].map(({ location }) => location));
     return (
       fault === theirs.fault &&
@@ -44,11 +43,11 @@ function haveSameEffect(
   sources: readonly [ObservedSource, ObservedSource],
 ): boolean {
   const areEqual = ({ code, operand }: Operation, at: number): boolean =>
-    code === other.later[at]!.code && haveSameContent(operand, other.later[at]!.operand);
+    code === other.later[at].code && haveSameContent(operand, other.later[at].operand);
   if (one.later.length !== other.later.length || !one.later.every(areEqual)) return false;
   if (one.assigned === undefined && other.assigned === undefined) return true;
   const [ours, theirs] = [one, other].map(({ assigned }, at) =>
-    assigned === undefined ? sources[at]!.read(location) : assigned.operand,
+    assigned === undefined ? sources[at].read(location) : assigned.operand,
   );
   return haveSameContent(ours, theirs);
 }

@@ -47,7 +47,7 @@ export class IgnoreWatch {
     checks.onReads = ({ question }, reads, listed) =>
       this.#want(offForQuestion(model, question, reads, listed));
     transitions.onReads = (action, run) => {
-      this.#want(offForAction(model, model.actions[action]!, run.reads));
+      this.#want(offForAction(model, model.actions[action], run.reads));
       this.#noteLinks(action, run);
     };
   }
@@ -59,10 +59,10 @@ export class IgnoreWatch {
       const networks: number[] = [];
       let spends = false;
       for (let n = 0; n < steps.length; n += 2) {
-        const location = steps[n]!;
-        const kind = parts.kindAt[location]!;
-        if (ignored.receiverAt[location]! >= 0) networks.push(kind);
-        else if (model.kinds[kind]!.role === "budget")
+        const location = steps[n];
+        const kind = parts.kindAt[location];
+        if (ignored.receiverAt[location] >= 0) networks.push(kind);
+        else if (model.kinds[kind].role === "budget")
           spends ||= steps[n + 1] !== parts.internOperation(location, "spend", 0);
       }
       if (!spends) for (const network of networks) parts.keepNote([CHANGES_LINKS, network, action]);

@@ -89,7 +89,7 @@ export class IgnoredMessages {
         const ordinal = byNetwork.size;
         rule = {
           network,
-          by: rules[0]!.by,
+          by: rules[0].by,
           definitions: rules,
           root: trees.firstRoot + ordinal,
           readsAt: tablesAt + ordinal,
@@ -100,8 +100,8 @@ export class IgnoredMessages {
       }
       this.receiverAt[location] = receiver;
       this.#ruleAt[location] = rule;
-      linksAt[location]!.push(location);
-      linksAt[receiver]!.push(location);
+      linksAt[location].push(location);
+      linksAt[receiver].push(location);
     }
   }
 
@@ -118,12 +118,12 @@ export class IgnoredMessages {
    */
   operationFor(link: number, receiver: number): number {
     const rule = this.#ruleAt[link]!;
-    const read = this.#memory.tables[rule.readsAt]!;
+    const read = this.#memory.tables[rule.readsAt];
     if (rule.stamp !== read) {
       rule.operations.fill(0);
       rule.stamp = read;
     }
-    const known = receiver < rule.operations.length ? rule.operations[receiver]! : 0;
+    const known = receiver < rule.operations.length ? rule.operations[receiver] : 0;
     return known !== 0 ? known - 1 : this.#operationOf(rule, receiver);
   }
 
@@ -160,13 +160,12 @@ export class IgnoredMessages {
   /** Removes all ignored messages from a state, in place. */
   settle(ids: Int32Array): void {
     for (let link = 0; link < ids.length; link++)
-      if (this.receiverAt[link]! >= 0)
-        ids[link] = this.without(link, ids[link]!, ids[this.receiverAt[link]!]!);
+      if (this.receiverAt[link] >= 0) ids[link] = this.without(link, ids[link], ids[this.receiverAt[link]]);
   }
 
   /** Positions of the receiver's fields that were ever read, as bits; below 0 if the whole part was. */
   positionsAsked(link: number): number {
-    return this.#memory.tables[this.#ruleAt[link]!.readsAt]!;
+    return this.#memory.tables[this.#ruleAt[link]!.readsAt];
   }
 
   /** Whether a message on a link is ignored by its receiver, whose variable has this part. */
@@ -269,7 +268,7 @@ export function ignoringLinks(model: Model): IgnoringLink[] {
     const rules = model.ignores.filter((definition) => definition.network === network);
     return Array.from({ length: network.locationCount }, (_, at) => {
       const location = network.firstLocation + at;
-      const receiver = rules[0]!.by.firstLocation + network.ownersAt(location)[1]!;
+      const receiver = rules[0].by.firstLocation + network.ownersAt(location)[1];
       return { location, network, receiver, rules };
     });
   });

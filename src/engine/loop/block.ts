@@ -44,19 +44,19 @@ export function createBlock(
     const { rootPairs, innerPairs } = own;
     const { wordCount, valueCount, rootLeft, rootRight, left, right } = table;
     for (let slot = first; slot < end; slot++) {
-      const state = parents[slot]!;
-      parentValues[slot * valueCount + rootLeft] = rootPairs[2 * state]!;
-      parentValues[slot * valueCount + rootRight] = rootPairs[2 * state + 1]!;
+      const state = parents[slot];
+      parentValues[slot * valueCount + rootLeft] = rootPairs[2 * state];
+      parentValues[slot * valueCount + rootRight] = rootPairs[2 * state + 1];
     }
     const last = end * valueCount;
     for (let pair = left.length - 1; pair >= 0; pair--) {
       const place = wordCount + pair;
-      const l = left[pair]!;
-      const r = right[pair]!;
+      const l = left[pair];
+      const r = right[pair];
       for (let base = first * valueCount; base < last; base += valueCount) {
-        const id = parentValues[base + place]!;
-        parentValues[base + l] = innerPairs[2 * id]!;
-        parentValues[base + r] = innerPairs[2 * id + 1]!;
+        const id = parentValues[base + place];
+        parentValues[base + l] = innerPairs[2 * id];
+        parentValues[base + r] = innerPairs[2 * id + 1];
       }
     }
   }
@@ -67,11 +67,11 @@ export function createBlock(
     const { valueCount } = table;
     const end = size * locationCount;
     for (let at = 0; at < locationCount; at++) {
-      const shift = shiftOf[at]!;
-      const mask = maskOf[at]!;
-      let word = first * valueCount + wordOf[at]!;
+      const shift = shiftOf[at];
+      const mask = maskOf[at];
+      let word = first * valueCount + wordOf[at];
       for (let to = at; to < end; to += locationCount, word += valueCount)
-        ids[to] = (parentValues[word]! >> shift) & mask;
+        ids[to] = (parentValues[word] >> shift) & mask;
     }
   }
 
@@ -88,11 +88,11 @@ export function createBlock(
         base < end;
         base += nameCount, from += valueCount
       ) {
-        const bits = parentValues[from]!;
+        const bits = parentValues[from];
         const slot = (Math.imul(bits ^ (bits >>> 15) ^ salt, 0x9e3779b1) >>> (32 - SIGNED_BITS)) * slotWords;
         if (signed[slot] !== word + 1 || signed[slot + 1] !== bits) signWord(slot, word, bits);
         for (let name = 0; name < nameCount; name++)
-          sums[base + name] = (sums[base + name]! + signed[slot + SLOT_SUMS + name]!) | 0;
+          sums[base + name] = (sums[base + name] + signed[slot + SLOT_SUMS + name]) | 0;
       }
     }
   }
@@ -103,12 +103,12 @@ export function createBlock(
     const { signed } = own;
     const { byWord, wordStart } = table;
     for (let n = 0; n < slotWords; n++) signed[slot + n] = 0;
-    for (let n = wordStart[word]!, end = wordStart[word + 1]!; n < end; n++) {
-      const at = byWord[n]!;
-      const part = (bits >> shiftOf[at]!) & maskOf[at]!;
-      if (part <= namelessUpTo[at]!) continue;
+    for (let n = wordStart[word], end = wordStart[word + 1]; n < end; n++) {
+      const at = byWord[n];
+      const part = (bits >> shiftOf[at]) & maskOf[at];
+      if (part <= namelessUpTo[at]) continue;
       const row = canonicalizer.rowsOf(at, part);
-      for (let name = 0; name < nameCount; name++) signed[slot + SLOT_SUMS + name]! += arena[row + name]!;
+      for (let name = 0; name < nameCount; name++) signed[slot + SLOT_SUMS + name] += arena[row + name];
     }
     signed[slot] = word + 1;
     signed[slot + 1] = bits;

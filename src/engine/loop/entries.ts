@@ -80,7 +80,7 @@ export function createEntries(
       const everywhere = groups.disabled.inAll(ids, size, word, disabled);
       for (let left = ~everywhere; left !== 0; left &= (left - 1) | 0) {
         const bit = 31 - Math.clz32(left & ((0 - left) | 0));
-        const group = all[32 * word + bit]!;
+        const group = all[32 * word + bit];
         let count = choose(group.link, bit, first, size);
         if (count > 0 && isCached(group.ordinal)) count = takeRecent(group, count);
         if (count === 0) continue;
@@ -100,8 +100,8 @@ export function createEntries(
       chosen[count] = n;
       bases[count] = Math.imul(first + n, valueCount);
       // Without a branch, which the processor could not predict.
-      const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * locationCount + link]!) >>> 31;
-      count += (~disabled[n]! >> bit) & hasMessages;
+      const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * locationCount + link]) >>> 31;
+      count += (~disabled[n] >> bit) & hasMessages;
     }
     return count;
   }
@@ -115,17 +115,17 @@ export function createEntries(
     let ahead = 0;
     // The loop writes to both lists, to avoid a branch. An entry above 0 lengthens `found`, and -1 lengthens `chosen`.
     for (let c = 0; c < count; c++) {
-      const n = chosen[c]!;
-      const entry = entries[c]!;
-      const end = ends[n]!;
+      const n = chosen[c];
+      const entry = entries[c];
+      const end = ends[n];
       found[end] = entry;
       found[end + 1] = entry + effectsAt;
       ends[n] = end + (((0 - entry) >> 31) & 2);
       chosen[left] = n;
-      bases[left] = bases[c]!;
+      bases[left] = bases[c];
       left += entry >>> 31;
       // The next stage reads the entry; reading it here lets the cache misses overlap.
-      ahead ^= effects[entry & ~(entry >> 31)]!;
+      ahead ^= effects[entry & ~(entry >> 31)];
     }
     readAhead[0] = ahead;
     group.lookups += count - left;
@@ -137,15 +137,15 @@ export function createEntries(
     const { ids } = block;
     for (let c = 0; c < count; c++) hashes[c] = ordinal + 1;
     for (let position = 0; position < key.length; position++) {
-      const at = key[position]!;
+      const at = key[position];
       const view = views[position]!;
       const row = position * BLOCK_SIZE;
       for (let c = 0; c < count; c++) {
-        const n = chosen[c]!;
-        const part = at < locationCount ? ids[n * locationCount + at]! : transitions.idAt(at, idsOf[n]!);
+        const n = chosen[c];
+        const part = at < locationCount ? ids[n * locationCount + at] : transitions.idAt(at, idsOf[n]);
         const seen = view === null ? part : view.of(part);
         keys[row + c] = seen;
-        hashes[c] = mix(hashes[c]!, seen);
+        hashes[c] = mix(hashes[c], seen);
       }
     }
   }
@@ -158,31 +158,31 @@ export function createEntries(
     // Reading for all states first lets their cache misses overlap.
     let ahead = 0;
     for (let c = 0; c < count; c++) {
-      const hash = finish(hashes[c]!);
+      const hash = finish(hashes[c]);
       hashes[c] = hash;
-      const entry = effectIndex[hash & mask]!;
-      ahead ^= effects[entry]! ^ effects[entry + CACHE_LINE_WORDS]!;
+      const entry = effectIndex[hash & mask];
+      ahead ^= effects[entry] ^ effects[entry + CACHE_LINE_WORDS];
     }
     readAhead[0] = ahead;
     let hits = 0;
     for (let c = 0; c < count; c++) {
-      const n = chosen[c]!;
+      const n = chosen[c];
       const entry = direct ? 0 : probe(ordinal, length, c, mask);
-      const end = ends[n]!;
+      const end = ends[n];
       if (entry === 0) {
         found[end] = ~ordinal;
-        found[end + 1] = hashes[c]!;
+        found[end + 1] = hashes[c];
         ends[n] = end + 2;
         continue;
       }
       hits++;
-      const isEmpty = (effects[entry + ENTRY_EFFECTS]! | effects[entry + ENTRY_BOUNDS_HIT]!) === 0;
-      if (isCached(ordinal)) keep(ordinal, bases[c]!, isEmpty ? 0 : entry);
+      const isEmpty = (effects[entry + ENTRY_EFFECTS] | effects[entry + ENTRY_BOUNDS_HIT]) === 0;
+      if (isCached(ordinal)) keep(ordinal, bases[c], isEmpty ? 0 : entry);
       if (!isEmpty) {
         found[end] = entry;
         found[end + 1] = entry + ENTRY_KEY + length;
         ends[n] = end + 2;
-      } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]!);
+      } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]);
     }
     // Groups decide by their look-ups how finely they are keyed.
     group.lookups += hits;
@@ -191,8 +191,8 @@ export function createEntries(
   /** Returns the position of the entry for chosen state `c`, or 0. */
   function probe(ordinal: number, length: number, c: number, mask: number): number {
     const { effects, effectIndex, keys, hashes } = own;
-    for (let at = hashes[c]! & mask; ; at = (at + 1) & mask) {
-      const entry = effectIndex[at]!;
+    for (let at = hashes[c] & mask; ; at = (at + 1) & mask) {
+      const entry = effectIndex[at];
       if (entry === 0) return 0;
       if (effects[entry + ENTRY_GROUP] !== ordinal) continue;
       let same = 0;

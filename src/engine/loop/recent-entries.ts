@@ -57,8 +57,7 @@ export function createRecentEntries(
     for (const place of key) {
       // The head of a channel follows from the whole channel.
       const at = place % wordOf.length;
-      if (maskOf[at] !== 0)
-        read.set(wordOf[at]!, (read.get(wordOf[at]!) ?? 0) | (maskOf[at]! << shiftOf[at]!));
+      if (maskOf[at] !== 0) read.set(wordOf[at], (read.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     }
     const pairs = [...read];
     for (let n = 0; n < KEY_WORDS; n++)
@@ -75,35 +74,34 @@ export function createRecentEntries(
     const { parentValues } = batch;
     const { bases, entries } = asked;
     const { slots } = own;
-    const tag = tags[ordinal]!;
+    const tag = tags[ordinal];
     const first = KEY_WORDS * ordinal;
-    const wordA = words[first]!;
-    const wordB = words[first + 1]!;
-    const wordC = words[first + 2]!;
-    const maskA = masks[first]!;
-    const maskB = masks[first + 1]!;
-    const maskC = masks[first + 2]!;
+    const wordA = words[first];
+    const wordB = words[first + 1];
+    const wordC = words[first + 2];
+    const maskA = masks[first];
+    const maskB = masks[first + 1];
+    const maskC = masks[first + 2];
     for (let n = 0; n < count; n++) {
-      const base = bases[n]!;
-      const a = parentValues[base + wordA]! & maskA;
-      const b = parentValues[base + wordB]! & maskB;
-      const c = parentValues[base + wordC]! & maskC;
+      const base = bases[n];
+      const a = parentValues[base + wordA] & maskA;
+      const b = parentValues[base + wordB] & maskB;
+      const c = parentValues[base + wordC] & maskC;
       const at = slotOf(tag, a, b, c);
-      const difference =
-        (slots[at]! ^ tag) | (slots[at + 1]! ^ a) | (slots[at + 2]! ^ b) | (slots[at + 3]! ^ c);
+      const difference = (slots[at] ^ tag) | (slots[at + 1] ^ a) | (slots[at + 2] ^ b) | (slots[at + 3] ^ c);
       // Words and tags have 31 bits, so any difference makes this -1, without a branch.
-      entries[n] = slots[at + 4]! | ((0 - difference) >> 31);
+      entries[n] = slots[at + 4] | ((0 - difference) >> 31);
     }
   }
 
   function keep(ordinal: number, base: number, entry: number): void {
     const { parentValues } = batch;
     const { slots } = own;
-    const tag = tags[ordinal]!;
+    const tag = tags[ordinal];
     const first = KEY_WORDS * ordinal;
-    const a = parentValues[base + words[first]!]! & masks[first]!;
-    const b = parentValues[base + words[first + 1]!]! & masks[first + 1]!;
-    const c = parentValues[base + words[first + 2]!]! & masks[first + 2]!;
+    const a = parentValues[base + words[first]] & masks[first];
+    const b = parentValues[base + words[first + 1]] & masks[first + 1];
+    const c = parentValues[base + words[first + 2]] & masks[first + 2];
     const at = slotOf(tag, a, b, c);
     slots[at] = tag;
     slots[at + 1] = a;

@@ -46,7 +46,7 @@ export function createRepresentatives(
   const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
   const own = {
     /** By name: the name after the last one of its set. */
-    setEnd: fixedCopy(names.setOf.map((set) => names.starts[set]! + names.sizes[set]!)),
+    setEnd: fixedCopy(names.setOf.map((set) => names.starts[set] + names.sizes[set])),
     /** By rank and location: the location whose part the renaming moves there. */
     sources: fixedWords(permutations.length * locationCount),
     /** The successors that wait for their renaming. */
@@ -79,12 +79,12 @@ export function createRepresentatives(
     const { wordCount, shift } = slots;
     for (let f = 0; f < count; f++) {
       let hash = 0;
-      for (let at = Math.imul(fresh[f]!, stride), end = at + wordCount; at < end; at++)
-        hash = Math.imul(hash ^ (hash >>> 15) ^ of[at]!, 0x9e3779b1);
+      for (let at = Math.imul(fresh[f], stride), end = at + wordCount; at < end; at++)
+        hash = Math.imul(hash ^ (hash >>> 15) ^ of[at], 0x9e3779b1);
       places[f] = Math.imul(hash >>> shift, wordCount + 1);
     }
     let ahead = 0;
-    for (let f = 0; f < count; f++) ahead ^= recent[places[f]!]!;
+    for (let f = 0; f < count; f++) ahead ^= recent[places[f]];
     places[count] = ahead;
   }
 
@@ -92,11 +92,11 @@ export function createRepresentatives(
   function enter(of: Int32Array, base: number, slot: number): number {
     const { recent } = own;
     const { wordCount, generation } = slots;
-    let difference = recent[slot]! ^ generation;
+    let difference = recent[slot] ^ generation;
     recent[slot] = generation;
     for (let w = 0; w < wordCount; w++) {
-      const word = of[base + w]!;
-      difference |= recent[slot + 1 + w]! ^ word;
+      const word = of[base + w];
+      difference |= recent[slot + 1 + w] ^ word;
       recent[slot + 1 + w] = word;
     }
     return (0 - difference) >>> 31;
@@ -109,12 +109,12 @@ export function createRepresentatives(
     const count = listFresh(skipsRecent);
     let waitingCount = 0;
     for (let f = 0; f < count; f++) {
-      const k = fresh[f]!;
+      const k = fresh[f];
       const rank = rankOf(k * nameCount);
       const base = k * wordCount;
       const to = k * valueCount;
       ranks[k] = rank;
-      if (rank === 0) for (let w = 0; w < wordCount; w++) values[to + w] = words[base + w]!;
+      if (rank === 0) for (let w = 0; w < wordCount; w++) values[to + w] = words[base + w];
       else if (rank !== TIED && isRanked) {
         if (permutations[rank] === null) learn(rank);
         for (let w = 0; w < wordCount; w++) values[to + w] = 0;
@@ -140,7 +140,7 @@ export function createRepresentatives(
     let count = 0;
     for (let k = 0; k < end; k++) {
       fresh[count] = k;
-      count += outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount), places[k]!);
+      count += outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount), places[k]);
     }
     return count;
   }
@@ -153,13 +153,13 @@ export function createRepresentatives(
     findSlots(values, valueCount, count);
     let kept = 0;
     for (let f = 0; f < count; f++) {
-      const k = fresh[f]!;
+      const k = fresh[f];
       fresh[kept] = k;
       // A successor that is its own representative has entered it just now.
       kept +=
         ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
           ? 1
-          : enter(values, Math.imul(k, valueCount), places[f]!);
+          : enter(values, Math.imul(k, valueCount), places[f]);
     }
     return kept;
   }
@@ -178,11 +178,11 @@ export function createRepresentatives(
     const { setEnd } = own;
     let rank = 0;
     for (let name = 0; name < nameCount; name++) {
-      const end = setEnd[name]!;
-      const sum = sums[base + name]!;
+      const end = setEnd[name];
+      const sum = sums[base + name];
       rank = Math.imul(rank, end - name);
       for (let other = name + 1; other < end; other++) {
-        const theirs = sums[base + other]!;
+        const theirs = sums[base + other];
         if (theirs === sum) return TIED;
         rank += Number(theirs < sum);
       }
@@ -204,7 +204,7 @@ export function createRepresentatives(
     const { unpacked, representative } = own;
     const base = k * table.wordCount;
     for (let at = 0; at < locationCount; at++)
-      unpacked[at] = (words[base + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!;
+      unpacked[at] = (words[base + wordOf[at]] >> shiftOf[at]) & maskOf[at];
     ranks[k] = canonicalizer.canonicalize(unpacked, sums, k * nameCount, representative);
     return table.pack(representative, values, k * table.valueCount);
   }
@@ -214,27 +214,27 @@ export function createRepresentatives(
     const { words, values, ranks, wordOf, shiftOf, maskOf } = batch;
     const { waiting, sources } = own;
     const { wordCount, valueCount } = table;
-    const kind = kindAt[to]!;
-    const nameless = namelessUpTo[to]!;
-    const word = wordOf[to]!;
-    const shift = shiftOf[to]!;
+    const kind = kindAt[to];
+    const nameless = namelessUpTo[to];
+    const word = wordOf[to];
+    const shift = shiftOf[to];
     // A larger table may take its place meanwhile; what this one holds stays true.
-    const known = renamed[kind]!;
+    const known = renamed[kind];
     const knownParts = (known.length / renamingCount) | 0;
     let all = 0;
     for (let n = 0; n < count; n++) {
-      const k = waiting[n]!;
-      const rank = ranks[k]!;
-      const at = sources[Math.imul(rank, locationCount) + to]!;
-      let part = (words[Math.imul(k, wordCount) + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!;
+      const k = waiting[n];
+      const rank = ranks[k];
+      const at = sources[Math.imul(rank, locationCount) + to];
+      let part = (words[Math.imul(k, wordCount) + wordOf[at]] >> shiftOf[at]) & maskOf[at];
       if (part > nameless) {
-        const under = part < knownParts ? known[part * renamingCount + rank]! : 0;
+        const under = part < knownParts ? known[part * renamingCount + rank] : 0;
         part = under !== 0 ? under - 1 : canonicalizer.rename(kind, part, permutations[rank]!);
       }
       all |= part;
-      values[k * valueCount + word]! |= part << shift;
+      values[k * valueCount + word] |= part << shift;
     }
-    if (all <= maskOf[to]!) return true;
+    if (all <= maskOf[to]) return true;
     transitions.noteOverflow(to);
     return false;
   }

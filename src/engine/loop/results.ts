@@ -36,7 +36,7 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
     if (found < 0) return false;
     words[slot] = operation + 1;
     words[slot + 1] = part;
-    for (let n = KEY_WORDS; n < stride; n++) words[slot + n] = shared[found + n - KEY_WORDS]!;
+    for (let n = KEY_WORDS; n < stride; n++) words[slot + n] = shared[found + n - KEY_WORDS];
     return true;
   }
 

@@ -48,13 +48,13 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     isNew.fill(0, 0, batch.count);
     let stored = 0;
     for (let f = 0; f < freshCount; f++) {
-      const k = fresh[f]!;
+      const k = fresh[f];
       if (outside[k] === 1) continue;
-      const a = values[k * valueCount + rootLeft]!;
-      const b = values[k * valueCount + rootRight]!;
-      const found = findPair(rootPairs, rootIndex, mask, a, b, hashes[f]!);
+      const a = values[k * valueCount + rootLeft];
+      const b = values[k * valueCount + rootRight];
+      const found = findPair(rootPairs, rootIndex, mask, a, b, hashes[f]);
       if (found >= 0) continue;
-      roots.insertAt(~found, a, b, hashes[f]!);
+      roots.insertAt(~found, a, b, hashes[f]);
       if (!roots.inserted) continue;
       isNew[k] = 1;
       stored++;
@@ -71,10 +71,10 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     for (let n = 0; n < table.left.length; n++) pairWords(n, false);
     hashRoots();
     for (let k = 0; k < batch.count; k++) {
-      const a = values[k * valueCount + rootLeft]!;
-      const b = values[k * valueCount + rootRight]!;
+      const a = values[k * valueCount + rootLeft];
+      const b = values[k * valueCount + rootRight];
       const isLost = outside[k] === 1 || a === MISSING || b === MISSING;
-      targets[k] = isLost ? MISSING : roots.find(a, b, hashes[k]!);
+      targets[k] = isLost ? MISSING : roots.find(a, b, hashes[k]);
     }
   }
 
@@ -84,28 +84,28 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     const { innerPairs, innerIndex, hashes, bases } = own;
     const { valueCount } = table;
     const { mask } = inner;
-    const l = table.left[n]!;
-    const r = table.right[n]!;
+    const l = table.left[n];
+    const r = table.right[n];
     const place = table.wordCount + n;
     let count = 0;
     for (let f = 0, end = batch.freshCount; f < end; f++) {
-      const k = fresh[f]!;
+      const k = fresh[f];
       const at = k * valueCount;
-      const from = parentOf[k]! * valueCount;
-      const a = values[at + l]!;
-      const b = values[at + r]!;
+      const from = parentOf[k] * valueCount;
+      const a = values[at + l];
+      const b = values[at + r];
       // A pair that the parent has too needs no look-up. This has no branch, which the processor could not predict.
-      values[at + place] = parentValues[from + place]!;
+      values[at + place] = parentValues[from + place];
       hashes[count] = hashPair(a, b);
       bases[count] = at;
-      count += Number(((a ^ parentValues[from + l]!) | (b ^ parentValues[from + r]!)) !== 0);
+      count += Number(((a ^ parentValues[from + l]) | (b ^ parentValues[from + r])) !== 0);
     }
     readSlots(innerPairs, innerIndex, mask, count);
     for (let w = 0; w < count; w++) {
-      const at = bases[w]!;
-      const hash = hashes[w]!;
-      const a = values[at + l]!;
-      const b = values[at + r]!;
+      const at = bases[w];
+      const hash = hashes[w];
+      const a = values[at + l];
+      const b = values[at + r];
       const found = findPair(innerPairs, innerIndex, mask, a, b, hash);
       if (found >= 0) values[at + place] = found;
       else if (stores) values[at + place] = inner.insertAt(~found, a, b, hash);
@@ -120,8 +120,8 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     const { valueCount, rootLeft, rootRight } = table;
     const { freshCount } = batch;
     for (let f = 0; f < freshCount; f++) {
-      const at = fresh[f]! * valueCount;
-      hashes[f] = hashPair(values[at + rootLeft]!, values[at + rootRight]!);
+      const at = fresh[f] * valueCount;
+      hashes[f] = hashPair(values[at + rootLeft], values[at + rootRight]);
     }
     readSlots(rootPairs, rootIndex, roots.mask, freshCount);
   }
@@ -130,11 +130,11 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
   function readSlots(pairs: Int32Array, index: Int32Array, mask: number, count: number): void {
     const { hashes, readAhead } = own;
     let ahead = 0;
-    for (let n = 0; n < count; n++) ahead ^= index[hashes[n]! & mask]!;
+    for (let n = 0; n < count; n++) ahead ^= index[hashes[n] & mask];
     for (let n = 0; n < count; n++) {
-      const hash = hashes[n]!;
-      const slot = index[hash & mask]!;
-      ahead ^= pairs[2 * Math.imul(slot & mask, Number(((slot ^ hash) & ~mask) === 0))]!;
+      const hash = hashes[n];
+      const slot = index[hash & mask];
+      ahead ^= pairs[2 * Math.imul(slot & mask, Number(((slot ^ hash) & ~mask) === 0))];
     }
     readAhead[0] = ahead;
   }
@@ -155,7 +155,7 @@ function findPair(
   hash: number,
 ): number {
   for (let at = hash & mask; ; at = (at + 1) & mask) {
-    const slot = index[at]!;
+    const slot = index[at];
     if (slot === 0) return ~at;
     if (((slot ^ hash) & ~mask) !== 0) continue;
     const id = (slot & mask) - 1;

@@ -98,15 +98,15 @@ export function createSuccessors(
       let short = 0;
       let met = 0;
       own.short = 0;
-      for (let next = Math.imul(n, stride), end = ends[n]!; next < end; next += 2) {
-        if (found[next]! < 0 && !compute(next, n)) return;
-        let left = effects[found[next]! + ENTRY_EFFECTS]!;
-        short |= effects[found[next]! + ENTRY_BOUNDS_HIT]!;
+      for (let next = Math.imul(n, stride), end = ends[n]; next < end; next += 2) {
+        if (found[next] < 0 && !compute(next, n)) return;
+        let left = effects[found[next] + ENTRY_EFFECTS];
+        short |= effects[found[next] + ENTRY_BOUNDS_HIT];
         if (k + left > capacity) return askForRoom(k + left);
-        for (let at = found[next + 1]!; left > 0; left--) {
+        for (let at = found[next + 1]; left > 0; left--) {
           const effect = at;
-          const flags = effects[effect + EFFECT_FLAGS]!;
-          const counts = effects[effect + EFFECT_COUNTS]!;
+          const flags = effects[effect + EFFECT_FLAGS];
+          const counts = effects[effect + EFFECT_COUNTS];
           const flips = effect + EFFECT_CHANGES;
           const operations = flips + 2 * (counts & 0xffff);
           const deltas = operations + 2 * (counts >>> 16);
@@ -123,14 +123,14 @@ export function createSuccessors(
             }
           }
           const base = Math.imul(k, wordCount);
-          let concerned = effects[effect + EFFECT_CHECKS]!;
+          let concerned = effects[effect + EFFECT_CHECKS];
           // A fault stays in the batch even if it changes nothing, because `tellEnd` asks for faults.
           let isLeftOut = skipsIdle && flags === action && operations === flips;
           if (!isLeftOut || operations !== deltas) {
-            for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w]!;
-            for (let c = flips; c < operations; c += 2) words[base + effects[c]!]! ^= effects[c + 1]!;
+            for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
+            for (let c = flips; c < operations; c += 2) words[base + effects[c]] ^= effects[c + 1];
             for (let name = 0; name < nameCount; name++)
-              sums[k * nameCount + name] = (parentSums[n * nameCount + name]! + effects[deltas + name]!) | 0;
+              sums[k * nameCount + name] = (parentSums[n * nameCount + name] + effects[deltas + name]) | 0;
           }
           if (operations !== deltas) {
             concerned |= operate(operations, deltas, base, k * nameCount);
@@ -145,8 +145,8 @@ export function createSuccessors(
             flagsOf[k] = flags;
             checksOf[k++] = concerned;
           }
-          generated[action]!++;
-          enabled[action]! += Number(enabledAt[action] !== slot + 1);
+          generated[action]++;
+          enabled[action] += Number(enabledAt[action] !== slot + 1);
           enabledAt[action] = slot + 1;
         }
       }
@@ -167,10 +167,10 @@ export function createSuccessors(
   /** Has an entry made that was not found; it may stand in scratch memory, until the next one is made. False on overflow. */
   function compute(next: number, n: number): boolean {
     const { found } = entries;
-    const group = groups.all[~found[next]!]!;
-    const entry = transitions.entryFor(group, idsOf[n]!, found[next + 1]!);
+    const group = groups.all[~found[next]];
+    const entry = transitions.entryFor(group, idsOf[n], found[next + 1]);
     if (transitions.overflow) return false;
-    transitions.noteEmpty(group, entry, idsOf[n]!);
+    transitions.noteEmpty(group, entry, idsOf[n]);
     found[next] = entry;
     found[next + 1] = entry + ENTRY_KEY + group.key.length;
     return true;
@@ -181,10 +181,10 @@ export function createSuccessors(
     const { effects, bitOfBudget } = own;
     const { ids } = block;
     const { words: resultWords } = results;
-    const location = effects[pending]!;
-    const at = resultOf(effects[pending + 1]!, location, ids[n * locationCount + location]!);
-    const result = resultWords[at + OPERATION_RESULT]!;
-    return result < NOT_POSSIBLE ? bitOfBudget[-2 - result]! : 0;
+    const location = effects[pending];
+    const at = resultOf(effects[pending + 1], location, ids[n * locationCount + location]);
+    const result = resultWords[at + OPERATION_RESULT];
+    return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
   }
 
   /** Applies operations to the successor whose words begin at `base`. Returns the checks that they concern, or DISABLED. */
@@ -193,8 +193,8 @@ export function createSuccessors(
     const { words: resultWords } = results;
     let concerned = 0;
     for (let next = first; next < end; next += 2) {
-      const location = effects[next]!;
-      const operation = effects[next + 1]!;
+      const location = effects[next];
+      const operation = effects[next + 1];
       // Budgets come first and are all asked, so that which of them are short does not depend on grouping.
       if (concerned === DISABLED && (isBudget[location] === 0 || transitions.overflow)) break;
       if (operation === DROP_IGNORED) {
@@ -202,12 +202,12 @@ export function createSuccessors(
         continue;
       }
       const at = resultOf(operation, location, partAt(location, base));
-      const result = resultWords[at + OPERATION_RESULT]!;
+      const result = resultWords[at + OPERATION_RESULT];
       if (result >= 0) concerned |= put(location, at, base, ownSums);
       else if (result === NOT_POSSIBLE) return DISABLED;
       else {
         concerned = DISABLED;
-        own.short |= bitOfBudget[-2 - result]!;
+        own.short |= bitOfBudget[-2 - result];
       }
     }
     return concerned;
@@ -215,7 +215,7 @@ export function createSuccessors(
 
   function partAt(location: number, base: number): number {
     const { words, wordOf, shiftOf, maskOf } = batch;
-    return (words[base + wordOf[location]!]! >> shiftOf[location]!) & maskOf[location]!;
+    return (words[base + wordOf[location]] >> shiftOf[location]) & maskOf[location];
   }
 
   /**
@@ -225,15 +225,15 @@ export function createSuccessors(
   function put(location: number, at: number, base: number, ownSums: number): number {
     const { words, sums, wordOf, shiftOf, maskOf } = batch;
     const { words: resultWords } = results;
-    const part = resultWords[at + OPERATION_RESULT]!;
-    const mask = maskOf[location]!;
+    const part = resultWords[at + OPERATION_RESULT];
+    const mask = maskOf[location];
     if (part > mask) return overflow(location);
-    const word = base + wordOf[location]!;
-    const shift = shiftOf[location]!;
-    words[word] = (words[word]! & ~(mask << shift)) | (part << shift);
+    const word = base + wordOf[location];
+    const shift = shiftOf[location];
+    words[word] = (words[word] & ~(mask << shift)) | (part << shift);
     for (let name = 0; name < nameCount; name++)
-      sums[ownSums + name] = (sums[ownSums + name]! + resultWords[at + OPERATION_DELTAS + name]!) | 0;
-    return resultWords[at + OPERATION_CHECKS]!;
+      sums[ownSums + name] = (sums[ownSums + name] + resultWords[at + OPERATION_DELTAS + name]) | 0;
+    return resultWords[at + OPERATION_CHECKS];
   }
 
   function overflow(location: number): number {
@@ -247,12 +247,12 @@ export function createSuccessors(
     const { receiverAt } = own;
     const { words: resultWords } = results;
     let concerned = 0;
-    const links = linksAt[location]!;
+    const links = linksAt[location];
     for (let n = 0; n < links.length; n++) {
-      const link = links[n]!;
+      const link = links[n];
       const part = partAt(link, base);
       if (part === EMPTY_LINK) continue;
-      const at = ofIgnoring(link, part, partAt(receiverAt[link]!, base));
+      const at = ofIgnoring(link, part, partAt(receiverAt[link], base));
       if (resultWords[at + OPERATION_RESULT] !== part) concerned |= put(link, at, base, ownSums);
     }
     return concerned;
@@ -261,22 +261,22 @@ export function createSuccessors(
   /** Tells the pass of a state from which nothing leads on, faults alone do, or all steps lead to the state itself. */
   function tellEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     const { flags: flagsOf } = batch;
-    if (batch.count === first) events.onEnd(slot, idsOf[n]!, short);
-    else if ((flagsOf[first]! & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
-      events.onFaultsAlone(idsOf[n]!, short);
+    if (batch.count === first) events.onEnd(slot, idsOf[n], short);
+    else if ((flagsOf[first] & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
+      events.onFaultsAlone(idsOf[n], short);
     else tellIdle(slot, n, first, short, events);
   }
 
   /** Tells the pass of a state whose steps all lead to the state itself, unless a bound or a budget refused another. */
   function tellIdle(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     if (short === 0 && events.onIdle !== undefined && isIdle(first, slot * table.valueCount))
-      events.onIdle(idsOf[n]!);
+      events.onIdle(idsOf[n]);
   }
 
   /** Whether all successors from `first` on are made by faults. */
   function areFaults(first: number): boolean {
     const { flags: flagsOf } = batch;
-    for (let k = first; k < batch.count; k++) if ((flagsOf[k]! & FAULT_FLAG) === 0) return false;
+    for (let k = first; k < batch.count; k++) if ((flagsOf[k] & FAULT_FLAG) === 0) return false;
     return true;
   }
 

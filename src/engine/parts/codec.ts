@@ -84,7 +84,7 @@ function encodeString(text: string): Uint8Array {
 function decodeString(bytes: Uint8Array, from: number, length: number): string {
   if (length > STRING_LENGTH_MAX) return fromUtf8.decode(bytes.subarray(from, from + length));
   let hash = length;
-  for (let at = from; at < from + length; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
+  for (let at = from; at < from + length; at++) hash = Math.imul(hash ^ bytes[at], 0x01000193);
   const known = stringsByHash.get(hash);
   if (known !== undefined && known.bytes.length === length) {
     let at = 0;
@@ -106,7 +106,7 @@ const NESTING_MAX = 1000;
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);
   for (let at = 0; at < length; at++) {
-    const difference = a[at]! - b[at]!;
+    const difference = a[at] - b[at];
     if (difference !== 0) return difference;
   }
   return a.length - b.length;
@@ -180,7 +180,7 @@ export class Codec {
   }
 
   #raw(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; at++) this.#byte(bytes[at]!);
+    for (let at = 0; at < bytes.length; at++) this.#byte(bytes[at]);
   }
 
   #string(text: string): void {
@@ -327,10 +327,10 @@ export class Codec {
     if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
     // This appends the count and the sorted members, and then moves both over the unsorted ones.
     this.#varint(encoded.length);
-    for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]!);
+    for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]);
     const bytes = this.#bytes;
     const length = this.#length - end;
-    for (let at = 0; at < length; at++) bytes[start + at] = bytes[end + at]!;
+    for (let at = 0; at < length; at++) bytes[start + at] = bytes[end + at];
     this.#length = start + length;
   }
 }
@@ -344,7 +344,7 @@ interface Span {
 function compareSpans(bytes: Uint8Array, a: Span, b: Span): number {
   const length = Math.min(a.to - a.from, b.to - b.from);
   for (let at = 0; at < length; at++) {
-    const difference = bytes[a.from + at]! - bytes[b.from + at]!;
+    const difference = bytes[a.from + at] - bytes[b.from + at];
     if (difference !== 0) return difference;
   }
   return a.to - a.from - (b.to - b.from);
@@ -390,7 +390,7 @@ class Reader {
         return BigInt(this.#string());
       case TAG.modelValue:
       case TAG.orderedId: {
-        const set = this.#sets[this.#varint()]!;
+        const set = this.#sets[this.#varint()];
         return membersOf(set)[this.#varint()];
       }
       case TAG.list:
@@ -427,7 +427,7 @@ class Reader {
     let number = 0;
     let scale = 1;
     for (;;) {
-      const byte = this.#bytes[this.#at++]!;
+      const byte = this.#bytes[this.#at++];
       number += (byte & 0x7f) * scale;
       if (byte < 0x80) return number;
       scale *= 0x80;

@@ -270,8 +270,8 @@ export class PartStore {
   static wipe(memory: SharedMemory): void {
     const header = headerOf(memory, "parts");
     const { arena, partIndex, partCounts, partChunks } = memory;
-    arena.fill(0, 0, header[HEADER.top]!);
-    partIndex.fill(0, 0, Math.max(header[HEADER.slots]!, header[HEADER.spilled]!));
+    arena.fill(0, 0, header[HEADER.top]);
+    partIndex.fill(0, 0, Math.max(header[HEADER.slots], header[HEADER.spilled]));
     for (const [kind, count] of partCounts.entries()) {
       const first = kind * PART_CHUNKS_MAX;
       partChunks.fill(0, first, first + Math.ceil(count / PART_CHUNK));
@@ -287,7 +287,7 @@ export class PartStore {
   /** The kinds whose parts outlast a process. What has members comes after them. */
   get lasting(): LastingKind[] {
     const depthOf = ({ members }: StoredKind): number =>
-      members < 0 ? 0 : 1 + depthOf(this.#kinds[members]!);
+      members < 0 ? 0 : 1 + depthOf(this.#kinds[members]);
     return this.#kinds
       .filter(({ ordinal }) => ordinal !== this.#changesKind)
       .map((stored) => ({
@@ -313,11 +313,11 @@ export class PartStore {
     let words = new Int32Array(CONTENTS_WORDS);
     let end = 0;
     for (const { kind, form, contentAt } of kinds)
-      for (let id = 0; id < partCounts[kind]!; id++) {
-        const chunk = partChunks[kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK)]!;
-        const record = arena[chunk + (id % PART_CHUNK)]!;
+      for (let id = 0; id < partCounts[kind]; id++) {
+        const chunk = partChunks[kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK)];
+        const record = arena[chunk + (id % PART_CHUNK)];
         const isUsed = arena[record + RECORD.kind] === kind && arena[record + RECORD.id] === id;
-        const length = isUsed ? arena[record + RECORD.length]! : UNUSED;
+        const length = isUsed ? arena[record + RECORD.length] : UNUSED;
         const count = wordsOf(form, length);
         if (end + 1 + count > words.length) {
           yield words.subarray(0, end);
@@ -325,7 +325,7 @@ export class PartStore {
           if (1 + count > words.length) words = new Int32Array(1 + count);
         }
         words[end++] = length;
-        for (let n = 0; n < count; n++) words[end++] = arena[record + contentAt + n]!;
+        for (let n = 0; n < count; n++) words[end++] = arena[record + contentAt + n];
       }
     yield words.subarray(0, end);
   }
@@ -377,11 +377,11 @@ export class PartStore {
     this.#beginEmpty();
     const sendOnce = kept.operations.indexOf("sendOnce");
     for (const { kind, form, count } of kept.kinds) {
-      const stored = this.#kinds[kind]!;
+      const stored = this.#kinds[kind];
       const unused: number[] = [];
       let used = -1;
       for (let id = 0; id < count; id++) {
-        const length = next(1)[0]!;
+        const length = next(1)[0];
         if (length === UNUSED) {
           unused.push(id);
           continue;
@@ -389,7 +389,7 @@ export class PartStore {
         const words = next(wordsOf(form, length));
         if (form === "operation") {
           // All others are found out again; see messagesSentOnce.
-          if (words[1] === sendOnce) this.internOperationWords(words[0]!, SEND_ONCE, words[2]!);
+          if (words[1] === sendOnce) this.internOperationWords(words[0], SEND_ONCE, words[2]);
           continue;
         }
         stored.freeIds.push(id);
@@ -403,8 +403,7 @@ export class PartStore {
       // A loop over all ids finds a value once more.
       for (const id of unused) this.#enter(kind, id, this.#record(kind, used));
     }
-    if (this.#header[HEADER.entries]! > this.#memory.partIndex.length * 0.8)
-      throw new CapacityError("values");
+    if (this.#header[HEADER.entries] > this.#memory.partIndex.length * 0.8) throw new CapacityError("values");
   }
 
   #internContentOf(stored: StoredKind, words: Int32Array, length: number): number {
@@ -422,7 +421,7 @@ export class PartStore {
 
   /** After a barrier. */
   refresh(): void {
-    this.#indexMask = this.#header[HEADER.slots]! - 1;
+    this.#indexMask = this.#header[HEADER.slots] - 1;
     this.#renames.refresh();
   }
 
@@ -430,10 +429,10 @@ export class PartStore {
   makeRoom(): void {
     const { partIndex } = this.#memory;
     if (this.#renames.isCrowded) this.#renames.makeRoom();
-    const before = this.#header[HEADER.slots]!;
-    const slots = this.#slotsFor(this.#header[HEADER.entries]!, before);
+    const before = this.#header[HEADER.slots];
+    const slots = this.#slotsFor(this.#header[HEADER.entries], before);
     if (slots === before) return;
-    const kept = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]!));
+    const kept = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
     partIndex.fill(0, 0, kept.length);
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.spilled] = 0;
@@ -465,7 +464,7 @@ export class PartStore {
   }
 
   #noteSpill({ tableEnd }: Probe): void {
-    if (tableEnd <= this.#header[HEADER.slots]!) return;
+    if (tableEnd <= this.#header[HEADER.slots]) return;
     for (;;) {
       const noted = Atomics.load(this.#header, HEADER.spilled);
       if (noted >= tableEnd) return;
@@ -475,25 +474,25 @@ export class PartStore {
 
   /** Whether the index or the arena is so full that the workers should meet. */
   get crowded(): boolean {
-    return this.#renames.isCrowded || this.#header[HEADER.entries]! > this.#header[HEADER.slots]! * 0.5;
+    return this.#renames.isCrowded || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
   }
 
   /** Whether no more parts can be stored. */
   get full(): boolean {
     const { arena, partIndex } = this.#memory;
     return (
-      this.#header[HEADER.top]! > arena.length - 2 ** 20 ||
-      this.#header[HEADER.entries]! > partIndex.length * 0.8
+      this.#header[HEADER.top] > arena.length - 2 ** 20 ||
+      this.#header[HEADER.entries] > partIndex.length * 0.8
     );
   }
 
   countOf(kind: number): number {
-    return this.#memory.partCounts[kind]!;
+    return this.#memory.partCounts[kind];
   }
 
   /** All values of a variable, or all messages of a network, in no certain order; null if there are more than `max`. */
   valuesOf(kind: number, max: number): unknown[] | null {
-    const { form, members } = this.#kinds[kind]!;
+    const { form, members } = this.#kinds[kind];
     const of = form === "ordered" || form === "unordered" ? members : kind;
     const count = this.countOf(of);
     return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
@@ -503,7 +502,7 @@ export class PartStore {
 
   /** The id of a value as a part of a kind. */
   intern(kind: number, value: unknown): number {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     if (stored.form === "value") return this.#internValue(stored, value);
     const known = this.#knownId(stored, value);
     if (known !== undefined) return known;
@@ -534,7 +533,7 @@ export class PartStore {
 
   /** The ids of a value's shape and of its fields. */
   #fieldWords(stored: StoredKind, value: unknown, words: number[]): void {
-    const members = this.#kinds[stored.members]!;
+    const members = this.#kinds[stored.members];
     if (isRecord(value)) {
       const type = recordTypeOf(value as never);
       words.push(this.#shapeId(members, type, type.fields));
@@ -579,7 +578,7 @@ export class PartStore {
   positionOf(kind: number, id: number, field: string | null): number {
     if (field === null) return -1;
     if (this.isBucket(kind)) return field === SIZE ? SIZE_POSITION : KEY_POSITION + keyOfField(field);
-    return field === SHAPE ? 0 : this.#shapeAt(this.#kinds[kind]!, id).positions.get(field)!;
+    return field === SHAPE ? 0 : this.#shapeAt(this.#kinds[kind], id).positions.get(field)!;
   }
 
   #shapeAt(stored: StoredKind, id: number): Shape {
@@ -592,44 +591,44 @@ export class PartStore {
     const found = (kind: number, id: number): unknown =>
       reversed ? this.valueReversed(kind, id) : this.value(kind, id);
     return {
-      value: (at) => found(kindAt[at]!, ids[at]!),
+      value: (at) => found(kindAt[at], ids[at]),
       recordType: (at) => {
-        const stored = this.#kinds[kindAt[at]!]!;
-        return stored.form === "fields" ? this.#shapeAt(stored, ids[at]!).type : null;
+        const stored = this.#kinds[kindAt[at]];
+        return stored.form === "fields" ? this.#shapeAt(stored, ids[at]).type : null;
       },
       field: (at, field) => {
-        const stored = this.#kinds[kindAt[at]!]!;
-        const position = this.positionOf(stored.ordinal, ids[at]!, field);
-        return found(stored.members, this.member(stored.ordinal, ids[at]!, position));
+        const stored = this.#kinds[kindAt[at]];
+        const position = this.positionOf(stored.ordinal, ids[at], field);
+        return found(stored.members, this.member(stored.ordinal, ids[at], position));
       },
     };
   }
 
   /** The id of the member at a position of a part's content; of a record, 0 is its shape. */
   member(kind: number, id: number, position: number): number {
-    const stored = this.#kinds[kind]!;
-    const start = (id < stored.starts.length && stored.starts[id]!) || this.#startOf(stored, id);
+    const stored = this.#kinds[kind];
+    const start = (id < stored.starts.length && stored.starts[id]) || this.#startOf(stored, id);
     if (position >= SIZE_POSITION && this.isBucket(kind)) return this.#inBucket(stored, start, position);
-    return this.#memory.arena[start + position]!;
+    return this.#memory.arena[start + position];
   }
 
   isBucket(kind: number): boolean {
-    return this.#kinds[kind]!.declared?.isBucket === true;
+    return this.#kinds[kind].declared?.isBucket === true;
   }
 
   /** Returns the kind of the keys and values in a kind of buckets. */
   keyKindOf(buckets: number): number {
-    return this.#kinds[this.#kinds[buckets]!.members]!.members;
+    return this.#kinds[this.#kinds[buckets].members].members;
   }
 
   /** Returns the size of a bucket; or the id, plus 1, of the entry of a key, 0 if it has none. See split/key-reads.ts. */
   #inBucket(stored: StoredKind, start: number, position: number): number {
     const { arena } = this.#memory;
-    const length = arena[start - this.#contentOffset(stored) + RECORD.length]!;
+    const length = arena[start - this.#contentOffset(stored) + RECORD.length];
     if (position === SIZE_POSITION) return length >> 1;
     for (let at = start; at < start + length; at += 2)
-      if (this.member(stored.members, arena[at]!, KEY_OF_ENTRY) === position - KEY_POSITION)
-        return arena[at]! + 1;
+      if (this.member(stored.members, arena[at], KEY_OF_ENTRY) === position - KEY_POSITION)
+        return arena[at] + 1;
     return 0;
   }
 
@@ -655,41 +654,41 @@ export class PartStore {
 
   /** Keeps some words for a search that goes on from here in another process. */
   keepNote(words: readonly number[]): void {
-    this.#internWords(this.#kinds[this.#notesKind]!, words);
+    this.#internWords(this.#kinds[this.#notesKind], words);
   }
 
   /** All that was kept so. */
   *notes(): Generator<readonly number[]> {
-    const stored = this.#kinds[this.#notesKind]!;
+    const stored = this.#kinds[this.#notesKind];
     for (let id = 0; id < this.countOf(this.#notesKind); id++) yield this.#content(stored, id);
   }
 
   /** The id of an operation at a location. */
   internOperation(location: number, code: OperationCode | "put" | "drop", operand: unknown): number {
-    const kind = this.kindAt[location]!;
+    const kind = this.kindAt[location];
     let id = 0;
     if (code === "assign") id = this.intern(kind, operand);
     else if (code === "spend") id = operand as number;
-    else if (code === "record") id = this.intern(this.#eventKind[kind]!, operand);
+    else if (code === "record") id = this.intern(this.#eventKind[kind], operand);
     else if (code !== "clear") id = this.internMessage(kind, operand);
     return this.internOperationWords(location, CODES.indexOf(code), id);
   }
 
   /** The id of the operation that changes fields of a record such as `part`, whatever the others are. */
   internChange(location: number, part: number, changed: ReadonlyMap<string, unknown>): number {
-    const stored = this.#kinds[this.kindAt[location]!]!;
-    const members = this.#kinds[stored.members]!;
+    const stored = this.#kinds[this.kindAt[location]];
+    const members = this.#kinds[stored.members];
     const shape = this.#shapeAt(stored, part);
     const words: number[] = [];
     for (const [field, value] of changed)
       words.push(shape.positions.get(field)!, this.#internField(members, field, value));
-    const id = this.#internWords(this.#kinds[this.#changesKind]!, sortPairs(words));
+    const id = this.#internWords(this.#kinds[this.#changesKind], sortPairs(words));
     return this.internOperationWords(location, CHANGE, id);
   }
 
   /** How many messages were ever made for a network. */
   messageCount(network: number): number {
-    return this.countOf(this.#kinds[network]!.members);
+    return this.countOf(this.#kinds[network].members);
   }
 
   /** Makes all values of a variable under all other names, too. `swaps`: exchanges that generate all renamings. */
@@ -700,7 +699,7 @@ export class PartStore {
 
   /** The same for all messages that were ever made for a network. */
   closeMessages(network: number, swaps: readonly Permutation[]): void {
-    this.closeValues(this.#kinds[network]!.members, swaps);
+    this.closeValues(this.#kinds[network].members, swaps);
   }
 
   /** The message that an operation takes off a network; -1 if it does something else. */
@@ -726,16 +725,16 @@ export class PartStore {
   }
 
   messageBytes(network: number, id: number): Uint8Array {
-    return this.bytesOf(this.#kinds[network]!.members, id);
+    return this.bytesOf(this.#kinds[network].members, id);
   }
 
   /** The id of a message of a network. */
   internMessage(network: number, value: unknown): number {
-    return this.intern(this.#kinds[network]!.members, value);
+    return this.intern(this.#kinds[network].members, value);
   }
 
   internOperationWords(location: number, code: number, operand: number): number {
-    const stored = this.#kinds[this.#operationKind]!;
+    const stored = this.#kinds[this.#operationKind];
     const words = this.#contentWords;
     words[0] = location;
     words[1] = code;
@@ -746,7 +745,7 @@ export class PartStore {
   /** Content that is known by its words alone. */
   #internWords(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
-    for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at]!;
+    for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at];
     return this.#internContent(stored, words.length);
   }
 
@@ -763,7 +762,7 @@ export class PartStore {
     let low = 0x811c9dc5 ^ bytes.length;
     let high = 0x2c1b3c6d;
     for (let at = 0; at < bytes.length; at++) {
-      const byte = bytes[at]!;
+      const byte = bytes[at];
       low = Math.imul(low ^ byte, 0x01000193);
       high = Math.imul((high << 5) ^ (high >>> 27) ^ byte, 0x85ebca6b);
     }
@@ -775,7 +774,7 @@ export class PartStore {
   #internCollection(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
     const content = this.#contentWords;
-    for (let at = 0; at < words.length; at++) content[at] = words[at]!;
+    for (let at = 0; at < words.length; at++) content[at] = words[at];
     const hash = hashWords(content, words.length) ^ stored.ordinal;
     const known = this.#peek(stored, hash, words.length);
     return known >= 0 ? known : this.#storeCollection(stored, hash, words);
@@ -787,13 +786,13 @@ export class PartStore {
    */
   #peek(stored: StoredKind, hash: number, length: number): number {
     const { arena, partIndex } = this.#memory;
-    const record = partIndex[hash & this.#indexMask]!;
+    const record = partIndex[hash & this.#indexMask];
     const isFound =
       record !== 0 &&
       arena[record + RECORD.kind] === stored.ordinal &&
       arena[record + RECORD.length] === length &&
       equalWords(arena, record + this.#contentOffset(stored), this.#contentWords, length);
-    return isFound ? arena[record + RECORD.id]! : -1;
+    return isFound ? arena[record + RECORD.id] : -1;
   }
 
   #storeCollection(stored: StoredKind, hash: number, words: readonly number[]): number {
@@ -803,16 +802,15 @@ export class PartStore {
     let high = 0x2127599b;
     let names = 0;
     for (let at = 0; at < words.length; at += paired ? 2 : 1) {
-      const record = this.#record(members, words[at]!);
+      const record = this.#record(members, words[at]);
       const { arena } = this.#memory;
-      names |= arena[record + RECORD.names]!;
+      names |= arena[record + RECORD.names];
       if (!paired) {
-        low = avalanche(Math.imul(low, 31) ^ arena[record + RECORD.hashLow]!);
-        high = avalanche(Math.imul(high, 37) ^ arena[record + RECORD.hashHigh]!);
+        low = avalanche(Math.imul(low, 31) ^ arena[record + RECORD.hashLow]);
+        high = avalanche(Math.imul(high, 37) ^ arena[record + RECORD.hashHigh]);
       } else {
-        low = (low + avalanche(arena[record + RECORD.hashLow]! ^ Math.imul(words[at + 1]!, 0x9e3779b1))) | 0;
-        high =
-          (high + avalanche(arena[record + RECORD.hashHigh]! ^ Math.imul(words[at + 1]!, 0x85ebca6b))) | 0;
+        low = (low + avalanche(arena[record + RECORD.hashLow] ^ Math.imul(words[at + 1], 0x9e3779b1))) | 0;
+        high = (high + avalanche(arena[record + RECORD.hashHigh] ^ Math.imul(words[at + 1], 0x85ebca6b))) | 0;
       }
     }
     return this.#store(stored, hash, words.length, words.length, avalanche(low), avalanche(high), names);
@@ -825,9 +823,9 @@ export class PartStore {
   }
 
   #indexHash(arena: Int32Array, record: number): number {
-    const stored = this.#kinds[arena[record + RECORD.kind]!]!;
-    if (stored.form === "value") return arena[record + RECORD.hashLow]! ^ stored.ordinal;
-    const length = arena[record + RECORD.length]!;
+    const stored = this.#kinds[arena[record + RECORD.kind]];
+    if (stored.form === "value") return arena[record + RECORD.hashLow] ^ stored.ordinal;
+    const length = arena[record + RECORD.length];
     const start = record + this.#contentOffset(stored);
     const hash = hashWords(arena.subarray(start, start + length), length);
     return stored.form === "operation" || stored.form === "changes" ? hash : hash ^ stored.ordinal;
@@ -893,7 +891,7 @@ export class PartStore {
           arena[ours + RECORD.kind] = UNUSED;
           stored.freeIds.push(id);
         }
-        return arena[record + RECORD.id]!;
+        return arena[record + RECORD.id];
       }
     }
   }
@@ -906,7 +904,7 @@ export class PartStore {
     let mask = 0;
     const bytes = new Uint8Array(words.buffer, words.byteOffset, length);
     this.codec.encode(this.codec.decode(bytes), (set, index) => {
-      const first = firstName[set]!;
+      const first = firstName[set];
       if (first >= 0) mask |= 1 << (first + index);
       return index;
     });
@@ -942,8 +940,8 @@ export class PartStore {
   }
 
   #record(kind: number, id: number): number {
-    const chunk = this.#memory.partChunks[kind * PART_CHUNKS_MAX + (id >>> 10)]!;
-    return this.#memory.arena[chunk + (id & (PART_CHUNK - 1))]!;
+    const chunk = this.#memory.partChunks[kind * PART_CHUNKS_MAX + (id >>> 10)];
+    return this.#memory.arena[chunk + (id & (PART_CHUNK - 1))];
   }
 
   // --- values --------------------------------------------------------------------------------------
@@ -952,7 +950,7 @@ export class PartStore {
   value(kind: number, id: number): unknown {
     const known = this.#values.get(kind, id);
     if (known !== undefined) return known;
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const made = this.#decode(stored, id, false);
     this.#values.put(kind, id, made, this.#bytesTaken(stored, id));
     if (typeof made === "object" && made !== null) stored.objects.set(made, id);
@@ -960,7 +958,7 @@ export class PartStore {
   }
 
   #bytesTaken({ form, ordinal }: StoredKind, id: number): number {
-    const length = this.#memory.arena[this.#record(ordinal, id) + RECORD.length]!;
+    const length = this.#memory.arena[this.#record(ordinal, id) + RECORD.length];
     return VALUE_BYTES + (form === "value" ? length : 4 * length);
   }
 
@@ -968,45 +966,45 @@ export class PartStore {
   valueReversed(kind: number, id: number): unknown {
     const known = this.#reversed.get(kind, id);
     if (known !== undefined) return known;
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const made = this.#decode(stored, id, true);
     this.#reversed.put(kind, id, made, this.#bytesTaken(stored, id));
     return made;
   }
 
   message(network: number, id: number): unknown {
-    return this.value(this.#kinds[network]!.members, id);
+    return this.value(this.#kinds[network].members, id);
   }
 
   messageReversed(network: number, id: number): unknown {
-    return this.valueReversed(this.#kinds[network]!.members, id);
+    return this.valueReversed(this.#kinds[network].members, id);
   }
 
   #decode(stored: StoredKind, id: number, reversed: boolean): unknown {
     const record = this.#record(stored.ordinal, id);
     const { arena } = this.#memory;
-    const length = arena[record + RECORD.length]!;
+    const length = arena[record + RECORD.length];
     const start = record + this.#contentOffset(stored);
     if (stored.form === "value") return this.codec.decode(this.#bytesAt(start, length), reversed);
     const { members } = stored;
     const memberAt = (at: number): unknown => {
-      const member = arena[start + at]!;
+      const member = arena[start + at];
       return reversed ? this.valueReversed(members, member) : this.value(members, member);
     };
     if (stored.form === "fields") {
-      const { type, fields } = this.#shapeOf(stored, arena[start]!);
+      const { type, fields } = this.#shapeOf(stored, arena[start]);
       if (fields === null) return memberAt(1);
       // Without a prototype, so that __proto__ is a field like others.
       const made: Record<string, unknown> = type === null ? unfinishedValue() : Object.create(null);
-      for (let at = 0; at < fields.length; at++) made[fields[at]!] = memberAt(at + 1);
+      for (let at = 0; at < fields.length; at++) made[fields[at]] = memberAt(at + 1);
       return type === null ? Object.freeze(made) : type.make(made);
     }
     if (stored.form === "ordered") return List(Array.from({ length }, (_, at) => memberAt(at)));
     const entries: { bytes: Uint8Array; entry: [unknown, number] }[] = [];
     for (let at = 0; at < length; at += 2)
       entries.push({
-        bytes: this.bytesOf(members, arena[start + at]!),
-        entry: [memberAt(at), arena[start + at + 1]!],
+        bytes: this.bytesOf(members, arena[start + at]),
+        entry: [memberAt(at), arena[start + at + 1]],
       });
     entries.sort((a, b) => (reversed ? compareBytes(b.bytes, a.bytes) : compareBytes(a.bytes, b.bytes)));
     return ImmutableMap(entries.map(({ entry }) => entry));
@@ -1014,10 +1012,10 @@ export class PartStore {
 
   /** The canonical encoding of a part of any kind, for orders by content. */
   bytesOf(kind: number, id: number): Uint8Array {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
     const record = this.#record(kind, id);
-    const length = this.#memory.arena[record + RECORD.length]!;
+    const length = this.#memory.arena[record + RECORD.length];
     return this.#bytesAt(record + this.#contentOffset(stored), length);
   }
 
@@ -1027,15 +1025,15 @@ export class PartStore {
 
   /** Ids of the messages in a mailbox (with a count above 0 unless `delivered`) or of a channel's head. */
   messagesIn(kind: number, id: number, delivered: boolean): number[] {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const record = this.#record(kind, id);
     const { arena } = this.#memory;
-    const length = arena[record + RECORD.length]!;
+    const length = arena[record + RECORD.length];
     const start = record + this.#contentOffset(stored);
-    if (stored.form === "ordered") return length === 0 ? [] : [arena[start]!];
+    if (stored.form === "ordered") return length === 0 ? [] : [arena[start]];
     const ids: number[] = [];
     for (let at = 0; at < length; at += 2)
-      if (delivered || arena[start + at + 1]! > 0) ids.push(arena[start + at]!);
+      if (delivered || arena[start + at + 1] > 0) ids.push(arena[start + at]);
     return ids;
   }
 
@@ -1051,21 +1049,21 @@ export class PartStore {
     const { arena } = this.#memory;
     const ra = this.#record(kind, a);
     const rb = this.#record(kind, b);
-    const low = arena[ra + RECORD.hashLow]! - arena[rb + RECORD.hashLow]!;
+    const low = arena[ra + RECORD.hashLow] - arena[rb + RECORD.hashLow];
     if (low !== 0) return low;
-    const high = arena[ra + RECORD.hashHigh]! - arena[rb + RECORD.hashHigh]!;
+    const high = arena[ra + RECORD.hashHigh] - arena[rb + RECORD.hashHigh];
     if (high !== 0) return high;
     return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
   }
 
   /** A link without the messages that are ignored. */
   filtered(kind: number, id: number, isIgnored: (message: number) => boolean): number {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const words = this.#content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
     const kept: number[] = [];
     for (let at = 0; at < words.length; at += step)
-      if (!isIgnored(words[at]!)) for (let n = 0; n < step; n++) kept.push(words[at + n]!);
+      if (!isIgnored(words[at])) for (let n = 0; n < step; n++) kept.push(words[at + n]);
     return kept.length === words.length ? id : this.#internCollection(stored, kept);
   }
 
@@ -1079,23 +1077,23 @@ export class PartStore {
     const words = this.#contentWords;
     words[0] = kind;
     for (let n = 0; n < count; n++) {
-      words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n]!;
-      words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]!);
+      words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
+      words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
     }
     // An odd number of words: no change of fields has the same content.
-    return this.#internContent(this.#kinds[this.#changesKind]!, 2 * count + 1);
+    return this.#internContent(this.#kinds[this.#changesKind], 2 * count + 1);
   }
 
   /** The id of the part at a location, or of the value of a field of it. */
   found(ids: Int32Array, location: number, field: string | null): number {
-    const kind = this.kindAt[location]!;
-    const id = ids[location]!;
+    const kind = this.kindAt[location];
+    const id = ids[location];
     return field === null ? id : this.member(kind, id, this.positionOf(kind, id, field));
   }
 
   /** A hash of a part at a location, the same under all names: for choosing samples. */
   hashOfPart(location: number, id: number): number {
-    return this.#namelessHash(this.kindAt[location]!, id, location);
+    return this.#namelessHash(this.kindAt[location], id, location);
   }
 
   /**
@@ -1104,30 +1102,30 @@ export class PartStore {
    */
   addPattern(kind: number, id: number, location: number, salt: number, sums: Int32Array): number {
     const { arena } = this.#memory;
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     if (sums.length === 0 || stored.rowCount === 0 || stored.declared?.role === "budget")
-      return avalanche(salt ^ arena[this.#record(kind, id) + RECORD.hashHigh]!);
+      return avalanche(salt ^ arena[this.#record(kind, id) + RECORD.hashHigh]);
     const rows = this.rowsOf(kind, id, location);
     for (let name = 0; name < sums.length; name++)
-      sums[name] = (sums[name]! + avalanche(salt ^ arena[rows + name]!)) | 0;
+      sums[name] = (sums[name] + avalanche(salt ^ arena[rows + name])) | 0;
     return 0;
   }
 
   /** The kind of the messages on the link at a location. */
   messageKindAt(link: number): number {
-    return this.#kinds[this.kindAt[link]!]!.members;
+    return this.#kinds[this.kindAt[link]].members;
   }
 
   /** Returns the kind and the id of the part at a location, or of the value of a field of it. */
   foundWithKind(ids: Int32Array, location: number, field: string | null): readonly [number, number] {
-    const kind = this.kindAt[location]!;
-    return [field === null ? kind : this.#kinds[kind]!.members, this.found(ids, location, field)];
+    const kind = this.kindAt[location];
+    return [field === null ? kind : this.#kinds[kind].members, this.found(ids, location, field)];
   }
 
   /** An event that an operation appends to a history, and its kind. */
   appended(operation: number): readonly [number, number] {
     const { location, operand: event } = this.#operationWords(operation);
-    return [this.#eventKind[this.kindAt[location]!]!, event];
+    return [this.#eventKind[this.kindAt[location]], event];
   }
 
   /** A hash of what a step of an outcome does to a part, whatever with: which operation, and which fields it changes. */
@@ -1135,7 +1133,7 @@ export class PartStore {
     if (step < 0) return ASSIGN;
     const { code, operand } = this.#operationWords(step);
     if (code !== CHANGE) return code;
-    return this.#content(this.#kinds[this.#changesKind]!, operand).reduce(
+    return this.#content(this.#kinds[this.#changesKind], operand).reduce(
       (hash, word, at) => (at % 2 === 0 ? Math.imul(hash ^ word, 0x9e3779b1) : hash),
       code,
     );
@@ -1144,11 +1142,11 @@ export class PartStore {
   #namelessHash(kind: number, id: number, location: number): number {
     const { arena } = this.#memory;
     const { nameCount } = this.names;
-    if (nameCount === 0 || this.#kinds[kind]!.rowCount === 0)
-      return arena[this.#record(kind, id) + RECORD.hashHigh]!;
+    if (nameCount === 0 || this.#kinds[kind].rowCount === 0)
+      return arena[this.#record(kind, id) + RECORD.hashHigh];
     const rows = this.rowsOf(kind, id, location);
     let hash = 0;
-    for (let name = 0; name < nameCount; name++) hash = (hash + arena[rows + name]!) | 0;
+    for (let name = 0; name < nameCount; name++) hash = (hash + arena[rows + name]) | 0;
     return avalanche(hash);
   }
 
@@ -1162,14 +1160,14 @@ export class PartStore {
   } {
     const { arena } = this.#memory;
     const start = this.#record(this.#operationKind, operation) + RECORD.rows;
-    return { location: arena[start]!, code: arena[start + 1]!, operand: arena[start + 2]! };
+    return { location: arena[start], code: arena[start + 1], operand: arena[start + 2] };
   }
 
   /** For traces: what an operation does, and with which message if it is about one. */
   describeOperation(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
     const { location, code, operand } = this.#operationWords(operation);
-    const kind = this.kindAt[location]!;
-    const name = CODES[code]!;
+    const kind = this.kindAt[location];
+    const name = CODES[code];
     return { code: name, kind, operand: isOfMessage(name) ? this.message(kind, operand) : operand };
   }
 
@@ -1179,18 +1177,18 @@ export class PartStore {
    */
   apply(operation: number, part: number, reversed = false): number {
     const words = this.#operationWords(operation);
-    const kind = this.kindAt[words.location]!;
-    const code = CODES[words.code]!;
+    const kind = this.kindAt[words.location];
+    const code = CODES[words.code];
     const { operand } = words;
     if (code === "assign") return operand;
     if (code === "ignore") throw new Error("what is ignored depends on the receiver");
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     if (code === "change") return this.#applyChange(stored, part, operand);
     if (code === "put" || code === "drop") return this.#applyToBucket(stored, part, code, operand);
     if (stored.declared!.rules === null) {
       const given = (of: number, id: number): unknown =>
         reversed ? this.valueReversed(of, id) : this.value(of, id);
-      const event = code === "spend" ? operand : given(this.#eventKind[kind]!, operand);
+      const event = code === "spend" ? operand : given(this.#eventKind[kind], operand);
       const result = applied(stored.declared!, given(kind, part), code, event);
       if (result instanceof Disabled)
         return result.budget === null ? NOT_POSSIBLE : refusedBy(result.budget.ordinal);
@@ -1208,7 +1206,7 @@ export class PartStore {
   /** Returns the code of an operation, and the id of its operand. */
   operationOf(operation: number): { readonly code: (typeof CODES)[number]; readonly operand: number } {
     const { code, operand } = this.#operationWords(operation);
-    return { code: CODES[code]!, operand };
+    return { code: CODES[code], operand };
   }
 
   /** Whether an operation calls a function of the spec, as recording in a history does. */
@@ -1218,7 +1216,7 @@ export class PartStore {
 
   /** Whether an operation on anything but a budget may answer NOT_POSSIBLE. */
   mayRefuse(operation: number): boolean {
-    const code = CODES[this.#operationWords(operation).code]!;
+    const code = CODES[this.#operationWords(operation).code];
     return code === "remove" || code === "sendOnce";
   }
 
@@ -1226,9 +1224,9 @@ export class PartStore {
   positionsChanged(operation: number): number {
     const { code, operand: changes } = this.#operationWords(operation);
     if (code !== CHANGE) return -1;
-    const words = this.#content(this.#kinds[this.#changesKind]!, changes);
+    const words = this.#content(this.#kinds[this.#changesKind], changes);
     let bits = 0;
-    for (let at = 0; at < words.length; at += 2) bits |= words[at]! < 31 ? 1 << words[at]! : -1;
+    for (let at = 0; at < words.length; at += 2) bits |= words[at] < 31 ? 1 << words[at] : -1;
     return bits;
   }
 
@@ -1236,20 +1234,20 @@ export class PartStore {
   #applyChange(stored: StoredKind, part: number, changes: number): number {
     const { arena } = this.#memory;
     const kind = this.#changesKind;
-    const start = this.#startOf(this.#kinds[kind]!, changes);
-    const length = arena[this.#record(kind, changes) + RECORD.length]!;
+    const start = this.#startOf(this.#kinds[kind], changes);
+    const length = arena[this.#record(kind, changes) + RECORD.length];
     const words = this.#content(stored, part);
-    for (let at = 0; at < length; at += 2) words[arena[start + at]!] = arena[start + at + 1]!;
+    for (let at = 0; at < length; at += 2) words[arena[start + at]] = arena[start + at + 1];
     return this.#internCollection(stored, words);
   }
 
   #content(stored: StoredKind, id: number): number[] {
     const record = this.#record(stored.ordinal, id);
     const start = record + this.#contentOffset(stored);
-    const length = this.#memory.arena[record + RECORD.length]!;
+    const length = this.#memory.arena[record + RECORD.length];
     const { arena } = this.#memory;
     const words: number[] = [];
-    for (let at = 0; at < length; at++) words.push(arena[start + at]!);
+    for (let at = 0; at < length; at++) words.push(arena[start + at]);
     return words;
   }
 
@@ -1267,18 +1265,18 @@ export class PartStore {
     if (code === "clear") words.length = 0;
     else {
       let at = 0;
-      while (at < words.length && words[at]! < message) at += 2;
+      while (at < words.length && words[at] < message) at += 2;
       const held = at < words.length && words[at] === message;
       if (!held) this.#refuseMistakes(stored, words, 2, code, message);
       if (code === "remove") {
         if (!held || words[at + 1] === 0) return NOT_POSSIBLE;
-        const left = rules.taken(words[at + 1]!);
+        const left = rules.taken(words[at + 1]);
         if (left === 0 && !rules.remembers) words.splice(at, 2);
         else words[at + 1] = left;
       } else {
         if (held && code === "sendOnce") return NOT_POSSIBLE;
         if (held && code === "sendIfNew") return part;
-        if (held) words[at + 1] = rules.sent(words[at + 1]!);
+        if (held) words[at + 1] = rules.sent(words[at + 1]);
         else words.splice(at, 0, message, rules.sent(0));
       }
     }
@@ -1317,8 +1315,8 @@ export class PartStore {
     const messages = stored.members;
     for (let at = 0; at < words.length; at += step)
       if (
-        this.#hashOf(messages, words[at]!) === this.#hashOf(messages, message) &&
-        is(this.value(messages, words[at]!), this.value(messages, message))
+        this.#hashOf(messages, words[at]) === this.#hashOf(messages, message) &&
+        is(this.value(messages, words[at]), this.value(messages, message))
       )
         throw mistakenMessage(stored.declared!);
   }
@@ -1335,12 +1333,12 @@ export class PartStore {
 
   /** Names that occur in a part, as bits. */
   namesOf(kind: number, id: number): number {
-    return this.#memory.arena[this.#record(kind, id) + RECORD.names]!;
+    return this.#memory.arena[this.#record(kind, id) + RECORD.names];
   }
 
   /** The part with its model values renamed. */
   rename(kind: number, id: number, permutation: Permutation): number {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const { arena } = this.#memory;
     const record = this.#record(kind, id);
     if (arena[record + RECORD.names] === 0) return id;
@@ -1356,7 +1354,7 @@ export class PartStore {
     }
     const key = record;
     const found = this.#renames.find(key, permutation.rank);
-    if (found >= 0) return this.#renames.words[found]!;
+    if (found >= 0) return this.#renames.words[found];
     const renamed = this.#renamed(stored, id, permutation);
     this.#renames.put(key, permutation.rank, [renamed]);
     return renamed;
@@ -1364,7 +1362,7 @@ export class PartStore {
 
   /** A message on the link at a location with its model values renamed. */
   renameMessage(link: number, message: number, permutation: Permutation): number {
-    return this.rename(this.#kinds[this.kindAt[link]!]!.members, message, permutation);
+    return this.rename(this.#kinds[this.kindAt[link]].members, message, permutation);
   }
 
   /** Returns a field that is read of a part under other names: the key of a bucket may have names. */
@@ -1376,9 +1374,9 @@ export class PartStore {
   /** The same operation under other names; `locations`: where the part at each location goes. */
   renameOperation(operation: number, permutation: Permutation, locations: Int32Array): number {
     const { location, code, operand } = this.#operationWords(operation);
-    const kind = this.kindAt[location]!;
-    const renamed = this.#renamedOperand(kind, CODES[code]!, operand, permutation);
-    return this.internOperationWords(locations[location]!, code, renamed);
+    const kind = this.kindAt[location];
+    const renamed = this.#renamedOperand(kind, CODES[code], operand, permutation);
+    return this.internOperationWords(locations[location], code, renamed);
   }
 
   #renamedOperand(
@@ -1388,13 +1386,13 @@ export class PartStore {
     permutation: Permutation,
   ): number {
     if (code === "assign") return this.rename(kind, operand, permutation);
-    if (code === "record") return this.rename(this.#eventKind[kind]!, operand, permutation);
-    const { members } = this.#kinds[kind]!;
+    if (code === "record") return this.rename(this.#eventKind[kind], operand, permutation);
+    const { members } = this.#kinds[kind];
     if (isOfMessage(code)) return this.rename(members, operand, permutation);
     if (code !== "change") return operand;
-    const changes = this.#kinds[this.#changesKind]!;
+    const changes = this.#kinds[this.#changesKind];
     const words = this.#content(changes, operand);
-    for (let at = 1; at < words.length; at += 2) words[at] = this.rename(members, words[at]!, permutation);
+    for (let at = 1; at < words.length; at += 2) words[at] = this.rename(members, words[at], permutation);
     return this.#internWords(changes, words);
   }
 
@@ -1406,8 +1404,8 @@ export class PartStore {
   #namingOf(permutation: Permutation): Naming {
     const { firstName } = this.names;
     return (set, index) => {
-      const first = firstName[set]!;
-      return first < 0 ? index : permutation.to[first + index]!;
+      const first = firstName[set];
+      return first < 0 ? index : permutation.to[first + index];
     };
   }
 
@@ -1420,7 +1418,7 @@ export class PartStore {
     const words = this.#content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step)
-      words[at] = this.rename(stored.members, words[at]!, permutation);
+      words[at] = this.rename(stored.members, words[at], permutation);
     return this.#internCollection(stored, step === 1 ? words : sortPairs(words));
   }
 
@@ -1429,10 +1427,10 @@ export class PartStore {
    * names that own it are told apart from others. A signature does not change when all names are renamed.
    */
   rowsOf(kind: number, id: number, location: number): number {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     const { arena } = this.#memory;
     const record = this.#record(kind, id);
-    const row = stored.rowCount === 1 ? 0 : this.#offsetAt[location]!;
+    const row = stored.rowCount === 1 ? 0 : this.#offsetAt[location];
     const ready = record + RECORD.rows + row;
     const rows = record + RECORD.rows + stored.rowCount + row * this.#rowWords;
     // Pairs with the store below.
@@ -1461,22 +1459,22 @@ export class PartStore {
     const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(location)) : null;
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step) {
-      const from = this.rowsOf(stored.members, words[at]!, location);
+      const from = this.rowsOf(stored.members, words[at], location);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < nameCount; name++)
-        sums[name] = (sums[name]! + avalanche(arena[from + name]! ^ weight)) | 0;
-      ranking?.addField(this.namesOf(stored.members, words[at]!), arena, from);
+        sums[name] = (sums[name] + avalanche(arena[from + name] ^ weight)) | 0;
+      ranking?.addField(this.namesOf(stored.members, words[at]), arena, from);
     }
     const mask = rules === undefined ? -1 : rules === null ? VARIABLE_MASK : LINK_MASK;
     for (let name = 0; name < nameCount; name++)
-      arena[rows + name] = (sums[name]! & mask) + (ranking?.of(name) ?? 0);
+      arena[rows + name] = (sums[name] & mask) + (ranking?.of(name) ?? 0);
   }
 
   /** The names that own a location, in role order; -1 for owners that are not permuted. */
   #ownerNames(location: number): number[] {
-    const declared = this.#declared[this.kindAt[location]!]!;
+    const declared = this.#declared[this.kindAt[location]];
     return declared.ownersAt(location).map((position, at) => {
-      const first = this.names.firstName[declared.owners[at]!.ordinal]!;
+      const first = this.names.firstName[declared.owners[at].ordinal];
       return first < 0 ? -1 : first + position;
     });
   }
@@ -1495,20 +1493,20 @@ export class PartStore {
     const { firstName, nameCount } = this.names;
     const value = this.value(kind, id);
     const owners = this.#ownerNames(location);
-    const declared = this.#declared[this.kindAt[location]!]!;
+    const declared = this.#declared[this.kindAt[location]];
     let salt = Math.imul(kind + 1, 0x9e3779b1);
     declared.ownersAt(location).forEach((position, at) => {
       if (owners[at] === -1) salt = Math.imul(salt ^ (position + 1), 0x85ebca6b);
-      else if (colours !== null) salt = Math.imul(salt ^ (colours[owners[at]!]! + 1), 0xc2b2ae35);
+      else if (colours !== null) salt = Math.imul(salt ^ (colours[owners[at]] + 1), 0xc2b2ae35);
     });
     const namesHere = this.namesOf(kind, id);
     const sign = (marked: number): number => {
       const bytes = this.codec.encode(value, (set, index) => {
-        const first = firstName[set]!;
+        const first = firstName[set];
         if (first < 0) return index;
         const name = first + index;
         const owner = owners.indexOf(name);
-        const base = colours === null ? 0 : colours[name]! * 64;
+        const base = colours === null ? 0 : colours[name] * 64;
         return base + (owner >= 0 ? 2 + owner : name === marked ? 1 : 0);
       });
       let hash = salt;
@@ -1526,12 +1524,12 @@ export class PartStore {
 
   /** Signs names in a part of any form under colours; for the rare refinement of ties. */
   signColoured(kind: number, id: number, location: number, colours: Int32Array, sums: Int32Array): void {
-    const stored = this.#kinds[kind]!;
+    const stored = this.#kinds[kind];
     // A part without names speaks of its owner alone, and that is in the signatures that are refined.
-    if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[location]!]!.owners.length < 2) return;
+    if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[location]].owners.length < 2) return;
     if (stored.form === "value") {
       this.signValue(kind, id, location, colours, (name, signature) => {
-        sums[name] = (sums[name]! + avalanche(signature)) | 0;
+        sums[name] = (sums[name] + avalanche(signature)) | 0;
       });
       return;
     }
@@ -1539,10 +1537,10 @@ export class PartStore {
     const own = new Int32Array(sums.length);
     for (let at = 0; at < words.length; at += stored.form === "unordered" ? 2 : 1) {
       own.fill(0);
-      this.signColoured(stored.members, words[at]!, location, colours, own);
+      this.signColoured(stored.members, words[at], location, colours, own);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < sums.length; name++)
-        sums[name] = (sums[name]! + avalanche(own[name]! ^ weight)) | 0;
+        sums[name] = (sums[name] + avalanche(own[name] ^ weight)) | 0;
     }
   }
 }
@@ -1554,7 +1552,7 @@ function isSmall(value: unknown): boolean {
 
 /** Tells members apart by the variable they belong to, and by where they stand in it or how often they are there. */
 function weightOf({ ordinal, form }: StoredKind, words: readonly number[], at: number): number {
-  const place = form === "unordered" ? words[at + 1]! + 0x1000 : at + 1;
+  const place = form === "unordered" ? words[at + 1] + 0x1000 : at + 1;
   return Math.imul(place, 0x9e3779b1) ^ Math.imul(ordinal + 1, 0x3c6ef372);
 }
 
@@ -1619,7 +1617,7 @@ export function avalanche(word: number): number {
 
 function hashWords(words: Int32Array, count: number): number {
   let hash = count;
-  for (let at = 0; at < count; at++) hash = Math.imul(hash ^ words[at]!, 0x9e3779b1) ^ (hash >>> 13);
+  for (let at = 0; at < count; at++) hash = Math.imul(hash ^ words[at], 0x9e3779b1) ^ (hash >>> 13);
   return avalanche(hash);
 }
 
@@ -1631,12 +1629,12 @@ function equalWords(a: Int32Array, from: number, b: Int32Array, count: number): 
 /** Sorts pairs of words by their first, in place; they are few and nearly sorted. */
 function sortPairs(words: number[]): number[] {
   for (let n = 2; n < words.length; n += 2) {
-    const key = words[n]!;
-    const count = words[n + 1]!;
+    const key = words[n];
+    const count = words[n + 1];
     let at = n;
-    for (; at > 0 && words[at - 2]! > key; at -= 2) {
-      words[at] = words[at - 2]!;
-      words[at + 1] = words[at - 1]!;
+    for (; at > 0 && words[at - 2] > key; at -= 2) {
+      words[at] = words[at - 2];
+      words[at + 1] = words[at - 1];
     }
     words[at] = key;
     words[at + 1] = count;

@@ -27,7 +27,7 @@ export class PartViews {
 
   of(part: number): number {
     if (this.positions === null) return part;
-    const known = part < this.#numbers.length ? this.#numbers[part]! : 0;
+    const known = part < this.#numbers.length ? this.#numbers[part] : 0;
     return known !== 0 ? known - 1 : this.#number(part);
   }
 

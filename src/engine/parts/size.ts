@@ -32,7 +32,7 @@ function refuseMany(
   const total = counts.reduce((sum, count) => sum + count, 0);
   if (total <= INSTANCES_MAX) return total;
   const largest = Math.max(...counts);
-  const { name } = all[counts.indexOf(largest)]!;
+  const { name } = all[counts.indexOf(largest)];
   throw new SpecError(
     `the model is too large: its ${what} have ${grouped(total)} instances, ${name} alone ${grouped(largest)}, and there may be ${grouped(INSTANCES_MAX)} at most. Use fewer nodes, or fewer values for their parameters`,
   );

@@ -81,14 +81,14 @@ export class StateValues {
     const parts = this.#parts;
     return this.isSplitAt(location)
       ? parts.codec.encode(this.whole(ids)(location))
-      : parts.bytesOf(parts.kindAt[location]!, ids[location]!);
+      : parts.bytesOf(parts.kindAt[location], ids[location]);
   }
 
   /** Puts a value at a location of the declared model into a state. */
   put(ids: Int32Array, location: number, value: unknown): void {
     const parts = this.#parts;
     const isSplit = this.isSplitAt(location);
-    ids[location] = parts.intern(parts.kindAt[location]!, isSplit ? null : value);
+    ids[location] = parts.intern(parts.kindAt[location], isSplit ? null : value);
     if (!isSplit) return;
     for (const write of this.#writes(location, value, null))
       ids[write.location] = parts.intern(write.kind.ordinal, write.operand);
@@ -101,7 +101,7 @@ export class StateValues {
       this.#splits.get(location)!.write(value, reader, writes);
     } catch (error) {
       if (!(error instanceof Misfit)) throw error;
-      throw new SplitWanted({ ...this.plans, [this.#parts.kindAt[location]!]: UNSPLIT });
+      throw new SplitWanted({ ...this.plans, [this.#parts.kindAt[location]]: UNSPLIT });
     }
     return writes;
   }
@@ -175,15 +175,15 @@ class StateReader implements PartReader {
 
   part(location: number): unknown {
     if (this.#source !== null) return this.#source.read(location);
-    return this.#value(this.#parts.kindAt[location]!, this.#ids[location]!);
+    return this.#value(this.#parts.kindAt[location], this.#ids[location]);
   }
 
   entry(location: number, key: unknown): Entry | null {
     const parts = this.#parts;
-    const kind = parts.kindAt[location]!;
+    const kind = parts.kindAt[location];
     const id = this.#idOfKey(kind, key);
     this.#source?.note(location, fieldOfKey(id));
-    const found = parts.member(kind, this.#ids[location]!, KEY_POSITION + id);
+    const found = parts.member(kind, this.#ids[location], KEY_POSITION + id);
     return found === 0 ? null : (this.#value(parts.messageKindAt(location), found - 1) as Entry);
   }
 
@@ -198,7 +198,7 @@ class StateReader implements PartReader {
 
   size(location: number): number {
     this.#source?.note(location, SIZE);
-    return this.#parts.member(this.#parts.kindAt[location]!, this.#ids[location]!, SIZE_POSITION);
+    return this.#parts.member(this.#parts.kindAt[location], this.#ids[location], SIZE_POSITION);
   }
 
   entries(locations: readonly number[]): readonly Entry[] {
@@ -215,9 +215,9 @@ class StateReader implements PartReader {
   #sorted(locations: readonly number[]): Entry[] {
     const parts = this.#parts;
     const all = locations.flatMap((location) => {
-      const kind = parts.kindAt[location]!;
+      const kind = parts.kindAt[location];
       const entries = parts.messageKindAt(location);
-      return parts.messagesIn(kind, this.#ids[location]!, false).map((entry) => ({
+      return parts.messagesIn(kind, this.#ids[location], false).map((entry) => ({
         entry: this.#value(entries, entry) as Entry,
         bytes: parts.bytesOf(parts.keyKindOf(kind), parts.member(entries, entry, KEY_OF_ENTRY)),
       }));

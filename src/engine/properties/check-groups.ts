@@ -105,7 +105,7 @@ export class CheckGroups {
       const group = this.#groupOf(joined, old);
       this.all.push(group);
       group.views.forEach((view, n) => {
-        addReader(readersAt[group.locations[n]!]!, view, group);
+        addReader(readersAt[group.locations[n]], view, group);
       });
     }
     this.readersAt = readersAt;
@@ -122,7 +122,7 @@ export class CheckGroups {
         remembered: saves ? this.#rememberedFor(own, old) : null,
       };
     });
-    const { except } = members[0]!.check;
+    const { except } = members[0].check;
     const bits = checks.reduce((bits, { check }) => bits | check.bit, 0);
     return {
       isClosed,
@@ -165,14 +165,14 @@ function addReader(all: Readers[], view: PartViews, group: CheckGroup): void {
 
 /** Puts the members of a group into one that reads the same and one thing more, if there is any: one look-up less. */
 function joinSmaller(groups: { readonly check: Check; readonly reads: readonly number[] }[][]): void {
-  for (const group of [...groups].sort((a, b) => a[0]!.reads.length - b[0]!.reads.length)) {
-    const { reads, check } = group[0]!;
+  for (const group of [...groups].sort((a, b) => a[0].reads.length - b[0].reads.length)) {
+    const { reads, check } = group[0];
     const larger = groups.find(
       (other) =>
         other.length > 0 &&
-        other[0]!.reads.length === reads.length + 1 &&
-        reads.every((location) => other[0]!.reads.includes(location)) &&
-        [...other[0]!.check.except].join() === [...check.except].join(),
+        other[0].reads.length === reads.length + 1 &&
+        reads.every((location) => other[0].reads.includes(location)) &&
+        [...other[0].check.except].join() === [...check.except].join(),
     );
     if (larger !== undefined && reads.length > 0) for (const member of group.splice(0)) larger.push(member);
   }

@@ -234,13 +234,13 @@ export class Checks {
     if (before === after) return 0;
     if (this.#masksStamp !== this.#memory.control[CONTROL.readsNoted]) this.#refreshMasks();
     // A check that reads whole parts concerns every change; others only changes of their fields.
-    let mask = this.#wholeMasks[kind]!;
-    const all = this.#allMasks[kind]!;
+    let mask = this.#wholeMasks[kind];
+    const all = this.#allMasks[kind];
     if (mask === all) return mask;
     const parts = this.#parts;
     // Parts of different shapes have nothing in common.
     if (parts.member(kind, before, 0) !== parts.member(kind, after, 0)) return all;
-    for (const { position, mask: readers } of this.#fieldMasks[kind]!)
+    for (const { position, mask: readers } of this.#fieldMasks[kind])
       if (
         (readers & ~mask) !== 0 &&
         parts.member(kind, before, position) !== parts.member(kind, after, position)
@@ -251,12 +251,12 @@ export class Checks {
 
   #refreshMasks(): void {
     const { tables, control } = this.#memory;
-    this.#masksStamp = control[CONTROL.readsNoted]!;
+    this.#masksStamp = control[CONTROL.readsNoted];
     for (let kind = 0; kind < this.#kindCount; kind++) {
       const readers = (bit: number): number => {
         let mask = 0;
         for (const check of this.all)
-          if ((tables[this.#fieldsAt + check.ordinal * this.#kindCount + kind]! & (1 << bit)) !== 0)
+          if ((tables[this.#fieldsAt + check.ordinal * this.#kindCount + kind] & (1 << bit)) !== 0)
             mask |= check.bit;
         return mask;
       };
@@ -295,7 +295,7 @@ export class Checks {
     const { tables } = this.#memory;
     const locations: number[] = [];
     for (let at = 0; at < this.locationCount; at++)
-      if ((tables[locationsAt + (at >>> 5)]! & (1 << (at & 31))) !== 0) locations.push(at);
+      if ((tables[locationsAt + (at >>> 5)] & (1 << (at & 31))) !== 0) locations.push(at);
     return locations;
   }
 
@@ -312,9 +312,9 @@ export class Checks {
   /** Returns what checks see of the part at a location: the fields that any of them has ever read in a part of that kind. */
   viewOf(checks: readonly Check[], location: number): PartViews {
     const { tables } = this.#memory;
-    const kind = this.#parts.kindAt[location]!;
+    const kind = this.#parts.kindAt[location];
     let read = 0;
-    for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind]!;
+    for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind];
     const key = `${kind}:${Math.max(-1, read)}`;
     const views = this.#views.get(key) ?? PartViews.seenBy(this.#parts, kind, read);
     this.#views.set(key, views);
@@ -334,7 +334,7 @@ export class Checks {
 
   /** The bits of step properties that concern every step. A state's are noted before it is expanded. */
   get irreflexiveBits(): number {
-    if (this.plain === null) return this.#memory.tables[this.#irreflexiveAt]!;
+    if (this.plain === null) return this.#memory.tables[this.#irreflexiveAt];
     // Also of those that are decided: marking asks for them.
     return this.all.reduce((bits, check) => (this.#isToldChanges(check) ? bits | check.bit : bits), 0);
   }
@@ -343,7 +343,7 @@ export class Checks {
   #concerns(instance: CheckInstance, changed: Int32Array): boolean {
     const { tables } = this.#memory;
     for (let word = 0; word < this.#locationWords; word++)
-      if ((tables[instance.locationsAt + word]! & changed[word]!) !== 0) return true;
+      if ((tables[instance.locationsAt + word] & changed[word]) !== 0) return true;
     return false;
   }
 
@@ -352,11 +352,11 @@ export class Checks {
     for (const { location, kind, position } of reads) {
       const bit = position < 0 ? WHOLE : Math.min(position, WHOLE);
       const at = this.#fieldsAt + check.ordinal * this.#kindCount + kind;
-      if ((tables[at]! & (1 << bit)) === 0) {
+      if ((tables[at] & (1 << bit)) === 0) {
         control[CONTROL.readsGrew] = 1;
         this.#noting(() => Atomics.or(tables, at, 1 << bit));
       }
-      if ((tables[instance.locationsAt + (location >>> 5)]! & (1 << (location & 31))) === 0)
+      if ((tables[instance.locationsAt + (location >>> 5)] & (1 << (location & 31))) === 0)
         this.#noting(() => this.#noteLocation(check, instance, location));
     }
   }
@@ -372,12 +372,12 @@ export class Checks {
       const { instance, location } = next;
       const bit = 1 << (location & 31);
       const at = instance.locationsAt + (location >>> 5);
-      if ((tables[at]! & bit) !== 0) continue;
+      if ((tables[at] & bit) !== 0) continue;
       Atomics.or(tables, at, bit);
       for (const swap of this.#swaps)
         left.push({
           instance: renamedInstance(check, instance, swap),
-          location: swap.locations[location]!,
+          location: swap.locations[location],
         });
     }
   }
@@ -475,7 +475,7 @@ export class Checks {
 
   /** The number of what a read finds in a state or step. */
   #found({ location, kind, side, position }: NodeRead, before: Int32Array, after: Int32Array): number {
-    const part = side === 0 ? before[location]! : after[location]!;
+    const part = side === 0 ? before[location] : after[location];
     return position < 0 ? part : this.#parts.member(kind, part, position);
   }
 
@@ -544,7 +544,7 @@ export class Checks {
    * be too large stands for the whole part, which says more than the field.
    */
   #whatOf({ location, side, field }: Read, ids: Int32Array): number {
-    const position = this.#parts.positionOf(this.#parts.kindAt[location]!, ids[location]!, field);
+    const position = this.#parts.positionOf(this.#parts.kindAt[location], ids[location], field);
     const what = 1 + side + 2 * (location + this.#parts.kindAt.length * (position + 1));
     return what < BEYOND ? what : 1 + side + 2 * location;
   }
@@ -560,7 +560,7 @@ export class Checks {
     const location = rest % count;
     const read: NodeRead = {
       location,
-      kind: this.#parts.kindAt[location]!,
+      kind: this.#parts.kindAt[location],
       side: ((what - 1) & 1) as 0 | 1,
       position: Math.floor(rest / count) - 1,
     };

@@ -89,7 +89,7 @@ export class Findings {
     const { tables, control } = this.#memory;
     if (tables[at] !== 0) return;
     // All workers expand the same level, so each of them would store the same number.
-    Atomics.store(tables, at, control[CONTROL.depth]! + 2);
+    Atomics.store(tables, at, control[CONTROL.depth] + 2);
   }
 
   noteDeadlock(): void {
@@ -208,7 +208,7 @@ export class Findings {
 
   /** Returns the depth at which a reachability property or a premise was first seen to be true, or null. */
   seenAt(check: Check): number | null {
-    const noted = this.#memory.tables[this.#decidedAt + check.ordinal]!;
+    const noted = this.#memory.tables[this.#decidedAt + check.ordinal];
     return noted === 0 ? null : noted - 1;
   }
 
@@ -216,8 +216,8 @@ export class Findings {
   decisionOf(check: Check): { readonly verdict: TemporalDecision; readonly refusedBy: number } | null {
     const { tables } = this.#memory;
     const at = this.#temporalAt + 2 * check.ordinal;
-    const verdict = DECISIONS[tables[at]!]!;
-    return verdict === null ? null : { verdict, refusedBy: tables[at + 1]! };
+    const verdict = DECISIONS[tables[at]]!;
+    return verdict === null ? null : { verdict, refusedBy: tables[at + 1] };
   }
 
   /** Whether a constraint excluded any state. */
@@ -232,9 +232,9 @@ export class Findings {
   retire(): void {
     const { tables, control } = this.#memory;
     for (const check of this.#checks.all) {
-      const noted = tables[this.#decidedAt + check.ordinal]!;
+      const noted = tables[this.#decidedAt + check.ordinal];
       if (check.kind === "constraint" || isTemporal(check.property?.kind ?? "")) continue;
-      if (noted !== 0 && noted < control[CONTROL.depth]! + 2) check.active = false;
+      if (noted !== 0 && noted < control[CONTROL.depth] + 2) check.active = false;
     }
   }
 
@@ -243,8 +243,8 @@ export class Findings {
     const { tables } = this.#memory;
     const found: Finding[] = [];
     for (const check of this.#checks.all) {
-      const decided = tables[this.#decidedAt + check.ordinal]!;
-      const failed = tables[this.#errorAt + check.ordinal]!;
+      const decided = tables[this.#decidedAt + check.ordinal];
+      const failed = tables[this.#errorAt + check.ordinal];
       if ((check.kind === "invariant" || check.kind === "step") && decided !== 0)
         found.push({
           kind: check.kind,
@@ -273,7 +273,7 @@ export class Findings {
           length: failed - 1,
         });
     }
-    const deadlock = tables[this.#deadlockAt]!;
+    const deadlock = tables[this.#deadlockAt];
     if (deadlock !== 0)
       found.push({
         kind: "deadlock",
@@ -284,7 +284,7 @@ export class Findings {
         length: deadlock - 2,
       });
     for (const action of this.#model.actions) {
-      const failed = tables[this.#actionErrorAt + action.ordinal]!;
+      const failed = tables[this.#actionErrorAt + action.ordinal];
       if (failed !== 0)
         found.push({
           kind: "action-error",

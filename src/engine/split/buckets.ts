@@ -65,7 +65,7 @@ export function bucketOf(
   const [to = -1, from = -1] =
     names.length === 0 ? [] : (namesIn(key) ?? []).map((name) => names.indexOf(name));
   if (to >= 0 && from >= 0) {
-    const kind = named[to * names.length + from]!;
+    const kind = named[to * names.length + from];
     return { kind, location: kind.firstLocation };
   }
   const ids = idsIn(key);

@@ -26,7 +26,7 @@ export function forEachMember(
   splits: ReadonlyMap<number, Split>,
 ): ActionDefinition {
   if (action.computed.length !== 1) return action;
-  const { values } = action.computed[0]!;
+  const { values } = action.computed[0];
   const [of, ...others] = productOf(action.bindings).map((bound) =>
     collectionOf(action.name, (state) => selecting(() => values(state, bound)), splits),
   );

@@ -78,7 +78,7 @@ class AddedParts {
         return inOnePart(this.#add(of, name, []));
       case "id": {
         const kind = this.#add(of, name, [plan.set]);
-        const slots = membersOf(kind.owners[0]!).map((key) => ({ key, kind, location: kind.locate([key]) }));
+        const slots = membersOf(kind.owners[0]).map((key) => ({ key, kind, location: kind.locate([key]) }));
         return this.#byKey(slots);
       }
       case "key": {
@@ -115,7 +115,7 @@ class AddedParts {
     const kind = new PartKind(this.kinds.length, this.locationCount, {
       name,
       partOf,
-      owners: owners.map((ordinal) => this.#sets[ordinal]!),
+      owners: owners.map((ordinal) => this.#sets[ordinal]),
       feature: partOf.feature,
       place: partOf.place,
       ...(isBucket

@@ -21,7 +21,7 @@ export class Barrier {
 
   /** The number of workers that take part. */
   get size(): number {
-    return this.#together + this.#control[CONTROL.joined]!;
+    return this.#together + this.#control[CONTROL.joined];
   }
 
   /** This worker's number among them, from 0. */
@@ -51,7 +51,7 @@ export class Barrier {
   /** Admits all workers that have asked to join: they take part from the next round on. Serial. */
   admit(): void {
     const control = this.#control;
-    control[CONTROL.joinedAt] = control[CONTROL.round]! + 1;
+    control[CONTROL.joinedAt] = control[CONTROL.round] + 1;
     // Pairs with the addition in `join`.
     control[CONTROL.joined] = Atomics.load(control, CONTROL.joining);
   }
@@ -67,7 +67,7 @@ export class Barrier {
     Atomics.store(control, CONTROL.pause, 1);
     for (;;) {
       const round = Atomics.load(control, CONTROL.round);
-      if (control[CONTROL.joined]! > before && round >= control[CONTROL.joinedAt]!) return;
+      if (control[CONTROL.joined] > before && round >= control[CONTROL.joinedAt]) return;
       Atomics.wait(control, CONTROL.round, round);
     }
   }

@@ -34,19 +34,19 @@ export class Memo {
 
   /** Serial. */
   reset(slots: number): void {
-    this.words.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]!) * this.stride);
+    this.words.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]) * this.stride);
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.entries] = 0;
-    this.#header[HEADER.version]!++;
+    this.#header[HEADER.version]++;
   }
 
   /** Changes when entries may have been forgotten. */
   get version(): number {
-    return this.#header[HEADER.version]!;
+    return this.#header[HEADER.version];
   }
 
   refresh(): void {
-    this.mask = this.#header[HEADER.slots]! - 1;
+    this.mask = this.#header[HEADER.slots] - 1;
   }
 
   /** Whether the workers should meet to make room. */
@@ -79,7 +79,7 @@ export class Memo {
       const base = at * stride;
       const found = words[base];
       if (found === 0) return 0;
-      if (found === first + 1 && words[base + 1] === ~second) return words[base + 2]!;
+      if (found === first + 1 && words[base + 1] === ~second) return words[base + 2];
     }
   }
 
@@ -88,7 +88,7 @@ export class Memo {
     const { words, stride } = this;
     const header = this.#header;
     const { mask } = this;
-    const used = header[HEADER.entries]!;
+    const used = header[HEADER.entries];
     if (used > (mask + 1) * 0.6) {
       header[HEADER.isCrowded] = 1;
       if (used > (mask + 1) * 0.8) return;
@@ -103,7 +103,7 @@ export class Memo {
         continue;
       }
       words[base + 1] = ~second;
-      for (let n = 0; n < values.length; n++) words[base + 2 + n] = values[n]!;
+      for (let n = 0; n < values.length; n++) words[base + 2 + n] = values[n];
       Atomics.store(words, base, first + 1);
       Atomics.add(header, HEADER.entries, 1);
       return;
@@ -115,8 +115,8 @@ export class Memo {
     const { words, stride } = this;
     const header = this.#header;
     header[HEADER.isCrowded] = 0;
-    const old = header[HEADER.slots]!;
-    if (header[HEADER.entries]! <= old * 0.5) return;
+    const old = header[HEADER.slots];
+    if (header[HEADER.entries] <= old * 0.5) return;
     if (old * 4 * stride > words.length) {
       this.reset(old);
       return;
@@ -126,11 +126,11 @@ export class Memo {
     this.refresh();
     for (let at = 0; at < old; at++) {
       const base = at * stride;
-      if (kept[base]! <= 0) continue;
-      let to = hashKeys(kept[base]! - 1, ~kept[base + 1]!) & this.mask;
+      if (kept[base] <= 0) continue;
+      let to = hashKeys(kept[base] - 1, ~kept[base + 1]) & this.mask;
       while (words[to * stride] !== 0) to = (to + 1) & this.mask;
-      for (let n = 0; n < stride; n++) words[to * stride + n] = kept[base + n]!;
-      header[HEADER.entries]!++;
+      for (let n = 0; n < stride; n++) words[to * stride + n] = kept[base + n];
+      header[HEADER.entries]++;
     }
   }
 }

@@ -75,7 +75,7 @@ export class PairTable {
 
   /** Returns how many pairs a table had when this was its header. */
   static countIn(header: Int32Array): number {
-    return header[HEADER.count]!;
+    return header[HEADER.count];
   }
 
   /** Its pairs: all of it but the index. */
@@ -122,13 +122,13 @@ export class PairTable {
   }
 
   get idCount(): number {
-    return this.#header[HEADER.count]!;
+    return this.#header[HEADER.count];
   }
 
   /** How many slots the index has. */
   get slotCount(): number {
     // There may be 2^31.
-    return this.#header[HEADER.slots]! >>> 0;
+    return this.#header[HEADER.slots] >>> 0;
   }
 
   /** Serial: makes the memory of a search that has ended fit for the next, which expects zeros. */
@@ -186,7 +186,7 @@ export class PairTable {
     let ours = -1;
     for (;;) {
       // A slot is written once, so a plain load gives its word or 0. The swap below tells whether it is still 0.
-      let slot = index[at]!;
+      let slot = index[at];
       if (slot === 0) {
         if (ours < 0) {
           ours = this.#takeId();
@@ -267,7 +267,7 @@ export class PairTable {
 
   #slotsFor(more: number): number {
     let slots = this.slotCount;
-    const refused = this.#header[HEADER.wanted]!;
+    const refused = this.#header[HEADER.wanted];
     this.#header[HEADER.wanted] = 0;
     const wanted = Math.min(this.idCount + Math.max(more, refused), this.pairs.length / 2);
     while (wanted > slots * LOAD_MAX && slots < this.index.length) slots *= 2;
@@ -299,16 +299,15 @@ export class PairTable {
     const { index, pairs } = this;
     const hashes = this.#hashes;
     const mask = (this.slotCount - 1) | 0;
-    for (let n = 0; n < count; n++)
-      hashes[n] = hashPair(pairs[2 * (first + n)]!, pairs[2 * (first + n) + 1]!);
+    for (let n = 0; n < count; n++) hashes[n] = hashPair(pairs[2 * (first + n)], pairs[2 * (first + n) + 1]);
     // Reading all slots first lets their cache misses overlap. The result is kept, or V8 would leave out the reading.
     let ahead = 0;
-    for (let n = 0; n < count; n++) ahead ^= index[hashes[n]! & mask]!;
+    for (let n = 0; n < count; n++) ahead ^= index[hashes[n] & mask];
     hashes[INDEXED_TOGETHER] = ahead;
     for (let n = 0; n < count; n++) {
       if (pairs[2 * (first + n)] === -1) continue;
-      const slot = (hashes[n]! & ~mask) | (first + n + 1);
-      let at = hashes[n]! & mask;
+      const slot = (hashes[n] & ~mask) | (first + n + 1);
+      let at = hashes[n] & mask;
       // Pairs with the same swap of other workers: a slot is taken once. Pairs are all different, so no comparison.
       while (index[at] !== 0 || (!isAlone && Atomics.compareExchange(index, at, 0, slot) !== 0))
         at = (at + 1) & mask;

@@ -79,9 +79,9 @@ export class Savepoint {
     const lists: Int32Array[] = [];
     let count = 0;
     for (let at = 0; at < putOff.length; at += PUT_OFF_WORDS) {
-      if (putOff[at]! < 0) return;
-      lists.push(putOff.subarray(at + 1, at + 1 + putOff[at]!));
-      count += putOff[at]!;
+      if (putOff[at] < 0) return;
+      lists.push(putOff.subarray(at + 1, at + 1 + putOff[at]));
+      count += putOff[at];
     }
     if (this.#copiedEnd + count <= this.#words.length) this.#take(lists);
   }
@@ -105,7 +105,7 @@ export class Savepoint {
       saved.tables.set(tables);
       saved.files.set(this.#memory.files);
       saved.stats.fill(0);
-      for (let at = 0; at < stats.length; at++) saved.stats[at % statsStride]! += stats[at]!;
+      for (let at = 0; at < stats.length; at++) saved.stats[at % statsStride] += stats[at];
     });
   }
 
@@ -153,9 +153,9 @@ export class Savepoint {
   read(): Int32Array | null {
     const { version } = this;
     if (version === 0 || version % 2 === 1) return null;
-    const words = this.#words.slice(0, this.#copiedEnd + this.#words[HEADER.putOff]!);
+    const words = this.#words.slice(0, this.#copiedEnd + this.#words[HEADER.putOff]);
     if (words[HEADER.isDropped] === 1) return null;
-    return this.version === version && words[HEADER.rewritten]! % 2 === 0 ? words : null;
+    return this.version === version && words[HEADER.rewritten] % 2 === 0 ? words : null;
   }
 
   /** Whether `words`, which `read` returned, are the last savepoint. */
@@ -183,7 +183,7 @@ export class Savepoint {
       partCounts: next(partCounts.length),
       tables: next(tables.length),
       files: next(files.length),
-      putOff: next(words[HEADER.putOff]!),
+      putOff: next(words[HEADER.putOff]),
       isAtStart: words[HEADER.isAtStart] === 1,
     };
   }

@@ -66,7 +66,7 @@ export class Canonicalizer {
     this.#to = new Int32Array(names.nameCount);
     this.renamed = model.kinds.map(() => new Int32Array(0));
     this.namelessUpTo = Int32Array.from(parts.kindAt, (kind) => {
-      const { role, rules } = model.kinds[kind]!;
+      const { role, rules } = model.kinds[kind];
       return role === "budget" ? 2 ** 31 - 1 : rules !== null ? EMPTY_LINK : -1;
     });
   }
@@ -76,18 +76,18 @@ export class Canonicalizer {
     const { nameCount } = this;
     sums.fill(0, at, at + nameCount);
     for (let location = 0; location < ids.length; location++) {
-      const id = ids[location]!;
+      const id = ids[location];
       // A part that holds no name, and belongs to none, says the same of all.
-      if (id <= this.namelessUpTo[location]!) continue;
+      if (id <= this.namelessUpTo[location]) continue;
       const rows = this.rowsOf(location, id);
       for (let name = 0; name < nameCount; name++)
-        sums[at + name] = (sums[at + name]! + arena[rows + name]!) | 0;
+        sums[at + name] = (sums[at + name] + arena[rows + name]) | 0;
     }
   }
 
   /** Where the signatures of the names in a part stand in the arena. */
   rowsOf(location: number, id: number): number {
-    return this.#parts.rowsOf(this.#parts.kindAt[location]!, id, location);
+    return this.#parts.rowsOf(this.#parts.kindAt[location], id, location);
   }
 
   /**
@@ -98,16 +98,16 @@ export class Canonicalizer {
     const order = this.#order;
     let tied = false;
     for (let s = 0; s < this.#starts.length; s++) {
-      const start = this.#starts[s]!;
-      const end = start + this.#sizes[s]!;
+      const start = this.#starts[s];
+      const end = start + this.#sizes[s];
       for (let n = start; n < end; n++) {
-        const sum = sums[at + n]!;
+        const sum = sums[at + n];
         let k = n;
-        while (k > start && sums[at + order[k - 1]!]! > sum) {
-          order[k] = order[k - 1]!;
+        while (k > start && sums[at + order[k - 1]] > sum) {
+          order[k] = order[k - 1];
           k--;
         }
-        if (k > start && sums[at + order[k - 1]!]! === sum) tied = true;
+        if (k > start && sums[at + order[k - 1]] === sum) tied = true;
         order[k] = n;
       }
     }
@@ -151,7 +151,7 @@ export class Canonicalizer {
     for (const [from, to] of breaker.twins) {
       const positions = new Int32Array(this.nameCount);
       from.forEach((name, n) => {
-        positions[name] = names.positionOf[to[n]!]!;
+        positions[name] = names.positionOf[to[n]];
       });
       found.push({ rank: names.rank(positions), to: positions });
     }
@@ -169,8 +169,8 @@ export class Canonicalizer {
   permutationOf(order: Int32Array): CachedPermutation {
     const to = this.#to;
     for (let s = 0; s < this.#starts.length; s++) {
-      const start = this.#starts[s]!;
-      for (let n = 0; n < this.#sizes[s]!; n++) to[order[start + n]!] = n;
+      const start = this.#starts[s];
+      for (let n = 0; n < this.#sizes[s]; n++) to[order[start + n]] = n;
     }
     const rank = this.#parts.names.rank(to);
     return this.#permutations.get(rank) ?? this.withLocations({ rank, to: to.slice() });
@@ -201,18 +201,18 @@ export class Canonicalizer {
     const { kindAt } = this.#parts;
     const namelessUpTo = this.namelessUpTo;
     for (let at = 0; at < locations.length; at++) {
-      const id = ids[at]!;
-      out[locations[at]!] = id <= namelessUpTo[at]! ? id : this.rename(kindAt[at]!, id, permutation);
+      const id = ids[at];
+      out[locations[at]] = id <= namelessUpTo[at] ? id : this.rename(kindAt[at], id, permutation);
     }
   }
 
   /** The part with its names renamed. */
   rename(kind: number, id: number, permutation: Permutation): number {
     const { order } = this.#parts.names;
-    let known = this.renamed[kind]!;
+    let known = this.renamed[kind];
     const at = id * order + permutation.rank;
     if (at < known.length) {
-      const renamed = known[at]!;
+      const renamed = known[at];
       if (renamed !== 0) return renamed - 1;
     } else {
       const words = order * (1 << (32 - Math.clz32(id + 1)));
@@ -232,7 +232,7 @@ export class Canonicalizer {
     const { rank } = permutation;
     const hash = Math.imul(id ^ Math.imul(rank, 0x85ebca6b), 0x9e3779b1) ^ Math.imul(kind, 0x2c1b3c6d);
     const at = ((hash ^ (hash >>> 15)) & (CACHE_SLOTS - 1)) * SLOT_WORDS;
-    if (cache[at + 1] === id && cache[at + 2] === rank && cache[at] === kind) return cache[at + 3]!;
+    if (cache[at + 1] === id && cache[at + 2] === rank && cache[at] === kind) return cache[at + 3];
     const renamed = this.#parts.rename(kind, id, permutation);
     cache[at] = kind;
     cache[at + 1] = id;
@@ -259,10 +259,10 @@ export class Canonicalizer {
     const { namelessUpTo } = this;
     for (let at = 0; at < locations.length; at++) {
       // A swap is its own inverse, so two locations that it exchanges are compared once.
-      const other = locations[at]!;
+      const other = locations[at];
       if (other < at) continue;
-      const id = ids[at]!;
-      if ((id <= namelessUpTo[at]! ? id : this.rename(kindAt[at]!, id, swap)) !== ids[other]) return false;
+      const id = ids[at];
+      if ((id <= namelessUpTo[at] ? id : this.rename(kindAt[at], id, swap)) !== ids[other]) return false;
     }
     return true;
   }
@@ -270,12 +270,12 @@ export class Canonicalizer {
   #tiesInterchangeable(ids: Int32Array, sums: Int32Array, at: number): boolean {
     const order = this.#order;
     for (let s = 0; s < this.#starts.length; s++) {
-      const start = this.#starts[s]!;
-      const end = start + this.#sizes[s]!;
+      const start = this.#starts[s];
+      const end = start + this.#sizes[s];
       for (let n = start + 1; n < end; n++)
         if (
-          sums[at + order[n - 1]!] === sums[at + order[n]!] &&
-          !this.#interchangeable(ids, order[n - 1]!, order[n]!)
+          sums[at + order[n - 1]] === sums[at + order[n]] &&
+          !this.#interchangeable(ids, order[n - 1], order[n])
         )
           return false;
     }
@@ -297,7 +297,7 @@ export class Canonicalizer {
         sign: (colours, into) => {
           if (this.#coloured !== null) return this.#coloured.add(ids, colours, into);
           for (let location = 0; location < ids.length; location++)
-            this.#parts.signColoured(kindAt[location]!, ids[location]!, location, colours, into);
+            this.#parts.signColoured(kindAt[location], ids[location], location, colours, into);
         },
         isInterchangeable: (a, b) => this.#interchangeable(ids, a, b),
         arranged: (order) => {
@@ -316,9 +316,9 @@ export class Canonicalizer {
     const order = this.#order;
     const classes: number[][] = [];
     this.#starts.forEach((start, s) => {
-      for (let n = start; n < start + this.#sizes[s]!; n++)
-        if (n > start && sums[at + order[n]!] === sums[at + order[n - 1]!]) classes.at(-1)!.push(order[n]!);
-        else classes.push([order[n]!]);
+      for (let n = start; n < start + this.#sizes[s]; n++)
+        if (n > start && sums[at + order[n]] === sums[at + order[n - 1]]) classes.at(-1)!.push(order[n]);
+        else classes.push([order[n]]);
     });
     return classes;
   }
@@ -326,7 +326,7 @@ export class Canonicalizer {
   /** Orders states by the content of their parts. */
   compare(a: Int32Array, b: Int32Array): number {
     for (let at = 0; at < a.length; at++) {
-      const order = this.#parts.compare(this.#parts.kindAt[at]!, a[at]!, b[at]!);
+      const order = this.#parts.compare(this.#parts.kindAt[at], a[at], b[at]);
       if (order !== 0) return order;
     }
     return 0;

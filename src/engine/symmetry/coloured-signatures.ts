@@ -25,15 +25,15 @@ export class ColouredSignatures {
     const starts = this.#starts.get(colouring) ?? new Map<number, number>();
     this.#starts.set(colouring, starts);
     for (let location = 0; location < ids.length; location++) {
-      const key = ids[location]! * ids.length + location;
+      const key = ids[location] * ids.length + location;
       let start = starts.get(key);
       if (start === undefined) {
         const own = new Int32Array(sums.length);
-        this.#parts.signColoured(this.#parts.kindAt[location]!, ids[location]!, location, colours, own);
+        this.#parts.signColoured(this.#parts.kindAt[location], ids[location], location, colours, own);
         start = kept.push(...own) - own.length;
         starts.set(key, start);
       }
-      for (let name = 0; name < sums.length; name++) sums[name] = (sums[name]! + kept[start + name]!) | 0;
+      for (let name = 0; name < sums.length; name++) sums[name] = (sums[name] + kept[start + name]) | 0;
     }
   }
 }

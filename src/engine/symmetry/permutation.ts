@@ -63,7 +63,7 @@ export class NameTable {
   /** The name of a member of a permuted set. */
   nameOf(id: Id): number {
     const set = this.sets.findIndex(({ name }) => name === id.set);
-    return this.starts[set]! + indexOfId(id);
+    return this.starts[set] + indexOfId(id);
   }
 
   /** Lehmer rank of a permutation, set after set in mixed radix. */
@@ -71,11 +71,11 @@ export class NameTable {
     let rank = 0;
     const { starts, sizes } = this;
     for (let s = 0; s < sizes.length; s++) {
-      const start = starts[s]!;
-      const size = sizes[s]!;
+      const start = starts[s];
+      const size = sizes[s];
       for (let i = 0; i < size; i++) {
         let smaller = 0;
-        for (let j = i + 1; j < size; j++) if (to[start + j]! < to[start + i]!) smaller++;
+        for (let j = i + 1; j < size; j++) if (to[start + j] < to[start + i]) smaller++;
         rank = rank * (size - i) + smaller;
       }
     }
@@ -87,14 +87,14 @@ export class NameTable {
     const to = new Int32Array(this.nameCount);
     let rest = rank;
     for (let s = this.sets.length - 1; s >= 0; s--) {
-      const size = this.sizes[s]!;
+      const size = this.sizes[s];
       const smaller = new Int32Array(size);
       for (let i = size - 1; i >= 0; i--) {
         smaller[i] = rest % (size - i);
         rest = Math.floor(rest / (size - i));
       }
       const left = Array.from({ length: size }, (_, position) => position);
-      for (let i = 0; i < size; i++) to[this.starts[s]! + i] = left.splice(smaller[i]!, 1)[0]!;
+      for (let i = 0; i < size; i++) to[this.starts[s] + i] = left.splice(smaller[i], 1)[0];
     }
     return { rank, to };
   }
@@ -102,21 +102,21 @@ export class NameTable {
   /** The permutation that swaps two names of one set. */
   swap(a: number, b: number): Permutation {
     const to = this.positionOf.slice();
-    to[a] = this.positionOf[b]!;
-    to[b] = this.positionOf[a]!;
+    to[a] = this.positionOf[b];
+    to[b] = this.positionOf[a];
     return { rank: this.rank(to), to };
   }
 
   inverseOf({ to }: Permutation): Permutation {
     const back = new Int32Array(to.length);
     for (let name = 0; name < to.length; name++)
-      back[this.starts[this.setOf[name]!]! + to[name]!] = this.positionOf[name]!;
+      back[this.starts[this.setOf[name]] + to[name]] = this.positionOf[name];
     return { rank: this.rank(back), to: back };
   }
 
   /** Returns the permutation that does `first`, then `second`. */
   composed(first: Permutation, second: Permutation): Permutation {
-    const to = first.to.map((position, name) => second.to[this.starts[this.setOf[name]!]! + position]!);
+    const to = first.to.map((position, name) => second.to[this.starts[this.setOf[name]] + position]);
     return { rank: this.rank(to), to };
   }
 
@@ -127,9 +127,8 @@ export class NameTable {
       for (let n = 0; n < kind.locationCount; n++) {
         let offset = 0;
         kind.ownersAt(kind.firstLocation + n).forEach((position, at) => {
-          const first = this.firstName[kind.owners[at]!.ordinal]!;
-          offset =
-            offset * kind.owners[at]!.size + (first < 0 ? position : permutation.to[first + position]!);
+          const first = this.firstName[kind.owners[at].ordinal];
+          offset = offset * kind.owners[at].size + (first < 0 ? position : permutation.to[first + position]);
         });
         locations.push(kind.firstLocation + offset);
       }

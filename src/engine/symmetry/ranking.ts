@@ -40,7 +40,7 @@ export class Ranking {
     const fields = this.#fields;
     if (fields.length === 0) return 0;
     const rank = this.#owners.includes(name) ? this.#names.nameCount : this.#countBefore(name, fields);
-    return rank << SHIFTS[Math.min(fields.length, SHIFTS.length - 1)]!;
+    return rank << SHIFTS[Math.min(fields.length, SHIFTS.length - 1)];
   }
 
   /** Counts the names of the same set, without the owners, that these fields put before a name. */
@@ -50,7 +50,7 @@ export class Ranking {
     for (let other = 0; other < nameCount; other++) {
       if (setOf[other] !== setOf[name] || this.#owners.includes(other)) continue;
       const row = fields.find((one) => one[other] !== one[name]);
-      if (row !== undefined && row[other]! < row[name]!) count++;
+      if (row !== undefined && row[other] < row[name]) count++;
     }
     return count;
   }

@@ -35,7 +35,7 @@ export class Renaming implements Permutation {
 export function swapsOf(model: Model, names: NameTable, nearest: boolean): Renaming[] {
   const swaps: Renaming[] = [];
   names.sets.forEach((set, s) => {
-    const start = names.starts[s]!;
+    const start = names.starts[s];
     const end = start + set.size;
     for (let a = start; a < end; a++)
       for (let b = a + 1; b < (nearest ? Math.min(a + 2, end) : end); b++)

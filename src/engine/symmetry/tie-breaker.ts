@@ -103,10 +103,10 @@ export class TieBreaker {
    */
   #visit(classes: readonly Class[], path: readonly number[]): number {
     const at = classes.findIndex((members) =>
-      members.some((name) => this.#kindOf[name] !== this.#kindOf[members[0]!]),
+      members.some((name) => this.#kindOf[name] !== this.#kindOf[members[0]]),
     );
     if (at < 0) return this.#end({ order: Int32Array.from(classes.flat()), path });
-    const members = classes[at]!;
+    const members = classes[at];
     const tried: number[] = [];
     for (const kind of members) {
       if (this.#kindOf[kind] !== kind || this.#isCovered(kind, tried, path)) continue;
@@ -124,7 +124,7 @@ export class TieBreaker {
   #isCovered(kind: number, tried: readonly number[], path: readonly number[]): boolean {
     const renamings = this.#automorphisms.filter((to) => path.every((fixed) => to[fixed] === fixed));
     const orbit = new Set([kind]);
-    for (const member of orbit) for (const to of renamings) orbit.add(to[member]!);
+    for (const member of orbit) for (const to of renamings) orbit.add(to[member]);
     return tried.some((other) => orbit.has(other));
   }
 
@@ -144,7 +144,7 @@ export class TieBreaker {
     this.twins.push([leaf.order, twin.order]);
     const to = new Int32Array(this.#nameCount);
     leaf.order.forEach((name, n) => {
-      to[this.#kindOf[twin.order[n]!]!] = this.#kindOf[name]!;
+      to[this.#kindOf[twin.order[n]]] = this.#kindOf[name];
     });
     this.#automorphisms.push(to);
     // Where the two paths part, the renaming takes the branch that has been searched to the one that is being searched.
@@ -154,10 +154,10 @@ export class TieBreaker {
 
 /** Splits a class by the signatures of its members, in the order of the signatures. */
 function split(members: Class, signatures: Int32Array): Class[] {
-  const sorted = members.toSorted((a, b) => signatures[a]! - signatures[b]!);
+  const sorted = members.toSorted((a, b) => signatures[a] - signatures[b]);
   const classes: number[][] = [];
   sorted.forEach((name, n) => {
-    if (n > 0 && signatures[name] === signatures[sorted[n - 1]!]) classes.at(-1)!.push(name);
+    if (n > 0 && signatures[name] === signatures[sorted[n - 1]]) classes.at(-1)!.push(name);
     else classes.push([name]);
   });
   return classes;

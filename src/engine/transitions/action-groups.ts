@@ -111,7 +111,7 @@ export class ActionGroups {
     this.#memory = memory;
     this.#locationCount = model.locationCount;
     this.#noteWords = noteWords(model);
-    this.#ownerAt = Array.from(parts.kindAt, (kind, at) => model.kinds[kind]!.ownerIds(at).at(-1));
+    this.#ownerAt = Array.from(parts.kindAt, (kind, at) => model.kinds[kind].ownerIds(at).at(-1));
     this.#boundTo = instances.map(({ action, bound }) =>
       action.receive === null ? Object.values(bound) : [],
     );
@@ -129,7 +129,7 @@ export class ActionGroups {
   publish(): void {
     const { control, tables } = this.#memory;
     control[CONTROL.groupsGrew] = 0;
-    control[CONTROL.groupVersion]!++;
+    control[CONTROL.groupVersion]++;
     tables.copyWithin(this.#publishedAt, this.#readsAt, this.#publishedAt);
   }
 
@@ -175,21 +175,21 @@ export class ActionGroups {
       );
       const fields = Array.from(key, (at) => this.#fieldsReadBy(instances, at, this.#publishedAt));
       const views = Array.from(key, (at, n) =>
-        isByFields && at < this.#locationCount && fields[n]! >= 0
-          ? this.#viewOf(this.#parts.kindAt[at]!, fields[n]!)
+        isByFields && at < this.#locationCount && fields[n] >= 0
+          ? this.#viewOf(this.#parts.kindAt[at], fields[n])
           : null,
       );
       const whole = new Set<number>();
       const known = new Map<number, number>();
       key.forEach((at, n) => {
-        known.set(at, views[n] === null ? -1 : fields[n]!);
+        known.set(at, views[n] === null ? -1 : fields[n]);
         if (at >= this.#locationCount || views[n] !== null) return;
         whole.add(at);
         known.set(at + this.#locationCount, 1);
       });
       const before = old[ordinal];
       const same = before !== undefined && areSame(before.key, key) && areSame(before.views, views);
-      const link = instances[0]!.location;
+      const link = instances[0].location;
       return {
         ordinal,
         instances,
@@ -221,7 +221,7 @@ export class ActionGroups {
   #hasBit(base: number, first: number, end: number): boolean {
     const { tables } = this.#memory;
     for (let at = first; at < end; ) {
-      const bits = tables[base + (at >>> 5)]! >>> (at & 31);
+      const bits = tables[base + (at >>> 5)] >>> (at & 31);
       const left = end - at;
       if ((left >= 32 ? bits : bits & ((1 << left) - 1)) !== 0) return true;
       at += 32 - (at & 31);
@@ -234,7 +234,7 @@ export class ActionGroups {
     const base = this.#publishedAt + instance.ordinal * this.#noteWords;
     const reads: number[] = [];
     for (let first = 0; first < 2 * this.#locationCount; first += 32)
-      for (let bits = tables[base + (first >>> 5)]!; bits !== 0; bits &= bits - 1)
+      for (let bits = tables[base + (first >>> 5)]; bits !== 0; bits &= bits - 1)
         reads.push(first + 31 - Math.clz32(bits & -bits));
     return reads;
   }
@@ -245,13 +245,13 @@ export class ActionGroups {
     const nodes = new Set<string>(instance.location < 0 ? [] : [`link ${instance.location}`]);
     for (const at of this.#readsOf(instance)) {
       const location = at % this.#locationCount;
-      const kind = this.#model.kinds[this.#parts.kindAt[location]!]!;
+      const kind = this.#model.kinds[this.#parts.kindAt[location]];
       const owners = kind.ownersAt(location);
       const last = owners.length - 1;
       // All instances for one bucket stay together, whichever other buckets they ask.
       if (kind.isBucket && last > 0)
         nodes.add(`link ${instance.location < 0 ? `read ${location}` : instance.location}`);
-      else if (last >= 0) nodes.add(`${kind.owners[last]!.ordinal}:${owners[last]}`);
+      else if (last >= 0) nodes.add(`${kind.owners[last].ordinal}:${owners[last]}`);
     }
     return [...nodes].sort().join(" ");
   }
@@ -262,12 +262,12 @@ export class ActionGroups {
     const base = this.#readsAt + instance.ordinal * this.#noteWords;
     for (const read of reads) {
       const at = this.#partRead(read);
-      if ((tables[base + (at >>> 5)]! & (1 << (at & 31))) === 0)
+      if ((tables[base + (at >>> 5)] & (1 << (at & 31))) === 0)
         Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
       if (at >= this.#locationCount || this.#model.dialect !== null) continue;
       const fields = this.#readsAt + this.#fieldsAt(instance, at);
       const bit = this.#fieldBit(read);
-      if ((tables[fields]! & bit) === 0) Atomics.or(tables, fields, bit);
+      if ((tables[fields] & bit) === 0) Atomics.or(tables, fields, bit);
     }
   }
 
@@ -276,12 +276,12 @@ export class ActionGroups {
    * is then bits to flip, and no operation. `steps`: those of its one outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
-    if (steps.length !== 2 || steps[1]! >= 0 || instance.location >= 0) return;
-    const location = steps[0]!;
+    if (steps.length !== 2 || steps[1] >= 0 || instance.location >= 0) return;
+    const location = steps[0];
     const owner = this.#ownerAt[location];
     if (owner === undefined || !Object.values(instance.bound).includes(owner)) return;
     if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#locationCount] !== undefined)) return;
-    if (typeof this.#parts.value(this.#parts.kindAt[location]!, -1 - steps[1]!) === "object") return;
+    if (typeof this.#parts.value(this.#parts.kindAt[location], -1 - steps[1]) === "object") return;
     if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, location, location + 1)) return;
     this.noteReads(instance, [location]);
     this.#memory.control[CONTROL.groupsGrew] = 1;
@@ -342,7 +342,7 @@ export class ActionGroups {
 
   /** The last of the notes of an instance; `notesAt`: where those of the first begin. */
   #keyingOf({ ordinal }: Instance, notesAt: number): number {
-    return this.#memory.tables[notesAt + (ordinal + 1) * this.#noteWords - 1]!;
+    return this.#memory.tables[notesAt + (ordinal + 1) * this.#noteWords - 1];
   }
 
   /**
@@ -353,15 +353,15 @@ export class ActionGroups {
     if (location >= this.#locationCount || this.#model.dialect !== null) return -1;
     const { tables } = this.#memory;
     let fields = 0;
-    for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, location)]!;
+    for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, location)];
     return fields < 0 ? -1 : fields;
   }
 
   /** Where, from the notes of the first instance on, the fields are noted that an instance reads at a location. */
   #fieldsAt(instance: Instance, location: number): number {
-    const kind = this.#parts.kindAt[location]!;
+    const kind = this.#parts.kindAt[location];
     const owner = this.#ownerAt[location];
-    const bound = this.#boundTo[instance.ordinal]!.indexOf(owner);
+    const bound = this.#boundTo[instance.ordinal].indexOf(owner);
     const place = bound < 0 ? PLACES - 1 : Math.min(bound, PLACES - 2);
     return (instance.ordinal + 1) * this.#noteWords - 1 - PLACES * (kind + 1) + place;
   }

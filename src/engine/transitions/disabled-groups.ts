@@ -28,13 +28,13 @@ export class DisabledGroups {
   }
 
   noteAlways(group: number): void {
-    this.#always[group >>> 5]! |= 1 << (group & 31);
+    this.#always[group >>> 5] |= 1 << (group & 31);
   }
 
   /** Notes that a group does nothing where a location has this part. */
   note(location: number, part: number, group: number): void {
     const first = part * this.#width;
-    let masks = this.#masks[location]!;
+    let masks = this.#masks[location];
     if (first >= masks.length) {
       if (first + this.#width > WORDS_MAX) return;
       if (masks.length === 0) this.#locations.push(location);
@@ -42,7 +42,7 @@ export class DisabledGroups {
       larger.set(masks);
       this.#masks[location] = masks = larger;
     }
-    masks[first + (group >>> 5)]! |= 1 << (group & 31);
+    masks[first + (group >>> 5)] |= 1 << (group & 31);
   }
 
   /**
@@ -52,15 +52,15 @@ export class DisabledGroups {
   inAll(ids: Int32Array, count: number, word: number, found: Int32Array): number {
     const width = this.#width;
     const locationCount = this.#masks.length;
-    for (let n = 0; n < count; n++) found[n] = this.#always[word]!;
+    for (let n = 0; n < count; n++) found[n] = this.#always[word];
     for (const location of this.#locations) {
-      const masks = this.#masks[location]!;
+      const masks = this.#masks[location];
       const known = (masks.length / width) | 0;
       for (let n = 0, at = location; n < count; n++, at += locationCount)
-        if (ids[at]! < known) found[n]! |= masks[ids[at]! * width + word]!;
+        if (ids[at] < known) found[n] |= masks[ids[at] * width + word];
     }
     let everywhere = -1;
-    for (let n = 0; n < count; n++) everywhere &= found[n]!;
+    for (let n = 0; n < count; n++) everywhere &= found[n];
     return everywhere;
   }
 }

@@ -287,15 +287,15 @@ export class Transitions {
 
   /** The id of the part at a location does not fit the layout: all workers must have another. */
   noteOverflow(location: number): void {
-    const kind = this.model.kinds[this.parts.kindAt[location]!]!;
+    const kind = this.model.kinds[this.parts.kindAt[location]];
     this.bitsUsed[bitsAt(kind, location)] = 1;
     this.#memory.control[CONTROL.layoutOverflow] = 1;
   }
 
   /** Serial, before the search and whenever remembered transitions are forgotten. */
-  reset(slots = this.#header[HEADER.slots]! || 2 ** 14): void {
+  reset(slots = this.#header[HEADER.slots] || 2 ** 14): void {
     const { effectIndex } = this.#memory;
-    effectIndex.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]!));
+    effectIndex.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]));
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.entries] = 0;
     this.#header[HEADER.top] = this.#arenaBase;
@@ -310,7 +310,7 @@ export class Transitions {
   /** After a barrier. */
   refresh(): void {
     const { control } = this.#memory;
-    this.#indexMask = this.#header[HEADER.slots]! - 1;
+    this.#indexMask = this.#header[HEADER.slots] - 1;
     this.operations.refresh();
     this.#next = this.#end = 0;
     this.overflow = false;
@@ -318,8 +318,8 @@ export class Transitions {
       this.#layoutVersion !== control[CONTROL.layoutVersion] ||
       this.#groupVersion !== control[CONTROL.groupVersion]
     ) {
-      this.#layoutVersion = control[CONTROL.layoutVersion]!;
-      this.#groupVersion = control[CONTROL.groupVersion]!;
+      this.#layoutVersion = control[CONTROL.layoutVersion];
+      this.#groupVersion = control[CONTROL.groupVersion];
       this.layout = layoutFor(this.model, this.bits);
       // Every worker writes the same words here.
       this.places.set(placesOf(this.layout));
@@ -343,14 +343,14 @@ export class Transitions {
   makeRoom(): void {
     const { effectIndex, effects } = this.#memory;
     if (this.operations.isCrowded) this.operations.makeRoom();
-    const slots = this.#header[HEADER.slots]!;
-    const arenaFull = this.#header[HEADER.top]! > effects.length * 0.9;
-    if (arenaFull || (this.#header[HEADER.entries]! > slots * 0.5 && slots * 4 > effectIndex.length)) {
+    const slots = this.#header[HEADER.slots];
+    const arenaFull = this.#header[HEADER.top] > effects.length * 0.9;
+    if (arenaFull || (this.#header[HEADER.entries] > slots * 0.5 && slots * 4 > effectIndex.length)) {
       this.reset(slots);
       return;
     }
     this.#header[HEADER.isCrowded] = 0;
-    if (this.#header[HEADER.entries]! > slots * 0.4) this.#reindex(slots * 4, this.groups.all);
+    if (this.#header[HEADER.entries] > slots * 0.4) this.#reindex(slots * 4, this.groups.all);
   }
 
   /** Serial: forms groups anew if that is due. A group that stays the same keeps its entries. */
@@ -360,23 +360,23 @@ export class Transitions {
     const before = this.groups.all;
     this.groups.publish();
     this.refresh();
-    this.#reindex(this.#header[HEADER.slots]!, this.groups.sameAs(before));
+    this.#reindex(this.#header[HEADER.slots], this.groups.sameAs(before));
   }
 
   /** Makes the index anew. `groups`: by the ordinal that an entry has, its group from now on; null to forget it. */
   #reindex(slots: number, groups: readonly (ActionGroup | null)[]): void {
     const { effectIndex, effects } = this.#memory;
-    const kept = effectIndex.slice(0, this.#header[HEADER.slots]!);
+    const kept = effectIndex.slice(0, this.#header[HEADER.slots]);
     effectIndex.fill(0, 0, slots);
     const mask = slots - 1;
     let count = 0;
     for (let slot = 0; slot < kept.length; slot++) {
-      const entry = kept[slot]!;
-      const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]!]!;
+      const entry = kept[slot];
+      const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]]!;
       if (group === null) continue;
       effects[entry + ENTRY_GROUP] = group.ordinal;
       let hash = group.ordinal + 1;
-      for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY_KEY + n]!);
+      for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY_KEY + n]);
       let at = finish(hash) & mask;
       while (effectIndex[at] !== 0) at = (at + 1) & mask;
       effectIndex[at] = entry;
@@ -400,26 +400,26 @@ export class Transitions {
    */
   idAt(at: number, ids: Int32Array): number {
     const count = this.#locationCount;
-    if (at < count) return ids[at]!;
+    if (at < count) return ids[at];
     if (at >= BEYOND) return this.idAt(at - BEYOND, ids);
     const location = at % count;
-    const kind = this.parts.kindAt[location]!;
+    const kind = this.parts.kindAt[location];
     return at < 2 * count
-      ? this.parts.head(kind, ids[location]!)
-      : this.parts.member(kind, ids[location]!, Math.floor(at / count) - 2);
+      ? this.parts.head(kind, ids[location])
+      : this.parts.member(kind, ids[location], Math.floor(at / count) - 2);
   }
 
   /** Returns word `n` of a group's key for a state whose parts are `ids`. */
   #keyAt({ key, views }: ActionGroup, n: number, ids: Int32Array): number {
-    const at = key[n]!;
+    const at = key[n];
     if (at >= this.#locationCount) return this.idAt(at, ids);
     const view = views[n]!;
-    return view === null ? ids[at]! : view.of(ids[at]!);
+    return view === null ? ids[at] : view.of(ids[at]);
   }
 
   /** A read as `idAt` takes it. */
   #numberOf({ location, field }: Read, ids: Int32Array): number {
-    const position = this.parts.positionOf(this.parts.kindAt[location]!, ids[location]!, field);
+    const position = this.parts.positionOf(this.parts.kindAt[location], ids[location], field);
     const at = location + (position + 2) * this.#locationCount;
     // From BEYOND on numbers mean something else; the whole part says more than a field.
     return position < 0 || at >= BEYOND - 1 ? location : at;
@@ -432,8 +432,8 @@ export class Transitions {
 
   /** Has the group of an empty entry passed over wherever that part stands which alone makes it empty, if one does. */
   noteEmpty(group: ActionGroup, entry: number, ids: Int32Array): void {
-    const by = this.effects[entry + ENTRY_DISABLED_BY]!;
-    if (by > 0) this.groups.disabled.note(by - 1, ids[by - 1]!, group.ordinal);
+    const by = this.effects[entry + ENTRY_DISABLED_BY];
+    if (by > 0) this.groups.disabled.note(by - 1, ids[by - 1], group.ordinal);
     else if (by < 0) this.groups.disabled.noteAlways(group.ordinal);
   }
 
@@ -493,25 +493,25 @@ export class Transitions {
     const words = this.#words;
     const { record } = this.#runs;
     let at = run + RUN.reads;
-    const readsEnd = at + record[run + RUN.readCount]!;
+    const readsEnd = at + record[run + RUN.readCount];
     // Whether an outcome is possible depends on what it changes, too.
     if (record[run + RUN.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
-      this.#noteOnlyRead((record[read]! & (BEYOND - 1)) % this.#locationCount);
+      this.#noteOnlyRead((record[read] & (BEYOND - 1)) % this.#locationCount);
     if (record[run + RUN.knownAt] !== this.#groupVersion + 1) {
-      while (at < readsEnd && this.groups.isKnown(group, record[at]!)) at++;
+      while (at < readsEnd && this.groups.isKnown(group, record[at])) at++;
       // Every worker writes the same word here.
       if (at === readsEnd) record[run + RUN.knownAt] = this.#groupVersion + 1;
       else this.#noteIncomplete();
     }
-    words[ENTRY_BOUNDS_HIT]! |= record[run + RUN.boundsHit]!;
+    words[ENTRY_BOUNDS_HIT] |= record[run + RUN.boundsHit];
     if (record[run + RUN.error] === 1) {
       this.#writeWithoutSuccessor(instance.action.ordinal | ERROR_FLAG, []);
       return;
     }
     at = readsEnd;
-    for (let n = record[run + RUN.outcomes]!; n > 0; n--) {
-      const stepsEnd = at + 2 + 2 * record[at + 1]!;
+    for (let n = record[run + RUN.outcomes]; n > 0; n--) {
+      const stepsEnd = at + 2 + 2 * record[at + 1];
       this.#addEffect(group, instance, record, at, stepsEnd, ids);
       at = stepsEnd;
     }
@@ -522,8 +522,8 @@ export class Transitions {
     const { receive } = instance.action;
     const { location } = instance;
     if (location < 0) return NO_MESSAGE;
-    const kind = this.parts.kindAt[location]!;
-    const messages = this.#messagesAt(location, kind, ids[location]!, receive?.delivered ?? false);
+    const kind = this.parts.kindAt[location];
+    const messages = this.#messagesAt(location, kind, ids[location], receive?.delivered ?? false);
     const type = receive?.type ?? null;
     return type === null ? messages : messages.filter((message) => this.#messageType(kind, message) === type);
   }
@@ -588,7 +588,7 @@ export class Transitions {
       record.push(0, steps.length / 2);
       for (const word of steps) record.push(word);
     }
-    return this.#runs.add(instance.ordinal, -1, (at) => ids[at]!, record);
+    return this.#runs.add(instance.ordinal, -1, (at) => ids[at], record);
   }
 
   #runAnew(instance: Instance, message: number, ids: Int32Array): number {
@@ -603,7 +603,7 @@ export class Transitions {
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
-    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]!);
+    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]);
     try {
       return this.#runs.add(instance.ordinal, message, (at) => this.idAt(at, ids), recordOf(run, reads));
     } catch (error) {
@@ -621,7 +621,7 @@ export class Transitions {
     let spent = 0;
     for (const { steps } of outcomes)
       for (let n = 0; n < steps.length; n += 2)
-        if (this.isBudget[steps[n]!] === 1) spent |= this.bitOfBudget[this.parts.kindAt[steps[n]!]!]!;
+        if (this.isBudget[steps[n]] === 1) spent |= this.bitOfBudget[this.parts.kindAt[steps[n]]];
     return spent;
   }
 
@@ -643,7 +643,7 @@ export class Transitions {
   ): Run {
     const recorder = new Recorder();
     const { parts } = this;
-    const network = message < 0 ? -1 : parts.kindAt[instance.location]!;
+    const network = message < 0 ? -1 : parts.kindAt[instance.location];
     const received =
       message < 0
         ? null
@@ -680,8 +680,8 @@ export class Transitions {
     const first = new Map<number, number>();
     const often = new Set<number>();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n]!;
-      const code = steps[n + 1]!;
+      const location = steps[n];
+      const code = steps[n + 1];
       if (code < 0 || !this.parts.isRecording(code)) continue;
       const known = first.get(location);
       if (known === undefined) first.set(location, code);
@@ -726,7 +726,7 @@ export class Transitions {
           const changed = source.changesOf(operand, location);
           return changed === null
             ? -1 - this.parts.intern(kind.ordinal, operand)
-            : this.parts.internChange(location, ids[location]!, changed);
+            : this.parts.internChange(location, ids[location], changed);
         },
       );
     });
@@ -750,8 +750,8 @@ export class Transitions {
     let refused = 0;
     let possible = true;
     for (let n = at + 2; n < end; n += 2) {
-      const location = record[n]!;
-      const code = record[n + 1]!;
+      const location = record[n];
+      const code = record[n + 1];
       if (!group.whole.has(location)) {
         // The part is not in the key: leave the operation for the search to apply.
         const operation = code >= 0 ? code : this.parts.internOperationWords(location, ASSIGN, -1 - code);
@@ -761,15 +761,15 @@ export class Transitions {
       if (!possible && this.isBudget[location] === 0) continue;
       if (!changed.includes(location)) {
         changed.push(location);
-        after[location] = ids[location]!;
+        after[location] = ids[location];
       }
-      const result = code < 0 ? -1 - code : this.#applied(code, location, after[location]!);
+      const result = code < 0 ? -1 - code : this.#applied(code, location, after[location]);
       if (result >= 0) after[location] = result;
       else if (result === NOT_POSSIBLE) possible = false;
-      else refused |= this.bitOfBudget[-2 - result]!;
+      else refused |= this.bitOfBudget[-2 - result];
     }
     if (refused !== 0 || !possible) {
-      this.#words[ENTRY_BOUNDS_HIT]! |= refused;
+      this.#words[ENTRY_BOUNDS_HIT] |= refused;
       if (budgets.length > 0) this.#writeWithoutSuccessor(instance.action.ordinal | REFUSED_FLAG, budgets);
       return;
     }
@@ -780,14 +780,14 @@ export class Transitions {
     for (const pair of others) budgets.push(pair);
     const { linksAt } = this.#ignored;
     for (let n = at + 2; n < end; n += 2)
-      if (linksAt[record[n]!]!.length > 0 && (n === at + 2 || record[n] !== record[n - 2]))
-        budgets.push(record[n]!, DROP_IGNORED);
+      if (linksAt[record[n]].length > 0 && (n === at + 2 || record[n] !== record[n - 2]))
+        budgets.push(record[n], DROP_IGNORED);
     this.#writeEffect(instance, flags, ids, budgets);
   }
 
   #writeWithoutSuccessor(flags: number, pending: readonly number[]): void {
     const words = this.#words;
-    words[ENTRY_EFFECTS]!++;
+    words[ENTRY_EFFECTS]++;
     words.push(flags, (pending.length / 2) << 16, 0);
     for (const word of pending) words.push(word);
     for (let name = 0; name < this.#nameCount; name++) words.push(0);
@@ -803,23 +803,23 @@ export class Transitions {
     words.push(flags, 0, 0);
     let checks = 0;
     for (const at of this.#changed) {
-      const to = after[at]!;
+      const to = after[at];
       if (to === ids[at]) continue;
-      if (to > layout.maskOf[at]!) {
+      if (to > layout.maskOf[at]) {
         words.length = start;
         this.overflow = true;
         this.noteOverflow(at);
         return;
       }
-      checks |= this.#checks.maskOfChange(kindAt[at]!, ids[at]!, to);
-      this.onChange?.(at, ids[at]!, to, ids, instance.action.name);
+      checks |= this.#checks.maskOfChange(kindAt[at], ids[at], to);
+      this.onChange?.(at, ids[at], to, ids, instance.action.name);
       let change = start + EFFECT_CHANGES;
       while (change < words.length && words[change] !== layout.wordOf[at]) change += 2;
-      if (change === words.length) words.push(layout.wordOf[at]!, 0);
+      if (change === words.length) words.push(layout.wordOf[at], 0);
       // The key has the whole part, so every state with this entry has the same bits here.
-      words[change + 1]! |= (ids[at]! ^ to) << layout.shiftOf[at]!;
+      words[change + 1] |= (ids[at] ^ to) << layout.shiftOf[at];
     }
-    words[ENTRY_EFFECTS]!++;
+    words[ENTRY_EFFECTS]++;
     words[start + EFFECT_COUNTS] =
       ((words.length - start - EFFECT_CHANGES) / 2) | ((pending.length / 2) << 16);
     words[start + EFFECT_CHECKS] = checks;
@@ -833,7 +833,7 @@ export class Transitions {
     for (let name = 0; name < this.#nameCount; name++) words.push(0);
     for (const at of this.#changed) {
       if (this.#after[at] === ids[at]) continue;
-      this.#addDelta(at, ids[at]!, this.#after[at]!, words, base);
+      this.#addDelta(at, ids[at], this.#after[at], words, base);
     }
   }
 
@@ -845,19 +845,19 @@ export class Transitions {
     base: number,
   ): void {
     const { parts } = this;
-    const kind = parts.kindAt[location]!;
+    const kind = parts.kindAt[location];
     const arena = this.#memory.arena;
     const from = parts.rowsOf(kind, before, location);
     const to = parts.rowsOf(kind, after, location);
     for (let name = 0; name < this.#nameCount; name++)
-      sums[base + name] = (sums[base + name]! + arena[to + name]! - arena[from + name]!) | 0;
+      sums[base + name] = (sums[base + name] + arena[to + name] - arena[from + name]) | 0;
   }
 
   /** Writes the entry under construction where it will be found, or in scratch memory when it may not be. */
   #remember(group: ActionGroup, hash: number): number {
     const { control, effectIndex, effects } = this.#memory;
     const words = this.#words;
-    const entries = this.#header[HEADER.entries]!;
+    const entries = this.#header[HEADER.entries];
     const slots = this.#indexMask + 1;
     if (entries > slots * 0.6) this.#header[HEADER.isCrowded] = 1;
     const storable =
@@ -905,9 +905,9 @@ export class Transitions {
   #allocate(count: number): boolean {
     if (this.#next + count <= this.#end) return true;
     const { effects } = this.#memory;
-    if (this.#header[HEADER.top]! > effects.length * 0.9) {
+    if (this.#header[HEADER.top] > effects.length * 0.9) {
       this.#header[HEADER.isCrowded] = 1;
-      if (this.#header[HEADER.top]! + 2 * SCRATCH_WORDS > effects.length) return false;
+      if (this.#header[HEADER.top] + 2 * SCRATCH_WORDS > effects.length) return false;
     }
     const size = Math.max(8192, count);
     this.#next = Atomics.add(this.#header, HEADER.top, size);
@@ -922,7 +922,7 @@ export class Transitions {
   /** Computes and remembers what an operation makes of a part; the values as in the memo's entry. */
   operate(operation: number, location: number, part: number): Int32Array {
     const values = this.#operationValues;
-    const kind = this.parts.kindAt[location]!;
+    const kind = this.parts.kindAt[location];
     const result = this.#applied(operation, location, part);
     values.fill(0);
     values[OPERATION_RESULT] = result;
@@ -946,7 +946,7 @@ export class Transitions {
   /** As `operate`: what is left of a link when its receiver, whose variable has this part, ignores messages. */
   dropIgnored(link: number, part: number, receiver: number): Int32Array {
     const values = this.#operationValues;
-    const kind = this.parts.kindAt[link]!;
+    const kind = this.parts.kindAt[link];
     const result = this.#ignored.without(link, part, receiver);
     values.fill(0);
     values[OPERATION_RESULT] = result;
@@ -984,9 +984,9 @@ export class Transitions {
     const { record } = this.#runs;
     if (record[run + RUN.error] !== 0) return null;
     const found: Int32Array[] = [];
-    let at = run + RUN.reads + record[run + RUN.readCount]!;
-    for (let left = record[run + RUN.outcomes]!; left > 0; left--) {
-      const end = at + 2 + 2 * record[at + 1]!;
+    let at = run + RUN.reads + record[run + RUN.readCount];
+    for (let left = record[run + RUN.outcomes]; left > 0; left--) {
+      const end = at + 2 + 2 * record[at + 1];
       const to = this.applyTo(record.subarray(at + 2, end), ids);
       if (to !== null) found.push(to);
       at = end;
@@ -1010,9 +1010,9 @@ export class Transitions {
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n]!;
-      const code = steps[n + 1]!;
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]!);
+      const location = steps[n];
+      const code = steps[n + 1];
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
       if (result < 0) return null;
       to[location] = result;
     }
@@ -1022,7 +1022,7 @@ export class Transitions {
 
   /** The instances that may receive a message from its link, all but the losses and duplications of the network. */
   receiversOf(link: number, message: number): readonly Instance[] {
-    const kind = this.parts.kindAt[link]!;
+    const kind = this.parts.kindAt[link];
     return this.instances.filter(({ location, action: { receive, transport } }) => {
       const isOfLink = location === link && transport === null;
       return isOfLink && (receive!.type === null || receive!.type === this.#messageType(kind, message));
@@ -1040,14 +1040,14 @@ export class Transitions {
     const count = this.instances.length;
     for (let asked = 0, at = this.#lastCut; asked < count; asked++, at = (at + 1) % count) {
       this.#lastCut = at;
-      const instance = this.instances[at]!;
+      const instance = this.instances[at];
       for (const message of this.messagesFor(instance, ids)) {
         const run = this.#run(instance, message, ids);
         const { record } = this.#runs;
         if (record[run + RUN.boundsHit] !== 0) return "bounds";
-        let next = run + RUN.reads + record[run + RUN.readCount]!;
-        for (let n = record[run + RUN.outcomes]!; n > 0; n--) {
-          const stepsEnd = next + 2 + 2 * record[next + 1]!;
+        let next = run + RUN.reads + record[run + RUN.readCount];
+        for (let n = record[run + RUN.outcomes]; n > 0; n--) {
+          const stepsEnd = next + 2 + 2 * record[next + 1];
           const short = this.#budgetsShort(record, next + 2, stepsEnd, ids);
           if (short === "bounds") return short;
           byFaults ||= short === "faults";
@@ -1064,12 +1064,12 @@ export class Transitions {
     const to = ids.slice();
     let refused = 0;
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n]!;
-      const code = steps[n + 1]!;
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]!);
+      const location = steps[n];
+      const code = steps[n + 1];
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
       if (result >= 0) to[location] = result;
       else if (result === NOT_POSSIBLE) return 0;
-      else refused |= this.bitOfBudget[-2 - result]!;
+      else refused |= this.bitOfBudget[-2 - result];
     }
     return refused;
   }
@@ -1084,25 +1084,25 @@ export class Transitions {
     const to = this.#after;
     let short: "nothing" | "faults" | "bounds" = "nothing";
     let mayRefuse = false;
-    for (let n = start; n < end; n += 2) to[record[n]!] = ids[record[n]!]!;
+    for (let n = start; n < end; n += 2) to[record[n]] = ids[record[n]];
     for (let n = start; n < end; n += 2) {
-      const location = record[n]!;
-      const code = record[n + 1]!;
+      const location = record[n];
+      const code = record[n + 1];
       if (this.isBudget[location] === 0) {
         mayRefuse ||= code >= 0 && this.parts.mayRefuse(code);
         continue;
       }
-      const result = this.parts.apply(code, to[location]!);
+      const result = this.parts.apply(code, to[location]);
       if (result >= 0) to[location] = result;
       else if (short !== "faults")
-        short = this.model.kinds[this.parts.kindAt[location]!]!.fault ? "faults" : "bounds";
+        short = this.model.kinds[this.parts.kindAt[location]].fault ? "faults" : "bounds";
     }
     if (short === "nothing" || !mayRefuse) return short;
     for (let n = start; n < end; n += 2) {
-      const location = record[n]!;
+      const location = record[n];
       if (this.isBudget[location] === 1) continue;
-      const code = record[n + 1]!;
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]!);
+      const code = record[n + 1];
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
       if (result === NOT_POSSIBLE) return "nothing";
       to[location] = result;
     }

@@ -113,15 +113,15 @@ export class AuditPlan {
   /** Serial, at the end. */
   get share(): AuditedShare {
     const { tables } = this.#memory;
-    const runs = tables[this.#tableAt + RUNS]!;
-    return { runs, audited: this.isSample ? tables[this.#tableAt + AUDITED]! : runs };
+    const runs = tables[this.#tableAt + RUNS];
+    return { runs, audited: this.isSample ? tables[this.#tableAt + AUDITED] : runs };
   }
 
   /** Counts a run, unless one with the same content was counted before. Returns whether to audit it. */
   isChosen(run: PlannedRun): boolean {
     const { tables } = this.#memory;
     const { of, content } = run;
-    const hasRoom = tables[this.#tableAt + RUNS]! < COUNTED_MAX;
+    const hasRoom = tables[this.#tableAt + RUNS] < COUNTED_MAX;
     const isCounted = hasRoom && this.#isCounted(of);
     if (isCounted && this.#isNew(content ^ Math.imul(of + 1, 0x9e3779b1)))
       Atomics.add(tables, this.#tableAt + RUNS, 1);
@@ -134,15 +134,15 @@ export class AuditPlan {
   }
 
   #isInShare({ of, places, content }: PlannedRun): boolean {
-    const level = this.#memory.control[CONTROL.depth]! + 2;
+    const level = this.#memory.control[CONTROL.depth] + 2;
     const before = this.#firstSeen(of, places, level);
     const { tables } = this.#memory;
     const known = this.#tableAt + AUDITED + TOTALS + this.#functionCount;
     return (
       before === 0 ||
       before === level ||
-      tables[known + (this.#isCounted(of) ? 0 : 1)]! < FREE_RUNS ||
-      tables[known + TOTALS + of]! < FREE_RUNS_EACH ||
+      tables[known + (this.#isCounted(of) ? 0 : 1)] < FREE_RUNS ||
+      tables[known + TOTALS + of] < FREE_RUNS_EACH ||
       (content >>> 0) % RUNS_PER_AUDITED === 0
     );
   }

@@ -117,7 +117,7 @@ export class Audit {
     this.#context = context;
     this.#renamings = renamings;
     const { names } = parts;
-    const to = names.positionOf.map((position, name) => names.sizes[names.setOf[name]!]! - 1 - position);
+    const to = names.positionOf.map((position, name) => names.sizes[names.setOf[name]] - 1 - position);
     this.#reversal = names.order > 1 ? new Renaming(model, names, { rank: names.rank(to), to }) : null;
     this.#plan = plan;
     this.#brokenRules = brokenRules;
@@ -134,7 +134,7 @@ export class Audit {
    */
   afterRun(instance: Instance, message: number, ids: Int32Array, run: Run): readonly Read[] {
     if (!this.isActive) return NOTHING;
-    const renamed = this.#renamedInstances[instance.action.ordinal]!;
+    const renamed = this.#renamedInstances[instance.action.ordinal];
     return this.#look(new AuditedAction(this.#context, renamed, instance, message, ids, run), run.readsOrder);
   }
 
@@ -173,7 +173,7 @@ export class Audit {
    * so no renaming is tried.
    */
   expectStep(instance: Instance, message: number, ids: Int32Array, run: Run): void {
-    const renamed = this.#renamedInstances[instance.action.ordinal]!;
+    const renamed = this.#renamedInstances[instance.action.ordinal];
     expectRepeatable(new AuditedAction(this.#context, renamed, instance, message, ids, run));
   }
 
@@ -201,10 +201,10 @@ export class Audit {
     this.#keep(run);
     const beyond = this.#lookBeyond(run, renamings, renamed, readsOrder);
     if (beyond === null || beyond.length > 0) return beyond ?? NOTHING;
-    const shown = this.#shown[of]!;
+    const shown = this.#shown[of];
     if (shown.size >= SHOWN_MAX) shown.clear();
     for (const [at, one] of renamed.entries())
-      shown.set(one.input(), hashOfText(run.toldUnder(renamings[at]!)));
+      shown.set(one.input(), hashOfText(run.toldUnder(renamings[at])));
     return NOTHING;
   }
 
@@ -212,7 +212,7 @@ export class Audit {
     if (this.#reversal !== null) {
       const renamed = run.under(this.#reversal);
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
-      if (again === null || renamed.told(again.made) !== run.toldUnder(this.#renamings[0]!)) return false;
+      if (again === null || renamed.told(again.made) !== run.toldUnder(this.#renamings[0])) return false;
       // That was a repetition too, and reversed collections would show nothing new. Split variables count no traversals.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
     }
@@ -229,14 +229,14 @@ export class Audit {
     renamings: readonly Renaming[],
     renamed: RenamedRun<Made>[],
   ): boolean {
-    const shown = this.#shown[run.of]!;
+    const shown = this.#shown[run.of];
     for (const [at, renaming] of renamings.entries()) {
       const one = run.under(renaming);
       renamed.push(one);
       const known = shown.size === 0 ? undefined : shown.get(one.input());
       if (known === undefined) continue;
       if (known === hashOfText(run.toldUnder(renaming))) {
-        if (at > 0) shown.set(renamed[0]!.input(), hashOfText(run.toldUnder(renamings[0]!)));
+        if (at > 0) shown.set(renamed[0].input(), hashOfText(run.toldUnder(renamings[0])));
         return true;
       }
       for (const other of renamings.slice(at + 1)) renamed.push(run.under(other));
@@ -256,13 +256,13 @@ export class Audit {
    * out.
    */
   #keep(run: RepeatableRun): void {
-    const kept = this.#kept[run.of]!;
+    const kept = this.#kept[run.of];
     if (kept.length === KEPT_FIRST + KEPT_LEAST) {
       const greatest = kept.reduce(
-        (most, one, at) => (at >= KEPT_FIRST && one.content > kept[most]!.content ? at : most),
+        (most, one, at) => (at >= KEPT_FIRST && one.content > kept[most].content ? at : most),
         KEPT_FIRST,
       );
-      if (run.content >= kept[greatest]!.content) return;
+      if (run.content >= kept[greatest].content) return;
       kept.splice(greatest, 1);
     }
     run.keep();
@@ -291,8 +291,8 @@ export class Audit {
       const unread = reads
         .map(({ side, location, field }) => ({
           side,
-          location: renaming.locations[location]!,
-          field: parts.renameField(parts.kindAt[location]!, field, renaming),
+          location: renaming.locations[location],
+          field: parts.renameField(parts.kindAt[location], field, renaming),
         }))
         .filter((one) => !read.has(one));
       for (const { side, location, field } of unread) beyond.note(side, location, field);
@@ -300,10 +300,10 @@ export class Audit {
     };
     // A loop over a split Map may end before it has read what it would meet first in the opposite order.
     if (this.#context.transitions.values.isSplit && (readsOrder || remembersCalls(this.#context.model)))
-      noteUnread(run.reversedReads?.() ?? [], renamings[0]!);
+      noteUnread(run.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
-      const { inverse } = renamings[at + 1]!;
+      const { inverse } = renamings[at + 1];
       const input = other.input();
       let made = known.get(input);
       if (made === undefined) {
@@ -317,7 +317,7 @@ export class Audit {
       const whole = other.whole();
       if (whole !== null && ownWhole !== null && whole.told === ownWhole.told) {
         // All instances together do the same in this state, and in all states where they read the same values.
-        noteUnread(ownWhole.reads, renamings[0]!);
+        noteUnread(ownWhole.reads, renamings[0]);
         noteUnread(whole.reads, inverse);
         continue;
       }

@@ -72,7 +72,7 @@ export class AuditedAction implements AuditedRun<Run> {
     let hash = avalanche(Math.imul(outcomes.length + 1, 0x85ebca6b) ^ boundsHit ^ (error === null ? 0 : 1));
     for (const { steps } of outcomes)
       for (let n = 0; n < steps.length; n += 2)
-        hash = (hash + placeOf(parts, steps[n]!, null, parts.hashOfWrite(steps[n + 1]!) + 2)) | 0;
+        hash = (hash + placeOf(parts, steps[n], null, parts.hashOfWrite(steps[n + 1]) + 2)) | 0;
     return hash;
   }
 
@@ -111,9 +111,9 @@ export class AuditedAction implements AuditedRun<Run> {
       const after = new Map<number, number>();
       const refused: number[] = [];
       for (let n = 0; n < steps.length; n += 2) {
-        const location = steps[n]!;
-        const code = steps[n + 1]!;
-        const result = code < 0 ? -1 - code : parts.apply(code, after.get(location) ?? ids[location]!);
+        const location = steps[n];
+        const code = steps[n + 1];
+        const result = code < 0 ? -1 - code : parts.apply(code, after.get(location) ?? ids[location]);
         if (result < 0) refused.push(code);
         else after.set(location, result);
       }
@@ -200,18 +200,18 @@ export class AuditedAction implements AuditedRun<Run> {
     const recorded = readsOrder ? transitions.recordedOften(steps) : null;
     const byLocation = new Map<number, number[]>();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n]!;
+      const location = steps[n];
       const codes = byLocation.get(location);
-      if (codes === undefined) byLocation.set(location, [steps[n + 1]!]);
-      else codes.push(steps[n + 1]!);
+      if (codes === undefined) byLocation.set(location, [steps[n + 1]]);
+      else codes.push(steps[n + 1]);
     }
     const told = mapped([...byLocation], ([location, codes]): readonly [number, string] => {
-      const to = renaming === null ? location : renaming.locations[location]!;
+      const to = renaming === null ? location : renaming.locations[location];
       const part = (id: number): number =>
-        renaming === null ? id : parts.rename(parts.kindAt[location]!, id, renaming);
+        renaming === null ? id : parts.rename(parts.kindAt[location], id, renaming);
       // Such a run is remembered under the part that was here, so the parts that result are compared, not the
       // operations.
-      if (recorded?.has(location) === true) return [to, this.#madeOf(ids[location]!, codes, part)];
+      if (recorded?.has(location) === true) return [to, this.#madeOf(ids[location], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
         return renaming === null ? code : parts.renameOperation(code, renaming, renaming.locations);
@@ -243,7 +243,7 @@ export class AuditedAction implements AuditedRun<Run> {
   #inAnyOrder(location: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
     const { parts, model } = this.#context;
-    const { role, isBucket } = model.kinds[parts.kindAt[location]!]!;
+    const { role, isBucket } = model.kinds[parts.kindAt[location]];
     if (role === "budget") return codes.sort((a, b) => a - b);
     if (role !== "mailbox") return codes;
     let cleared = 0;

@@ -40,7 +40,7 @@ export class AuditedAppend implements AuditedRun<number> {
   /** `result`: the history that the operation makes of the part at `location`. */
   constructor(context: AuditContext, operation: number, location: number, part: number, result: number) {
     const { model, parts } = context;
-    const kind = model.kinds[parts.kindAt[location]!]!;
+    const kind = model.kinds[parts.kindAt[location]];
     this.#parts = parts;
     this.#operation = operation;
     this.#kind = kind.ordinal;

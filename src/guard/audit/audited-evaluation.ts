@@ -131,8 +131,8 @@ export class Inputs {
   constructor(parts: PartStore, reads: readonly Read[], states: readonly Int32Array[]) {
     this.#parts = parts;
     this.#places = mapped(reads, ({ side, location, field }) => {
-      const part = states[side]![location]!;
-      return { location, side, position: parts.positionOf(parts.kindAt[location]!, part, field), part };
+      const part = states[side][location];
+      return { location, side, position: parts.positionOf(parts.kindAt[location], part, field), part };
     });
   }
 
@@ -145,8 +145,8 @@ export class Inputs {
     let high = seed;
     let low = avalanche(seed ^ 0x9e3779b1);
     for (const { location: from, side, position: ownPosition, part: own } of this.#places) {
-      const location = renaming.locations[from]!;
-      const kind = kindAt[from]!;
+      const location = renaming.locations[from];
+      const kind = kindAt[from];
       const part = this.#parts.rename(kind, own, renaming);
       const position =
         ownPosition >= KEY_POSITION && this.#parts.isBucket(kind)
@@ -182,11 +182,11 @@ export function placesOf(
   for (const { side, location, field } of reads) {
     // A run that reads the shape of a part also reads a field of it, or all of it.
     if (field === SHAPE) continue;
-    const isOfBucket = field !== null && parts.isBucket(parts.kindAt[location]!);
+    const isOfBucket = field !== null && parts.isBucket(parts.kindAt[location]);
     const place = placeOf(parts, location, isOfBucket ? "" : field, side);
     places = (places + place) | 0;
-    if (isOfBucket) addBucketRead(parts, states[side]!, { side, location, field }, place, pattern);
-    else pattern.addPart(...parts.foundWithKind(states[side]!, location, field), location, place);
+    if (isOfBucket) addBucketRead(parts, states[side], { side, location, field }, place, pattern);
+    else pattern.addPart(...parts.foundWithKind(states[side], location, field), location, place);
   }
   return places;
 }
@@ -203,12 +203,12 @@ function addBucketRead(
   const found = parts.found(ids, location, field);
   if (key < 0) pattern.addNumber(found, place);
   else if (found > 0) pattern.addPart(parts.messageKindAt(location), found - 1, location, place);
-  else pattern.addPart(parts.keyKindOf(parts.kindAt[location]!), key, location, place);
+  else pattern.addPart(parts.keyKindOf(parts.kindAt[location]), key, location, place);
 }
 
 /** Returns a hash of a variable and one of its fields, the same for every node. */
 export function placeOf(parts: PartStore, location: number, field: string | null, salt: number): number {
-  let hash = Math.imul(parts.kindAt[location]! + 1, 0x9e3779b1) ^ salt;
+  let hash = Math.imul(parts.kindAt[location] + 1, 0x9e3779b1) ^ salt;
   if (field !== null)
     for (let at = 0; at < field.length; at++) hash = Math.imul(hash ^ field.charCodeAt(at), 0x01000193);
   return avalanche(hash);

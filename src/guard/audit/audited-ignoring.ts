@@ -26,7 +26,7 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
 
   constructor(context: AuditContext, { link, message, receiver, isIgnored, reads }: Asked) {
     const { model, parts, ignored } = context;
-    const kind = model.kinds[parts.kindAt[link]!]!;
+    const kind = model.kinds[parts.kindAt[link]];
     this.#parts = parts;
     this.#ignored = ignored;
     this.#link = link;
@@ -36,10 +36,10 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
     this.reads = reads;
     this.name = `ignore(${kind.name})`;
     this.of = model.actions.length + Checks.count(model) + kind.ordinal;
-    const at = ignored.receiverAt[link]!;
+    const at = ignored.receiverAt[link];
     const pattern = new NamePattern(parts);
     pattern.addPart(parts.messageKindAt(link), message, link, 1);
-    pattern.addPart(parts.kindAt[at]!, receiver, at, 2);
+    pattern.addPart(parts.kindAt[at], receiver, at, 2);
     this.content = pattern.hash;
   }
 
@@ -53,7 +53,7 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
     const parts = this.#parts;
     const message = parts.renameMessage(this.#link, this.#message, renaming);
     const receiver = parts.rename(
-      parts.kindAt[this.#ignored.receiverAt[this.#link]!]!,
+      parts.kindAt[this.#ignored.receiverAt[this.#link]],
       this.#receiver,
       renaming,
     );
@@ -64,7 +64,7 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
         // Reads are noted at the first location of the receiver's variable, whichever node it was. The audit takes the
         // reads back to the names of the run; renamed here, they then have that first location again.
-        const at = (location: number): number => renaming.locations[location]!;
+        const at = (location: number): number => renaming.locations[location];
         return { made, reads: recorder.reads.map((one) => ({ ...one, location: at(one.location) })) };
       },
       told: String,

@@ -39,7 +39,7 @@ export class ChosenValues {
 
   /** What a read looks at, as bits. */
   lookedAt({ location, field }: Read, ids: Int32Array): number {
-    const position = this.#parts.positionOf(this.#parts.kindAt[location]!, ids[location]!, field);
+    const position = this.#parts.positionOf(this.#parts.kindAt[location], ids[location], field);
     return position < 0 || position > 30 ? ALL : 1 << position;
   }
 
@@ -52,13 +52,13 @@ export class ChosenValues {
    * made, else as it was before.
    */
   forAll<T>({ ids, chosen }: Choice, location: number, looked: number, then: () => T | null): T | null {
-    const kind = this.#parts.kindAt[location]!;
+    const kind = this.#parts.kindAt[location];
     if (!this.#closed.has(kind)) {
       this.#parts.closeValues(kind, this.#swaps);
       this.#closed.add(kind);
     }
     const before = chosen.get(location) ?? 0;
-    const part = ids[location]!;
+    const part = ids[location];
     const fixed = this.viewsOf(kind, before);
     const views = this.viewsOf(kind, before | looked);
     const tried = new Set<number>();
@@ -79,7 +79,7 @@ export class ChosenValues {
 
   /** Whether a part may be at a location: messages are on the link that they name. */
   #canStand(location: number, part: number): boolean {
-    const kind = this.#kinds[this.#parts.kindAt[location]!]!;
+    const kind = this.#kinds[this.#parts.kindAt[location]];
     if (kind.rules === null) return true;
     const [first] = this.#parts.messagesIn(kind.ordinal, part, true);
     if (first === undefined) return true;

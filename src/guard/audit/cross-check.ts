@@ -125,8 +125,8 @@ export class SecondOpinion {
 
   #look(): Disagreement | null {
     const { levels, control } = this.#engine.memory;
-    const levelCount = control[CONTROL.levelCount]!;
-    const widths = Array.from({ length: levelCount }, (_, depth) => levels[2 * depth + 1]!);
+    const levelCount = control[CONTROL.levelCount];
+    const widths = Array.from({ length: levelCount }, (_, depth) => levels[2 * depth + 1]);
     const distinct = widths.reduce((sum, width) => sum + width, 0);
     const calls = CALLS + distinct / STATES_PER_CALL;
     const chosenMax = CHOSEN + distinct / STORED_PER_CHOSEN;
@@ -142,11 +142,11 @@ export class SecondOpinion {
     for (let depth = 0; depth < levelCount; depth++) {
       const stepsMax = this.#isComplete ? STEPS_MAX : Math.min(STEPS_MAX, levelCount - 1 - depth);
       if (stepsMax === 0) break;
-      const width = widths[depth]!;
-      const end = depth + 1 < levelCount ? levels[2 * (depth + 1)]! : table.roots.idCount;
+      const width = widths[depth];
+      const end = depth + 1 < levelCount ? levels[2 * (depth + 1)] : table.roots.idCount;
       const isHashed = width <= HASHED_WIDTH_MAX || depth % LEVELS_PER_HASHED === 0 || following.length === 0;
       const chosen = isHashed
-        ? hashes.below((share / Math.max(share, width)) * 2 ** 32, levels[2 * depth]!, end)
+        ? hashes.below((share / Math.max(share, width)) * 2 ** 32, levels[2 * depth], end)
         : new Set(following);
       following = [];
       for (const state of chosen) {
@@ -157,7 +157,7 @@ export class SecondOpinion {
         const successors = this.#walk(ids, stepsMax);
         if ("what" in successors) return successors;
         const deeper = successors.filter((next) => next >= end);
-        if (deeper.length > 0) following.push(deeper[this.#below(deeper.length)]!);
+        if (deeper.length > 0) following.push(deeper[this.#below(deeper.length)]);
       }
     }
     return null;
@@ -222,7 +222,7 @@ export class SecondOpinion {
       const inside = seen.filter(({ isInside }) => isInside);
       if (inside.length === 0) break;
       if (step === 0) successors = inside.map(({ state }) => state);
-      const next = inside[this.#below(inside.length)]!;
+      const next = inside[this.#below(inside.length)];
       const broken = this.#brokenBy(next, from, ids);
       if (broken !== null) return broken;
       ids = next.ids;
@@ -356,8 +356,8 @@ export class SecondOpinion {
 
   #valueAt(ids: Int32Array, location: number): unknown {
     const { parts, values } = this.#engine;
-    const kind = parts.kindAt[location]!;
-    const key = values.isSplitAt(location) ? `${kind} ${ids.join()}` : ids[location]! * ids.length + kind;
+    const kind = parts.kindAt[location];
+    const key = values.isSplitAt(location) ? `${kind} ${ids.join()}` : ids[location] * ids.length + kind;
     if (!this.#values.has(key)) {
       const bytes = values.bytesAt(ids, location);
       this.#valueBytes += bytes.length;

@@ -169,12 +169,12 @@ export class IgnoredAudit {
   /** Notes messages that an outcome sends with `sendOnce` while it also does something else. */
   #noteSentOnce(steps: Run["outcomes"][number]["steps"]): void {
     for (let n = 0; n < steps.length; n += 2) {
-      const [location, operation] = [steps[n]!, steps[n + 1]!];
-      if (operation < 0 || this.#ignored.receiverAt[location]! < 0 || this.#sentOnce.has(operation)) continue;
+      const [location, operation] = [steps[n], steps[n + 1]];
+      if (operation < 0 || this.#ignored.receiverAt[location] < 0 || this.#sentOnce.has(operation)) continue;
       const message = this.#parts.messageSentOnce(operation);
       if (message < 0) continue;
       this.#sentOnce.add(operation);
-      this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[location]!, message]);
+      this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[location], message]);
     }
   }
 
@@ -188,7 +188,7 @@ export class IgnoredAudit {
   noteRun(instance: Look["instance"], message: number, ids: Int32Array, run: Run): void {
     if (!isOfFaults(instance))
       for (const { location } of run.reads)
-        if (this.#ignored.receiverAt[location]! >= 0) this.#noteNetwork(this.#parts.kindAt[location]!);
+        if (this.#ignored.receiverAt[location] >= 0) this.#noteNetwork(this.#parts.kindAt[location]);
     for (const { steps } of run.outcomes) if (steps.length > 2) this.#noteSentOnce(steps);
     if (this.#looks.note(instance, message, ids, run) && this.#isKept)
       this.#parts.keepNote([NOTE.look, instance.ordinal, message, ...ids]);
@@ -200,14 +200,14 @@ export class IgnoredAudit {
       if (about === NOTE.state) this.#state ??= Int32Array.from(rest);
       else if (about === NOTE.look) {
         const [instance, message, ...ids] = rest;
-        const look = { instance: this.#transitions.instances[instance!]!, message: message! };
+        const look = { instance: this.#transitions.instances[instance], message: message };
         this.#looks.pending.push({ ...look, ids: Int32Array.from(ids) });
-      } else if (about! >= 0) {
+      } else if (about >= 0) {
         const [before, after, by] = rest as [number, number, number];
         const action = this.#model.actions[by]?.name ?? null;
-        this.#values[about!]!.add(after);
+        this.#values[about]!.add(after);
         if (before !== after)
-          this.#changes[about!]!.set(`${before} ${after} ${action}`, { before, after, action });
+          this.#changes[about]!.set(`${before} ${after} ${action}`, { before, after, action });
       }
     }
   }
@@ -269,7 +269,7 @@ export class IgnoredAudit {
     const isLookedInto = notes.some(([about]) => about === NOTE.network);
     const sentOnce = parts.messagesSentOnce(network.ordinal);
     const sentOnceWithMore = new Set(
-      notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message!] : [])),
+      notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message] : [])),
     );
     for (const messages of [sentOnce, sentOnceWithMore])
       for (const message of messages)
@@ -279,7 +279,7 @@ export class IgnoredAudit {
     for (let message = 0; message < parts.messageCount(network.ordinal); message++) {
       const value = parts.message(network.ordinal, message) as Addressed;
       const link = locateMessage(network, value);
-      const receiver = this.#ignored.receiverAt[link]!;
+      const receiver = this.#ignored.receiverAt[link];
       const waiting: Waiting[] = [];
       // The messages behind it are for the same node, so a fault that keeps this one from its receiver keeps them, too.
       if (network.role === "channel")
@@ -317,7 +317,7 @@ export class IgnoredAudit {
     // By the fields that a delivery looked at: the contents of these fields for which it did nothing.
     const idle = new Map<number, Set<number>>();
     const viewOf = (looked: number, value: number): number =>
-      this.#chosen.viewsOf(this.#parts.kindAt[receiver]!, looked).of(value);
+      this.#chosen.viewsOf(this.#parts.kindAt[receiver], looked).of(value);
     const isIdle = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
       const isIgnored = this.#ignored.isIgnored(link, message, value);
       // This question may have read more fields than any before, so they are looked up after it.
@@ -326,7 +326,7 @@ export class IgnoredAudit {
       for (const [looked, views] of idle)
         if (views.has(viewOf(looked, value))) return { trial: null, seen: asked | looked };
       const trial = deliveries.try(link, message, receiver, value);
-      if (!trial.isTaken) this.#untaken.add(this.#parts.kindAt[link]!);
+      if (!trial.isTaken) this.#untaken.add(this.#parts.kindAt[link]);
       if (wrongWith(trial, one) === null) {
         const views = idle.get(trial.seen) ?? new Set();
         idle.set(trial.seen, views.add(viewOf(trial.seen, value)));
@@ -357,7 +357,7 @@ export class IgnoredAudit {
     const all = [[receiver, value] as const, ...where];
     return all
       .map(([location, part]) => {
-        const variable = this.#model.kinds[this.#parts.kindAt[location]!]!;
+        const variable = this.#model.kinds[this.#parts.kindAt[location]];
         return `${variable.describe(location)} is ${textOf(this.#parts.value(variable.ordinal, part))}`;
       })
       .join(" and ");
@@ -379,7 +379,7 @@ export class IgnoredAudit {
     const key = `${receiver} ${seen}`;
     let different = this.#different.get(key);
     if (different === undefined) {
-      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver]!, seen);
+      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver], seen);
       different = [
         ...new Map([...this.#values[receiver]!].map((value) => [views.of(value), value])).values(),
       ];
@@ -408,7 +408,7 @@ export class IgnoredAudit {
   }
 
   #toldChange(receiver: number, { before, after, action }: Change): string {
-    const kind = this.#model.kinds[this.#parts.kindAt[receiver]!]!;
+    const kind = this.#model.kinds[this.#parts.kindAt[receiver]];
     const [from, to] = [before, after].map((part) => textOf(this.#parts.value(kind.ordinal, part)));
     return `but not any more after ${action ?? "a later step"}; there ${kind.describe(receiver)} goes from ${from} to ${to}`;
   }
@@ -418,7 +418,7 @@ export class IgnoredAudit {
     const key = `${receiver} ${seen}`;
     let different = this.#differentChanges.get(key);
     if (different === undefined) {
-      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver]!, seen);
+      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver], seen);
       const byViews = new Map<string, Change>();
       for (const change of this.#changes[receiver]!.values()) {
         const [before, after] = [views.of(change.before), views.of(change.after)];
@@ -438,9 +438,9 @@ export class IgnoredAudit {
       const noticed = this.#looks.try(look, (...about) => this.#missingAt(...about));
       if (noticed === null) return null;
       const { missing, what } = noticed;
-      const network = this.#model.kinds[this.#parts.kindAt[missing.link]!]!;
-      const receiver = this.#ignored.receiverAt[missing.link]!;
-      const variable = this.#model.kinds[this.#parts.kindAt[receiver]!]!;
+      const network = this.#model.kinds[this.#parts.kindAt[missing.link]];
+      const receiver = this.#ignored.receiverAt[missing.link];
+      const variable = this.#model.kinds[this.#parts.kindAt[receiver]];
       const value = textOf(this.#parts.value(variable.ordinal, missing.value));
       const told = `but ${what}; so it is where ${variable.describe(receiver)} is ${value}`;
       return this.#refusal(network, receiver, missing.message, told).message;
@@ -456,12 +456,12 @@ export class IgnoredAudit {
    * with `choice`.
    */
   #missingAt(link: number, { ids, chosen }: Choice): readonly Missing[] {
-    const receiver = this.#ignored.receiverAt[link]!;
-    const kind = this.#parts.kindAt[receiver]!;
+    const receiver = this.#ignored.receiverAt[link];
+    const kind = this.#parts.kindAt[receiver];
     const read = chosen.get(receiver) ?? 0;
     const known = this.#chosen.viewsOf(kind, read);
-    const view = known.of(ids[receiver]!);
-    const sent = this.#sentTo(this.#model.kinds[this.#parts.kindAt[link]!]!).get(receiver) ?? [];
+    const view = known.of(ids[receiver]);
+    const sent = this.#sentTo(this.#model.kinds[this.#parts.kindAt[link]]).get(receiver) ?? [];
     for (;;) {
       const asked = this.#ignored.positionsAsked(link);
       const key = `${link} ${read} ${view} ${asked}`;
@@ -486,7 +486,7 @@ export class IgnoredAudit {
   // --- common ----------------------------------------------------------------------------------------
 
   #refusal(network: PartKind, receiver: number, message: number, what: string): RuleError {
-    const variable = this.#model.kinds[this.#parts.kindAt[receiver]!]!.describe(receiver);
+    const variable = this.#model.kinds[this.#parts.kindAt[receiver]].describe(receiver);
     const text = textOf(this.#parts.message(network.ordinal, message));
     return new RuleError(
       `m.ignore(${network.name}) says that the owner of ${variable} ignores ${text}, now and for ever, ${what}. Leave such messages out of it`,

@@ -75,7 +75,7 @@ export class IgnoredDeliveries {
   }
 
   #kindAt(location: number): Model["kinds"][number] {
-    return this.#model.kinds[this.#parts.kindAt[location]!]!;
+    return this.#model.kinds[this.#parts.kindAt[location]];
   }
 
   /**
@@ -94,7 +94,7 @@ export class IgnoredDeliveries {
       const what = this.#explore(attempt);
       seen = attempt.seen;
       if (what !== null) {
-        const where = [...chosen.keys()].map((location) => [location, ids[location]!] as const);
+        const where = [...chosen.keys()].map((location) => [location, ids[location]] as const);
         return { effect: `${instance.action.name} ${what}`, seen, isTaken, isAlwaysTaken, where };
       }
       isTaken ||= attempt.isTaken;
@@ -120,9 +120,9 @@ export class IgnoredDeliveries {
     if (run === null) return "breaks a rule of specs with it";
     for (const read of run.reads) {
       const { location } = read;
-      const kind = this.#parts.kindAt[location]!;
-      if (this.#ignored.receiverAt[location]! >= 0)
-        return `looks into ${this.#model.kinds[kind]!.name} before it takes no notice of it`;
+      const kind = this.#parts.kindAt[location];
+      if (this.#ignored.receiverAt[location] >= 0)
+        return `looks into ${this.#model.kinds[kind].name} before it takes no notice of it`;
       const looked = this.#values.lookedAt(read, ids);
       if (location === receiver) attempt.seen |= looked;
       else if (!this.#values.isChosen(attempt, location, looked))
@@ -156,8 +156,8 @@ export class IgnoredDeliveries {
     let isTaken = false;
     let isPossible = true;
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n]!;
-      const code = steps[n + 1]!;
+      const location = steps[n];
+      const code = steps[n + 1];
       if (location === instance.location) {
         // On its own link the delivery may only take the message, once.
         if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
@@ -167,7 +167,7 @@ export class IgnoredDeliveries {
       const changed = code < 0 ? ALL : this.#parts.positionsChanged(code);
       if (location === receiver) attempt.seen |= changed;
       else untried.push([location, changed]);
-      const before = parts.get(location) ?? ids[location]!;
+      const before = parts.get(location) ?? ids[location];
       const made = code < 0 ? -1 - code : attempted(() => this.#parts.apply(code, before));
       if (made === null || made < 0) isPossible = false;
       else parts.set(location, made);

@@ -86,7 +86,7 @@ export class IgnoredLooks {
   note(instance: Instance, message: number, ids: Int32Array, run: Run): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
-    const looks = run.reads.some(({ location }) => receiverAt[location]! >= 0);
+    const looks = run.reads.some(({ location }) => receiverAt[location] >= 0);
     const look = { instance, message, ids };
     const isHarmless = !looks || this.#more(this.#attempt(look, run, null)) === null;
     if (isHarmless && this.#takenBy(run, message).length === 0) return false;
@@ -106,9 +106,9 @@ export class IgnoredLooks {
     return outcomes.flatMap(({ steps }) => {
       const taken: { link: number; message: number }[] = [];
       for (let n = 0; n < steps.length; n += 2) {
-        const link = steps[n]!;
-        if (steps[n + 1]! < 0 || this.#ignored.receiverAt[link]! < 0) continue;
-        const message = this.#parts.messageTaken(steps[n + 1]!);
+        const link = steps[n];
+        if (steps[n + 1] < 0 || this.#ignored.receiverAt[link] < 0) continue;
+        const message = this.#parts.messageTaken(steps[n + 1]);
         if (message >= 0 && message !== received) taken.push({ link, message });
       }
       return 2 * taken.length < steps.length ? taken : [];
@@ -127,7 +127,7 @@ export class IgnoredLooks {
     const missing = new Map<unknown, Missing>();
     const others = (link: number): readonly unknown[] =>
       missingAt(link, attempt).map((one) => {
-        const value = this.#parts.message(this.#parts.kindAt[link]!, one.message);
+        const value = this.#parts.message(this.#parts.kindAt[link], one.message);
         missing.set(value, one);
         return value;
       });
@@ -196,7 +196,7 @@ export class IgnoredLooks {
     const doubts = {
       decide: (because: unknown): boolean => {
         if (asked === answers.length) answers.push({ isYes: false, because });
-        return answers[asked++]!.isYes;
+        return answers[asked++].isYes;
       },
       giveUp: (): never => {
         isKnown = false;
@@ -206,7 +206,7 @@ export class IgnoredLooks {
     const links = new Map<number, unknown>();
     const observed = this.#parts.observed(ids);
     const value = (location: number): unknown => {
-      if (this.#ignored.receiverAt[location]! < 0) return observed.value(location);
+      if (this.#ignored.receiverAt[location] < 0) return observed.value(location);
       if (!links.has(location)) {
         const link = observed.value(location) as Mailbox | Channel;
         links.set(location, uncertainLink(link, others === null ? null : others(location), doubts));

@@ -33,7 +33,7 @@ export class NamePattern {
     Object.values(bound).forEach((value, at) => {
       if (!isId(value) || !names.sets.some(({ name }) => name === value.set)) return;
       const name = names.nameOf(value as Id);
-      this.#sums[name] = (this.#sums[name]! + avalanche(at + 1)) | 0;
+      this.#sums[name] = (this.#sums[name] + avalanche(at + 1)) | 0;
     });
   }
 

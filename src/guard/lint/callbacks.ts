@@ -86,8 +86,8 @@ function canAnswer(node: Node): boolean {
 /** Whether a function reads a field that no number has from its only parameter. */
 function readsField(module: ParsedModule, { params }: FunctionNode): boolean {
   if (params.length !== 1) return false;
-  if (params[0]!.type === "ObjectPattern") return true;
-  return (module.variableOf(params[0]!)?.references ?? []).some(({ identifier }) => {
+  if (params[0].type === "ObjectPattern") return true;
+  return (module.variableOf(params[0])?.references ?? []).some(({ identifier }) => {
     const parent = module.parentOf(identifier as Node)!;
     const name =
       parent.type === "MemberExpression" && parent.object === identifier ? propertyName(parent) : null;

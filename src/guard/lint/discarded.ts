@@ -147,10 +147,10 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
     return "used";
   const mayBeRead = variable.references.some(({ identifier }, at) => {
     const node = identifier as Node;
-    return module.isCaptured(node) || (variable.references[at]!.isRead() && node.start >= assignment.end);
+    return module.isCaptured(node) || (variable.references[at].isRead() && node.start >= assignment.end);
   });
   if (mayBeRead) return "used";
-  const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !returnsValue(around[depth]!);
+  const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !returnsValue(around[depth]);
   return isOnlyEffect ? "dropped" : "overwritten";
 }
 

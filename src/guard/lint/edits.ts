@@ -92,10 +92,10 @@ export class Edits {
     let [low, high] = [0, starts.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (starts[middle]! <= offset) low = middle;
+      if (starts[middle] <= offset) low = middle;
       else high = middle - 1;
     }
-    return { line: low + 1, column: offset - starts[low]! + 1 };
+    return { line: low + 1, column: offset - starts[low] + 1 };
   }
 
   apply(): Edited {
@@ -112,7 +112,7 @@ export class Edits {
       if (start < copied) throw new Error(`edits overlap in line ${this.positionOf(start).line}: ${text}`);
       const removedLines = this.#text.slice(start, end).split("\n");
       pieces.push(this.#text.slice(copied, start), text, "\n".repeat(removedLines.length - 1));
-      note(start, text.length, removedLines[0]!.length);
+      note(start, text.length, removedLines[0].length);
       if (removedLines.length > 1) note(end - removedLines.at(-1)!.length, 0, removedLines.at(-1)!.length);
       copied = end;
     }

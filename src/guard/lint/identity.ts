@@ -189,7 +189,7 @@ export function lastOptionalLink(node: Node): Node | null {
 /** Returns the offset of the next token after an expression, skipping its closing parentheses and comments. */
 function tokenAfter({ text, comments }: ParsedModule, from: number): number {
   let at = from;
-  while (text[at] === "/" || ") \n\t\r".includes(text[at]!))
+  while (text[at] === "/" || ") \n\t\r".includes(text[at]))
     at = text[at] === "/" ? comments.find(({ start }) => start === at)!.end : at + 1;
   return at;
 }

@@ -150,7 +150,7 @@ export function propertyName(node: Node): string | null {
 export function keyName(key: Node, isComputed: boolean): string | null {
   if (key.type === "Literal") return String(key.value);
   if (key.type === "TemplateLiteral" && key.expressions.length === 0)
-    return key.quasis[0]!.value.cooked ?? null;
+    return key.quasis[0].value.cooked ?? null;
   if (key.type === "PrivateIdentifier") return `#${key.name}`;
   return key.type === "Identifier" && !isComputed ? key.name : null;
 }

@@ -80,7 +80,7 @@ export function annotation(
     ["line", String(line)],
     ["col", String(column)],
     ["title", title],
-  ].map(([name, value]) => `${name}=${escapeProperty(value!)}`);
+  ].map(([name, value]) => `${name}=${escapeProperty(value)}`);
   return `::${level} ${properties.join(",")}::${escapeMessage(message)}`;
 }
 

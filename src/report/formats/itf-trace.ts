@@ -77,7 +77,7 @@ export function toStandard(value: Itf): Itf {
   if (tuple !== null) return { "#tup": tuple.map(toStandard) };
   const fields = Object.entries(value as ItfFields);
   const [first] = fields;
-  if (fields.length === 1 && (first![0] === "#bigint" || first![0] === "#unserializable")) return value;
+  if (fields.length === 1 && (first[0] === "#bigint" || first[0] === "#unserializable")) return value;
   return record(fields.map(([field, item]) => [field, toStandard(item)]));
 }
 

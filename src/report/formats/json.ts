@@ -269,7 +269,7 @@ export function reportedStep(
   const isWhole = fullStates || at === 0 || at === trace.length - 1;
   const state = { ...(isWhole && { state: step.state }), ...(step.alias && { alias: step.alias }) };
   if (at === 0) return { step: step.step, action: step.action, relevant: step.relevant, ...state };
-  const lists = listChangesIn(inNotation(null, () => changesOf(trace[at - 1]!.state, step.state, networks)));
+  const lists = listChangesIn(inNotation(null, () => changesOf(trace[at - 1].state, step.state, networks)));
   return {
     step: step.step,
     action: step.action,
@@ -282,7 +282,7 @@ export function reportedStep(
     discarded: step.discarded,
     lost: step.lost,
     doubled: step.doubled,
-    changed: changedByPath(trace[at - 1]!.state, step.state, networks),
+    changed: changedByPath(trace[at - 1].state, step.state, networks),
     ...(Object.keys(lists).length === 0 ? {} : { lists }),
     ...state,
   };

@@ -110,7 +110,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     ];
   });
   const good = new Set<readonly string[]>(
-    rows.filter((_, at) => ["holds", "reached"].includes(result.properties[at]!.verdict)),
+    rows.filter((_, at) => ["holds", "reached"].includes(result.properties[at].verdict)),
   );
   const header = ["Property", "Kind", "Verdict", "Meaning", "Place"];
   return ["### Properties", "", ...tableWithin(header, rows, room, (row) => !good.has(row))].join("\n");
@@ -173,7 +173,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
     return block;
   };
   const start = beside(
-    initialState(trace[0]!, input),
+    initialState(trace[0], input),
     "There is no room here for the initial state; `--report text=FILE` writes it.",
   );
   const drawn = beside(
@@ -251,10 +251,10 @@ function keep(
   const sizes = rows.map((row) => bytesOf(rowText(row)) + 1);
   if (sizes.reduce((sum, size) => sum + size, 0) <= room) return { rows, left: "" };
   let [first, last] = [0, rows.length];
-  for (let used = 0; first < rows.length && used + sizes[first]! <= room / 2; first++) used += sizes[first]!;
-  for (let used = 0; last > first && used + sizes[last - 1]! <= room / 2; last--) used += sizes[last - 1]!;
+  for (let used = 0; first < rows.length && used + sizes[first] <= room / 2; first++) used += sizes[first];
+  for (let used = 0; last > first && used + sizes[last - 1] <= room / 2; last--) used += sizes[last - 1];
   if (first === last) return { rows, left: "" };
-  const steps = `${trace[first]!.step} to ${trace[last - 1]!.step}`;
+  const steps = `${trace[first].step} to ${trace[last - 1].step}`;
   return {
     rows: [...rows.slice(0, first), ["", "...", `steps ${steps} are left out`, "", ""], ...rows.slice(last)],
     left: `${plural(last - first, "step")} (${steps}) are left out here, ${WHY_LEFT_OUT}; \`--report text=FILE\` writes them all.`,

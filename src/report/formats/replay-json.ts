@@ -91,7 +91,7 @@ export function replayedSteps(
 ): ReplayedStep[] {
   return trace.map((step, at) => ({
     ...reportedStep(trace, step, at, networks, fullStates),
-    told: at === 0 ? [] : toldLines(step, trace[at - 1]!, networks),
+    told: at === 0 ? [] : toldLines(step, trace[at - 1], networks),
     enabled: step.enabled,
     failed: [...new Set(findings.filter((finding) => finding.step === at).map(({ property }) => property))],
   }));

@@ -28,7 +28,7 @@ export function scriptFile(run: RunInfo, violation: Violation): string {
     state: trace[0]?.state ?? {},
   };
   const nodes = new Set(header.nodes);
-  const lines = trace.slice(1).map((step, at) => stepLine(step, trace[at]!, run, nodes));
+  const lines = trace.slice(1).map((step, at) => stepLine(step, trace[at], run, nodes));
   return `${[header, ...lines].map((line) => JSON.stringify(line)).join("\n")}\n`;
 }
 

@@ -46,9 +46,7 @@ export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
 /** The events of a trace with their vector clocks, in the order of the steps. */
 export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): ClockedEvent[] {
   const environment = nameOfEnvironment(run);
-  const hosts = trace.map(
-    (step, at) => (at === 0 ? null : actorOf(run, trace[at - 1]!, step)) ?? environment,
-  );
+  const hosts = trace.map((step, at) => (at === 0 ? null : actorOf(run, trace[at - 1], step)) ?? environment);
   const before = sendsBefore(followMessages(trace, run), (step) => hosts[step] === environment);
   const latest = new Map<string, Readonly<Record<string, number>>>();
   const clocks = new Map<number, Readonly<Record<string, number>>>();
@@ -56,8 +54,8 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   // A log without events is none to ShiViz.
   const first = trace.length === 1 || [...before.values()].some((sends) => sends.has(0)) ? 0 : 1;
   for (let at = first; at < trace.length; at++) {
-    const step = trace[at]!;
-    const host = hosts[at]!;
+    const step = trace[at];
+    const host = hosts[at];
     const clock: Record<string, number> = { ...latest.get(host) };
     for (const send of before.get(step.step) ?? [])
       for (const [other, time] of Object.entries(clocks.get(send) ?? {}))
@@ -84,7 +82,7 @@ function sendsBefore(
   for (const { sentAt, receivedAt, lostAt, duplicateOf } of copies) {
     add(receivedAt, sentAt);
     if (lostAt !== null && isEnvironment(lostAt)) add(lostAt, sentAt);
-    if (duplicateOf !== null) add(sentAt, copies[duplicateOf]!.sentAt);
+    if (duplicateOf !== null) add(sentAt, copies[duplicateOf].sentAt);
   }
   return before;
 }
@@ -133,10 +131,10 @@ function nameOfEnvironment({ declared }: RunInfo): string {
 /** A step in one line: `3 Timeout(n1): sent RequestVote to n2; server[n1].role: follower -> candidate`. */
 function told(run: RunInfo, trace: readonly TraceStep[], number: number): string {
   if (number === 0) return "0 initial state";
-  const step = trace[number]!;
+  const step = trace[number];
   const sent = step.sent.map(({ message, from, to }) => `sent ${formatMessage(message, from, to)} to ${to}`);
   const changes = inNotation(run, () =>
-    untoldChanges(trace[number - 1]!.state, step.state, run.networks, step)
+    untoldChanges(trace[number - 1].state, step.state, run.networks, step)
       .filter(({ path }) => !run.budgets.includes(path))
       .map((change) => `${change.path}: ${changeText(change)}`),
   );

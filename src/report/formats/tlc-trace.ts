@@ -41,7 +41,7 @@ function counterexample(run: RunInfo, { trace, ending }: Violation): { actions: 
     return [states[at]!, actionOf(step, run), states[at + 1] ?? states[ending!.loopTo]!];
   });
   if (ending !== undefined && !isLoop)
-    actions.push([states[last]!, actionOf(trace[last]!, run), states[last]!]);
+    actions.push([states[last]!, actionOf(trace[last], run), states[last]!]);
   return { actions, states };
 }
 

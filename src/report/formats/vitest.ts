@@ -59,7 +59,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     ...trace.slice(1).flatMap((step, at) =>
       stepLines(
         step,
-        inNotation(run, () => toldLines(step, trace[at]!, run.networks)),
+        inNotation(run, () => toldLines(step, trace[at], run.networks)),
       ),
     ),
     ...failing,

@@ -41,8 +41,8 @@ const LEVELS_AHEAD_MAX = 10_000;
 export function statesLeft(levels: readonly number[]): StatesLeft | null {
   for (let at = levels.length - SHRINKING_MIN; at < levels.length; at++) {
     const trend = trendAt(levels, at - 1);
-    const foreseen = trend === null ? null : levels[at - 1]! * Math.exp(trend.last + trend.slope);
-    if (foreseen !== null && isSurprise(levels[at]!, foreseen)) return null;
+    const foreseen = trend === null ? null : levels[at - 1] * Math.exp(trend.last + trend.slope);
+    if (foreseen !== null && isSurprise(levels[at], foreseen)) return null;
   }
   const width = levels.at(-1);
   const trend = trendAt(levels, levels.length - 1);
@@ -68,11 +68,11 @@ function isSurprise(found: number, foreseen: number): boolean {
 /** The last logarithm of a ratio of neighbouring levels, and by how much it changes a level; null if they do not shrink. */
 function trendAt(levels: readonly number[], at: number): { last: number; slope: number } | null {
   let shrinking = 0;
-  while (at - shrinking > 0 && levels[at - shrinking]! < levels[at - shrinking - 1]!) shrinking++;
+  while (at - shrinking > 0 && levels[at - shrinking] < levels[at - shrinking - 1]) shrinking++;
   if (shrinking < SHRINKING_MIN) return null;
   const count = Math.min(shrinking, RATIOS);
   const logs: number[] = [];
-  for (let from = at - count; from < at; from++) logs.push(Math.log(levels[from + 1]! / levels[from]!));
+  for (let from = at - count; from < at; from++) logs.push(Math.log(levels[from + 1] / levels[from]));
   const [middle, mean] = [(count - 1) / 2, logs.reduce((sum, log) => sum + log, 0) / count];
   let [above, below] = [0, 0];
   logs.forEach((log, x) => {

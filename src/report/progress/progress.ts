@@ -131,7 +131,7 @@ function speedometer(): (progress: Progress) => Speed {
   return ({ seconds, generated, distinct, queued }) => {
     const sample = { seconds, generated, expanded: distinct - queued };
     samples.push(sample);
-    while (samples.length > 2 && samples[1]!.seconds <= seconds - SPEED_SECONDS) samples.shift();
+    while (samples.length > 2 && samples[1].seconds <= seconds - SPEED_SECONDS) samples.shift();
     const [first] = samples as [typeof sample];
     const elapsed = seconds - first.seconds;
     return elapsed <= 0
@@ -179,7 +179,7 @@ function leftOf({ depth, levels, distinct, queued }: Progress): StatesLeft | nul
   if (levels.length !== depth + 1) return null;
   const left = statesLeft(levels);
   if (left === null) return null;
-  const before = levels.reduce((sum, width) => sum + width, 0) - levels[depth]!;
-  const done = Math.min(Math.max(distinct - queued - before, 0), levels[depth]!);
+  const before = levels.reduce((sum, width) => sum + width, 0) - levels[depth];
+  const done = Math.min(Math.max(distinct - queued - before, 0), levels[depth]);
   return { low: left.low - done, about: left.about - done, high: left.high - done };
 }

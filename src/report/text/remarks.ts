@@ -181,7 +181,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
 function toldEnding(ending: Ending, trace: readonly TraceStep[]): string {
   const last = trace.length - 1;
   if (!repeats(ending, last)) return `${capital(NOTHING_MUST_HAPPEN)} any more.`;
-  return `Step ${last}, ${trace[last]!.action}, leads ${afterLast(ending, last)}.`;
+  return `Step ${last}, ${trace[last].action}, leads ${afterLast(ending, last)}.`;
 }
 
 /** Where the last action of a trace is declared. */

@@ -295,7 +295,7 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
   if (ending !== undefined) return whyFairLines(ending, trace, options);
   if (kind === "deadlock" || kind === "assertion" || kind === "action-error") {
     const why = kind === "deadlock" ? "no action is enabled in this state:" : "the action ran in this state:";
-    const last = trace[trace.length - 1]!;
+    const last = trace[trace.length - 1];
     return [paint.strong(`Why: ${why}`), ...stateLines(last.state, run, width, "  ")];
   }
   if (reads.length === 0) return [`Why: ${property}${instance} read no part of the state`];

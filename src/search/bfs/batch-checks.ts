@@ -58,8 +58,8 @@ export class BatchChecks {
     const { wordOf, shiftOf, maskOf, wordCount } = this.#space.table;
     if (this.#locationAt.length < 32 * wordCount) this.#locationAt = new Int32Array(32 * wordCount);
     wordOf.forEach((word, at) => {
-      const first = 32 * word + shiftOf[at]!;
-      this.#locationAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]!));
+      const first = 32 * word + shiftOf[at];
+      this.#locationAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]));
     });
     this.#stateGroups.refresh();
     this.#stepGroups.refresh();
@@ -88,12 +88,12 @@ export class BatchChecks {
     // Without a branch, which the processor could not predict.
     for (let k = 0; k < count; k++) {
       listed[end] = k;
-      end += (isNew[k]! | outside[k]!) & Number((concerned[k]! & bits) !== 0);
+      end += (isNew[k] | outside[k]) & Number((concerned[k] & bits) !== 0);
     }
     for (let n = 0; n < end; n++) {
-      const k = listed[n]!;
-      this.#askGroups(k, this.#stateGroups, concerned[k]!, OF_STATE);
-      if ((concerned[k]! & this.#otherBits) !== 0) this.#askOthers(k, concerned[k]!);
+      const k = listed[n];
+      this.#askGroups(k, this.#stateGroups, concerned[k], OF_STATE);
+      if ((concerned[k] & this.#otherBits) !== 0) this.#askOthers(k, concerned[k]);
     }
   }
 
@@ -110,7 +110,7 @@ export class BatchChecks {
     const always = bits & this.#checks.irreflexiveBits;
     const { count, concerned: concernedBy } = space;
     for (let k = 0; k < count; k++) {
-      const concerned = concernedBy[k]! & bits;
+      const concerned = concernedBy[k] & bits;
       if ((concerned | always) === 0) continue;
       const action = space.actionOf(k);
       if (concerned !== 0) this.#askGroups(k, this.#stepGroups, concerned, action);
@@ -132,26 +132,26 @@ export class BatchChecks {
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;
-    const from = parentOf[k]! * valueCount;
+    const from = parentOf[k] * valueCount;
     const round = ++this.#round;
     for (let word = 0; word < wordCount; word++) {
-      const before = parentValues[from + word]!;
-      const after = words[k * wordCount + word]!;
+      const before = parentValues[from + word];
+      const after = words[k * wordCount + word];
       for (let difference = before ^ after; difference !== 0; ) {
-        const at = this.#locationAt[32 * word + 31 - Math.clz32(difference)]!;
-        const shift = shiftOf[at]!;
-        const mask = maskOf[at]!;
+        const at = this.#locationAt[32 * word + 31 - Math.clz32(difference)];
+        const shift = shiftOf[at];
+        const mask = maskOf[at];
         difference &= ~(mask << shift);
-        const readers = groups.readersAt[at]!;
+        const readers = groups.readersAt[at];
         for (let r = 0; r < readers.length; r++) {
-          const { view, bits, groups: reading } = readers[r]!;
+          const { view, bits, groups: reading } = readers[r];
           if (
             (bits & concerned) === 0 ||
             view.of((before >> shift) & mask) === view.of((after >> shift) & mask)
           )
             continue;
           for (let g = 0; g < reading.length; g++) {
-            const group = reading[g]!;
+            const group = reading[g];
             if (group.seen === round || (group.bits & concerned) === 0 || group.except?.has(action)) continue;
             group.seen = round;
             const { packed } = group;
@@ -175,8 +175,8 @@ export class BatchChecks {
     const waiting = this.#waiting;
     waiting.readAhead();
     for (let n = 0; n < waiting.count; n++) {
-      const group = this.#waitingGroups[n]!;
-      const k = this.#waitingSuccessors[n]!;
+      const group = this.#waitingGroups[n];
+      const k = this.#waitingSuccessors[n];
       if (!waiting.isKnown(n)) {
         if (!this.#askMembers(group, groups, k) || !groups.isCurrent) continue;
         waiting.confirm(n);
@@ -188,7 +188,7 @@ export class BatchChecks {
 
   /** Evaluates the checks of a group that the step concerns; the others answer as before it. Returns whether all hold. */
   #askMembers({ checks }: CheckGroup, groups: CheckGroups, k: number): boolean {
-    const concerned = this.#space.concerned[k]!;
+    const concerned = this.#space.concerned[k];
     const isOfStep = groups === this.#stepGroups;
     const known = this.#ofMembers;
     known.count = 0;

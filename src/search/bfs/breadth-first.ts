@@ -99,7 +99,7 @@ export class BreadthFirst implements Pass {
 
   #levelWidth(): number {
     const { control, levels } = this.#memory;
-    return levels[2 * Math.max(0, control[CONTROL.depth]!) + 1]!;
+    return levels[2 * Math.max(0, control[CONTROL.depth]) + 1];
   }
 
   wants(state: number): boolean {
@@ -111,7 +111,7 @@ export class BreadthFirst implements Pass {
     const ids = this.#ids;
     this.#space.table.load(state, ids);
     let hash = this.#sample!.seed;
-    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ this.#parts.hashOfPart(at, ids[at]!));
+    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ this.#parts.hashOfPart(at, ids[at]));
     return hash >>> 0;
   }
 
@@ -145,7 +145,7 @@ export class BreadthFirst implements Pass {
 
   mustPause(): boolean {
     const { control } = this.#memory;
-    const statesMax = control[CONTROL.statesMax]!;
+    const statesMax = control[CONTROL.statesMax];
     if (statesMax > 0 && this.#space.table.roots.idCount >= statesMax && !this.isOver())
       control[CONTROL.interrupt] = STOP.states;
     return this.isOver() || this.#isFull();
@@ -163,7 +163,7 @@ export class BreadthFirst implements Pass {
     const space = this.#space;
     const stored = space.store();
     // The files on disk may have some of them.
-    if (this.#memory.control[CONTROL.onDisk] === 0) this.#stats[STATS.distinct]! += stored;
+    if (this.#memory.control[CONTROL.onDisk] === 0) this.#stats[STATS.distinct] += stored;
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {
       this.#memory.control[CONTROL.isTorn] = 1;
@@ -184,14 +184,14 @@ export class BreadthFirst implements Pass {
   #commit(): void {
     const stats = this.#stats;
     const { parentCount, enabled, generated, boundsHit } = this.#space;
-    stats[STATS.expanded]! += parentCount;
-    stats[STATS.boundTerminal]! += this.#boundTerminal;
-    stats[STATS.faultTerminal]! += this.#faultTerminal;
-    stats[STATS.idle]! += this.#idle;
+    stats[STATS.expanded] += parentCount;
+    stats[STATS.boundTerminal] += this.#boundTerminal;
+    stats[STATS.faultTerminal] += this.#faultTerminal;
+    stats[STATS.idle] += this.#idle;
     for (let action = 0; action < generated.length; action++) {
-      stats[STATS.generated]! += generated[action]!;
-      stats[STATS.first + 2 * action]! += enabled[action]!;
-      stats[STATS.first + 2 * action + 1]! += generated[action]!;
+      stats[STATS.generated] += generated[action];
+      stats[STATS.first + 2 * action] += enabled[action];
+      stats[STATS.first + 2 * action + 1] += generated[action];
     }
     if (boundsHit !== 0) Atomics.or(this.#memory.control, CONTROL.boundsHit, boundsHit);
     for (const note of this.#staged) note();

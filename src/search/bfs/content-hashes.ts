@@ -39,8 +39,8 @@ export class ContentHashes {
 
   #of(state: number): number {
     const { rootLeft, rootRight, roots } = this.#table;
-    const left = this.#sumOf(rootLeft, roots.pairs[2 * state]!);
-    return avalanche((left + this.#sumOf(rootRight, roots.pairs[2 * state + 1]!)) | 0);
+    const left = this.#sumOf(rootLeft, roots.pairs[2 * state]);
+    return avalanche((left + this.#sumOf(rootRight, roots.pairs[2 * state + 1])) | 0);
   }
 
   /** Returns the sum of a word, or of the pair that joins two values. */
@@ -48,7 +48,7 @@ export class ContentHashes {
     const cache = this.#cache;
     const slot =
       (Math.imul(value ^ Math.imul(position, 0x85ebca6b), 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
-    if (cache[slot] === position + 1 && cache[slot + 1] === value) return cache[slot + 2]!;
+    if (cache[slot] === position + 1 && cache[slot + 1] === value) return cache[slot + 2];
     const pair = position - this.#table.wordCount;
     const sum = pair < 0 ? this.#ofWord(position, value) : this.#ofPair(pair, value);
     cache[slot] = position + 1;
@@ -60,17 +60,16 @@ export class ContentHashes {
   #ofPair(pair: number, id: number): number {
     const { left, right, inner } = this.#table;
     return (
-      (this.#sumOf(left[pair]!, inner.pairs[2 * id]!) + this.#sumOf(right[pair]!, inner.pairs[2 * id + 1]!)) |
-      0
+      (this.#sumOf(left[pair], inner.pairs[2 * id]) + this.#sumOf(right[pair], inner.pairs[2 * id + 1])) | 0
     );
   }
 
   #ofWord(word: number, value: number): number {
     const { byWord, wordStart, shiftOf, maskOf } = this.#table;
     let sum = 0;
-    for (let n = wordStart[word]!; n < wordStart[word + 1]!; n++) {
-      const at = byWord[n]!;
-      const hash = this.#parts.of(at, (value >> shiftOf[at]!) & maskOf[at]!);
+    for (let n = wordStart[word]; n < wordStart[word + 1]; n++) {
+      const at = byWord[n];
+      const hash = this.#parts.of(at, (value >> shiftOf[at]) & maskOf[at]);
       // The location counts too: two parts may have changed places.
       sum = (sum + avalanche(hash ^ Math.imul(at + 1, 0x85ebca6b))) | 0;
     }

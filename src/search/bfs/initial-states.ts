@@ -84,7 +84,7 @@ function initialized(
   reversed: boolean,
 ): Int32Array[] {
   const partAt = (at: number): unknown =>
-    reversed ? parts.valueReversed(parts.kindAt[at]!, ids[at]!) : parts.value(parts.kindAt[at]!, ids[at]!);
+    reversed ? parts.valueReversed(parts.kindAt[at], ids[at]) : parts.value(parts.kindAt[at], ids[at]);
   return runInitializer(make, partAt, (operations) => {
     const made = ids.slice();
     for (const operation of operations) {
@@ -92,7 +92,7 @@ function initialized(
       const part =
         code === "assign"
           ? intern(parts, kind, location, operand)
-          : parts.apply(parts.internOperation(location, code, operand), made[location]!);
+          : parts.apply(parts.internOperation(location, code, operand), made[location]);
       if (part < 0) throw refusedInitially(operation);
       made[location] = part;
     }

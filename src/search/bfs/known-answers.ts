@@ -32,13 +32,13 @@ export class KnownAnswers {
     const seen = isCanonical ? values : words;
     const base = k * (isCanonical ? valueCount : wordCount);
     for (let n = 0; n < length; n++) {
-      const at = locations[n]!;
-      keys[first + n] = views[n]!.of((seen[base + wordOf[at]!]! >> shiftOf[at]!) & maskOf[at]!);
+      const at = locations[n];
+      keys[first + n] = views[n].of((seen[base + wordOf[at]] >> shiftOf[at]) & maskOf[at]);
     }
     for (let n = 0; isOfStep && n < length; n++) {
-      const at = locations[n]!;
-      const word = parentValues[parentOf[k]! * valueCount + wordOf[at]!]!;
-      keys[first + length + n] = views[n]!.of((word >> shiftOf[at]!) & maskOf[at]!);
+      const at = locations[n];
+      const word = parentValues[parentOf[k] * valueCount + wordOf[at]];
+      keys[first + length + n] = views[n].of((word >> shiftOf[at]) & maskOf[at]);
     }
     this.#sets[this.count] = known;
     this.#hashes[this.count++] = known.hashOf(keys, first);
@@ -48,17 +48,17 @@ export class KnownAnswers {
     const sets = this.#sets;
     const hashes = this.#hashes;
     let ahead = 0;
-    for (let n = 0; n < this.count; n++) ahead ^= sets[n]!.firstWordAt(hashes[n]!);
+    for (let n = 0; n < this.count; n++) ahead ^= sets[n].firstWordAt(hashes[n]);
     // V8 would leave out the reading if nothing kept the result.
     hashes[this.count] = ahead;
   }
 
   isKnown(n: number): boolean {
-    return this.#sets[n]!.has(this.#keys, n * this.#stride, this.#hashes[n]!);
+    return this.#sets[n].has(this.#keys, n * this.#stride, this.#hashes[n]);
   }
 
   /** Remembers that the checks of look-up `n` hold. */
   confirm(n: number): void {
-    this.#sets[n]!.add(this.#keys, n * this.#stride, this.#hashes[n]!);
+    this.#sets[n].add(this.#keys, n * this.#stride, this.#hashes[n]);
   }
 }

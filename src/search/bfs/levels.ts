@@ -7,8 +7,8 @@ export function rangeOf(
   depth: number,
   stateCount: number,
 ): [number, number] {
-  const isLast = depth + 1 >= control[CONTROL.levelCount]!;
-  return [levels[2 * depth]!, isLast ? stateCount : levels[2 * depth + 2]!];
+  const isLast = depth + 1 >= control[CONTROL.levelCount];
+  return [levels[2 * depth], isLast ? stateCount : levels[2 * depth + 2]];
 }
 
 /** The next states to expand are those of a level. */

@@ -12,13 +12,13 @@ export class PartHashes {
   }
 
   of(location: number, id: number): number {
-    let hashes = this.#known[location]!;
+    let hashes = this.#known[location];
     if (id >= hashes.length) {
       const larger = new Int32Array(2 ** Math.ceil(Math.log2(id + 2)));
       larger.set(hashes);
       this.#known[location] = hashes = larger;
     }
     if (hashes[id] === 0) hashes[id] = this.#parts.hashOfPart(location, id);
-    return hashes[id]!;
+    return hashes[id];
   }
 }

@@ -40,7 +40,7 @@ export class RecentAnswers {
     if (locations.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;
     const masks = new Map<number, number>();
     for (const at of locations)
-      masks.set(wordOf[at]!, (masks.get(wordOf[at]!) ?? 0) | (maskOf[at]! << shiftOf[at]!));
+      masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     if (masks.size > (isOfSteps ? 1 : WORDS)) return null;
     const packed = new Int32Array(1 + 2 * WORDS);
     packed.set([++this.#tag, ...(isOfSteps ? [...masks, ...masks] : [...masks]).flat()]);
@@ -55,13 +55,13 @@ export class RecentAnswers {
     const { words, parentValues, parentOf, table } = this.#space;
     const slots = this.#slots;
     const base = k * table.wordCount;
-    const tag = packed[0]!;
+    const tag = packed[0];
     const first = isOfStep
-      ? parentValues[parentOf[k]! * table.valueCount + packed[1]!]!
-      : words[base + packed[1]!]!;
-    const a = first & packed[2]!;
-    const b = words[base + packed[3]!]! & packed[4]!;
-    const c = words[base + packed[5]!]! & packed[6]!;
+      ? parentValues[parentOf[k] * table.valueCount + packed[1]]
+      : words[base + packed[1]];
+    const a = first & packed[2];
+    const b = words[base + packed[3]] & packed[4];
+    const c = words[base + packed[5]] & packed[6];
     const mixed =
       Math.imul(a ^ (a >>> 15), 0x85ebca6b) ^ Math.imul(b ^ (b >>> 15), 0xc2b2ae35) ^ c ^ (c >>> 15);
     const at = (Math.imul(mixed + tag, 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;

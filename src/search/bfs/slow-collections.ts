@@ -65,7 +65,7 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
   // On whole values an action that throws for one member has no successors for the others.
   const violations = findings.violations();
   const thrown = violations.find(
-    ({ kind, action }) => kind === "action-error" && model.actions[action]!.members !== undefined,
+    ({ kind, action }) => kind === "action-error" && model.actions[action].members !== undefined,
   );
   if (thrown === undefined) return;
   if (keepGoing) throw new RuleError(`action ${thrown.name} throws, and the search goes on`, thrown.name);
@@ -85,7 +85,7 @@ function differingIn({ states }: Level, kinds: readonly PartKind[], enough: numb
   const found = new Map<number, Int32Array>();
   for (const ids of states()) {
     let hash = 0;
-    for (const { firstLocation } of kinds) hash = avalanche(hash + 1) ^ ids[firstLocation]!;
+    for (const { firstLocation } of kinds) hash = avalanche(hash + 1) ^ ids[firstLocation];
     if (!found.has(hash) && found.set(hash, ids.slice()).size >= enough) break;
   }
   return [...found.values()];

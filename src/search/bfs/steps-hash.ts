@@ -22,7 +22,7 @@ export class StepsHash {
     for (let k = 0; k < space.count; k++) {
       space.loadStep(k);
       if (space.parentOf[k] !== parent) {
-        parent = space.parentOf[k]!;
+        parent = space.parentOf[k];
         [fromLow, fromHigh] = this.#ofState(space.from, parts);
       }
       const [low, high] = this.#ofState(space.to, parts);
@@ -40,13 +40,13 @@ export class StepsHash {
   #ofState(ids: Int32Array, parts: PartStore): [low: number, high: number] {
     let [low, high] = [0, 0];
     for (let location = 0; location < ids.length; location++) {
-      const kind = parts.kindAt[location]!;
+      const kind = parts.kindAt[location];
       this.#parts[kind] ??= [];
-      const known = this.#parts[kind]!;
-      const at = 2 * ids[location]!;
-      if (known[at] === undefined) [known[at], known[at + 1]] = ofBytes(parts.bytesOf(kind, ids[location]!));
-      low = avalanche(low ^ known[at]!);
-      high = avalanche(high + known[at + 1]!);
+      const known = this.#parts[kind];
+      const at = 2 * ids[location];
+      if (known[at] === undefined) [known[at], known[at + 1]] = ofBytes(parts.bytesOf(kind, ids[location]));
+      low = avalanche(low ^ known[at]);
+      high = avalanche(high + known[at + 1]);
     }
     return [low, high];
   }

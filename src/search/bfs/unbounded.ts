@@ -65,8 +65,8 @@ export function growing(
   const named: string[] = [];
   for (const { ordinal } of states.kinds) {
     if (named.length === NAMED_MAX) break;
-    for (const what of looks[0]![ordinal]!.keys()) {
-      const values = looks.map((greatest) => greatest[ordinal]!.get(what) ?? 0);
+    for (const what of looks[0][ordinal].keys()) {
+      const values = looks.map((greatest) => greatest[ordinal].get(what) ?? 0);
       if (!keepsGrowing(values)) continue;
       const last = values.slice(-TOLD).join(", ");
       named.push(`${what} (${last}${named.length === 0 ? ` after ${steps} steps` : ""})`);
@@ -82,8 +82,8 @@ export function growing(
 }
 
 function keepsGrowing(values: readonly number[]): boolean {
-  const rises = values.slice(1).map((value, at) => value - values[at]!);
-  return rises.every((rise) => rise > 0) && rises.at(-1)! >= rises[0]! / 2;
+  const rises = values.slice(1).map((value, at) => value - values[at]);
+  return rises.every((rise) => rise > 0) && rises.at(-1)! >= rises[0] / 2;
 }
 
 /** Returns by part kind the greatest value of each quantity in the states of a depth. */
@@ -129,7 +129,7 @@ class Variable {
     if (role === "budget") return;
     let messages = 0;
     for (let at = firstLocation; at < firstLocation + locationCount; at++) {
-      const part = parts[at]!;
+      const part = parts[at];
       if (!this.#seen.has(part)) this.#seen.set(part, this.#measurePart(this.#decode(part)));
       messages += this.#seen.get(part)!;
     }

@@ -16,7 +16,7 @@ export function viewKey({ parts }: Pick<Engine, "parts">, view: View, ids: Int32
   const { hidden } = view;
   if (hidden !== null) return ids.filter((_, location) => !hidden.includes(location)).join();
   try {
-    return look((location) => parts.value(parts.kindAt[location]!, ids[location]!), view.keyOf);
+    return look((location) => parts.value(parts.kindAt[location], ids[location]), view.keyOf);
   } catch (error) {
     throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
   }
@@ -72,8 +72,8 @@ export class ViewFilter {
     const ids = this.#load(state);
     if (hidden === null)
       return Int32Array.from(viewKey(this.#engine, this.#view, ids), (letter) => letter.codePointAt(0)!);
-    this.#blanks ??= hidden.map((location) => parts.intern(parts.kindAt[location]!, 0));
-    for (let at = 0; at < hidden.length; at++) ids[hidden[at]!] = this.#blanks[at]!;
+    this.#blanks ??= hidden.map((location) => parts.intern(parts.kindAt[location], 0));
+    for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = this.#blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;
     // Hidden parts had a say in the names under which the state is stored.
     parts.makeRoomIfCrowded();

@@ -230,7 +230,7 @@ class WordFile {
     for (let filled = 0; filled < into.length; ) {
       if (this.#at === this.#end) this.#read();
       const some = Math.min(into.length - filled, this.#end - this.#at);
-      if (some < SMALL) for (let n = 0; n < some; n++) into[filled + n] = this.#words[this.#at + n]!;
+      if (some < SMALL) for (let n = 0; n < some; n++) into[filled + n] = this.#words[this.#at + n];
       else into.set(this.#words.subarray(this.#at, this.#at + some), filled);
       filled += some;
       this.#at += some;

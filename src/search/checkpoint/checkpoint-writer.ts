@@ -200,7 +200,7 @@ export class CheckpointWriter {
       endianness: endianness(),
       words: { name: file, bytes, crc32: crc },
       stateFiles,
-      states: saved.stats[STATS.distinct]!,
+      states: saved.stats[STATS.distinct],
       seconds,
       about: this.#hooks.about,
       ...this.#marks,

@@ -109,17 +109,17 @@ export function storedSearch(outline: Outline, saved: Saved): StoredSearch {
   const { control, stats, files } = saved;
   return {
     model,
-    control: Object.fromEntries(Object.entries(LASTING).map(([name, at]) => [name, control[at]!])),
+    control: Object.fromEntries(Object.entries(LASTING).map(([name, at]) => [name, control[at]])),
     isAtStart: saved.isAtStart,
     putOff: [...saved.putOff],
-    counted: Object.fromEntries(COUNTED.map((name) => [name, stats[STATS[name]]!])),
-    actions: model.actions.map((_, at) => [stats[STATS.first + 2 * at]!, stats[STATS.first + 2 * at + 1]!]),
+    counted: Object.fromEntries(COUNTED.map((name) => [name, stats[STATS[name]]])),
+    actions: model.actions.map((_, at) => [stats[STATS.first + 2 * at], stats[STATS.first + 2 * at + 1]]),
     tables: Object.fromEntries(
       tables.map(({ name, at, length }) => [name, [...saved.tables.subarray(at, at + length)]]),
     ),
     parts: {
       operations: CODES,
-      kinds: model.kinds.map((kind) => ({ ...kind, count: saved.partCounts[kind.kind]! })),
+      kinds: model.kinds.map((kind) => ({ ...kind, count: saved.partCounts[kind.kind] })),
     },
     innerPairs: PairTable.countIn(headerOf(saved, "inner")),
     rootPairs: PairTable.countIn(headerOf(saved, "roots")),
@@ -130,7 +130,7 @@ export function storedSearch(outline: Outline, saved: Saved): StoredSearch {
 /** The words of a checkpoint, in order; an array may have other words when the next is asked for. */
 export function* storedWords({ kinds }: Outline, memory: SharedMemory, saved: Saved): Generator<Int32Array> {
   yield* PartStore.contentsIn(memory, saved, kinds);
-  yield beginningOf(memory.levels, 2 * saved.control[CONTROL.levelCount]!);
+  yield beginningOf(memory.levels, 2 * saved.control[CONTROL.levelCount]);
   yield PairTable.storedIn(memory.inner, headerOf(saved, "inner"));
   yield PairTable.storedIn(memory.roots, headerOf(saved, "roots"));
 }
@@ -158,14 +158,14 @@ function isAdded({ tables }: StoredSearch, name: string): boolean {
 /** Serial, before the search: puts what another process had in its place, but for the states. */
 export function takeUp({ memory, parts, checks }: Engine, { tables }: Outline, { search, fill }: Kept): void {
   const { control, levels, stats } = memory;
-  for (const [name, at] of Object.entries(LASTING)) control[at] = search.control[name]!;
-  for (const name of COUNTED) stats[STATS[name]] = search.counted[name]!;
+  for (const [name, at] of Object.entries(LASTING)) control[at] = search.control[name];
+  for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
   for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);
   checks.takeUp();
   if (search.files !== null) new StateFiles(memory).takeUp(search.files);
   parts.takeUp(search.parts, wordsFrom(fill));
-  fill(beginningOf(levels, 2 * search.control.levelCount!));
+  fill(beginningOf(levels, 2 * search.control.levelCount));
 }
 
 /** Small numbers of words, each until the next are asked for. */
@@ -187,7 +187,7 @@ export function takeUpStates({ space, memory }: Engine, { search, fill }: Kept, 
   if (inner === null || roots === null) return false;
   fill(inner);
   fill(roots);
-  return space.table.takeUp(layoutIn(tables["layout of states"]!), { innerPairs, rootPairs, slots });
+  return space.table.takeUp(layoutIn(tables["layout of states"]), { innerPairs, rootPairs, slots });
 }
 
 /** A checkpoint that is there but of no use; the message says why. */

@@ -21,7 +21,7 @@ export class ByteStrings {
 
   /** Makes room for another string of at most so many bytes; where it begins. */
   room(bytes: number): number {
-    const start = this.starts[this.count]!;
+    const start = this.starts[this.count];
     if (start + bytes > this.bytes.length) {
       const grown = new Uint8Array(Math.max(this.bytes.length * 2, start + bytes));
       grown.set(this.bytes.subarray(0, start));
@@ -55,30 +55,30 @@ export class ByteStrings {
     const { bytes, starts, order } = this;
     const alike = this.#alike(from, to, skip);
     // The same string again and again.
-    if (alike === starts[order[from]! + 1]! - starts[order[from]!]!) return;
+    if (alike === starts[order[from] + 1] - starts[order[from]]) return;
     const places = 2 ** Math.ceil(Math.log2(to - from));
     const width = Math.floor((NUMBER_BITS - Math.log2(places)) / 8);
     const keys = this.#keys.subarray(from, to);
     for (let n = 0; n < keys.length; n++) {
-      const string = order[from + n]!;
-      const end = starts[string + 1]!;
-      let at = starts[string]! + alike;
+      const string = order[from + n];
+      const end = starts[string + 1];
+      let at = starts[string] + alike;
       let key = 0;
       for (let left = width; left > 0; left--) {
-        key = key * 256 + (at < end ? bytes[at]! : 0);
+        key = key * 256 + (at < end ? bytes[at] : 0);
         at++;
       }
       keys[n] = key * places + n;
     }
     keys.sort();
     const sorted = new Int32Array(keys.length);
-    for (let n = 0; n < keys.length; n++) sorted[n] = order[from + (keys[n]! % places)]!;
+    for (let n = 0; n < keys.length; n++) sorted[n] = order[from + (keys[n] % places)];
     order.set(sorted, from);
     let first = 0;
-    let key = Math.floor(keys[0]! / places);
+    let key = Math.floor(keys[0] / places);
     // Groups are found first: sorting one writes over its keys alone.
     for (let n = 1; n <= keys.length; n++) {
-      const next = n < keys.length ? Math.floor(keys[n]! / places) : -1;
+      const next = n < keys.length ? Math.floor(keys[n] / places) : -1;
       if (next === key) continue;
       if (n - first > 1) this.#sort(from + first, from + n, alike + width);
       first = n;
@@ -89,10 +89,10 @@ export class ByteStrings {
   /** How many bytes strings have in common that are alike in the first `skip`. */
   #alike(from: number, to: number, skip: number): number {
     const { bytes, starts, order } = this;
-    const first = starts[order[from]!]!;
-    let alike = starts[order[from]! + 1]! - first;
+    const first = starts[order[from]];
+    let alike = starts[order[from] + 1] - first;
     for (let n = from + 1; n < to && alike > skip; n++) {
-      const start = starts[order[n]!]!;
+      const start = starts[order[n]];
       let at = skip;
       while (at < alike && bytes[first + at] === bytes[start + at]) at++;
       alike = at;
@@ -103,22 +103,22 @@ export class ByteStrings {
   #sortFew(from: number, to: number, skip: number): void {
     const { order } = this;
     for (let n = from + 1; n < to; n++) {
-      const string = order[n]!;
+      const string = order[n];
       let at = n;
-      for (; at > from && this.#isBefore(string, order[at - 1]!, skip); at--) order[at] = order[at - 1]!;
+      for (; at > from && this.#isBefore(string, order[at - 1], skip); at--) order[at] = order[at - 1];
       order[at] = string;
     }
   }
 
   #isBefore(one: number, other: number, skip: number): boolean {
     const { bytes, starts } = this;
-    let a = starts[one]! + skip;
-    let b = starts[other]! + skip;
-    const end = starts[one + 1]!;
+    let a = starts[one] + skip;
+    let b = starts[other] + skip;
+    const end = starts[one + 1];
     while (a < end && bytes[a] === bytes[b]) {
       a++;
       b++;
     }
-    return a < end && bytes[a]! < bytes[b]!;
+    return a < end && bytes[a] < bytes[b];
   }
 }

@@ -42,7 +42,7 @@ export class DiskMarks {
   }
 
   get #depth(): number {
-    return this.#memory.control[CONTROL.depth]!;
+    return this.#memory.control[CONTROL.depth];
   }
 
   // --- serial: each gives the phase that follows -------------------------------------------------------
@@ -95,7 +95,7 @@ export class DiskMarks {
     const isBase = this.#takesBase;
     if (this.#disk.mustTakeMore(isBase ? BASE_SHARE : SOURCE_SHARE)) return PHASE.take;
     if (isBase) return this.#firstPart();
-    takeRange(this.#memory, this.#memory.control[CONTROL.levelStart]!, this.#space.table.roots.idCount);
+    takeRange(this.#memory, this.#memory.control[CONTROL.levelStart], this.#space.table.roots.idCount);
     return PHASE.mark;
   }
 
@@ -156,10 +156,10 @@ export class DiskMarks {
     this.#barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
     this.#disk.write(
       files.all().at(-1)!,
-      control[CONTROL.levelStart]!,
-      control[CONTROL.levelEnd]!,
+      control[CONTROL.levelStart],
+      control[CONTROL.levelEnd],
       (state) => marks[state] !== 0,
-      (state) => marks[state]! * MARK + depth,
+      (state) => marks[state] * MARK + depth,
     );
   }
 

@@ -61,10 +61,10 @@ export class DiskSearch {
     const { postponed, table } = this.#space;
     const disk = this.#disk;
     const { files } = disk;
-    const start = control[CONTROL.levelStart]!;
-    const next = control[CONTROL.levelNext]!;
-    const end = control[CONTROL.levelEnd]!;
-    const depth = control[CONTROL.depth]!;
+    const start = control[CONTROL.levelStart];
+    const next = control[CONTROL.levelNext];
+    const end = control[CONTROL.levelEnd];
+    const depth = control[CONTROL.depth];
     const { rank, size } = this.#barrier;
     const before = files.next;
     const count = end - start;
@@ -90,8 +90,8 @@ export class DiskSearch {
       else {
         let level = 0;
         const depthOf = (state: number): number => {
-          while (level > 0 && state < levels[2 * level]!) level--;
-          while (level < depth && state >= levels[2 * level + 2]!) level++;
+          while (level > 0 && state < levels[2 * level]) level--;
+          while (level < depth && state >= levels[2 * level + 2]) level++;
           return level;
         };
         disk.write(file, 0, end, () => true, depthOf);
@@ -108,7 +108,7 @@ export class DiskSearch {
       control[CONTROL.statesMax] = 0;
       // From now on a state is counted when it is known to be new.
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
-      stats[STATS.distinct] = control[CONTROL.storedBefore]!;
+      stats[STATS.distinct] = control[CONTROL.storedBefore];
     }
     for (const file of files.all(HOLDS.rest)) if (file.left === 0) files.forget(file);
     control[CONTROL.savepointWanted] = 0;
@@ -120,7 +120,7 @@ export class DiskSearch {
   /** Makes the next level of what is in no file. */
   #merge(): void {
     const { files } = this.#disk;
-    const depth = this.#memory.control[CONTROL.depth]! + 1;
+    const depth = this.#memory.control[CONTROL.depth] + 1;
     this.#barrier.meet(() => void files.add(HOLDS.states, depth, depth));
     const known = files.all(HOLDS.states);
     const level = known.pop()!;
@@ -133,7 +133,7 @@ export class DiskSearch {
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
     for (const file of files.sources) file.noSource();
     const level = files.all(HOLDS.states).at(-1)!;
-    this.#memory.stats[STATS.distinct]! += level.count;
+    this.#memory.stats[STATS.distinct] += level.count;
     level.beSource();
   }
 
@@ -147,8 +147,8 @@ export class DiskSearch {
     const files = known.sort((a, b) => a.count - b.count);
     let sum = 0;
     let end = 0;
-    while (end < files.length && (end < FILES_JOINED / 2 || files[end]!.count <= sum))
-      sum += files[end++]!.count;
+    while (end < files.length && (end < FILES_JOINED / 2 || files[end].count <= sum))
+      sum += files[end++].count;
     return files.slice(0, end);
   }
 
@@ -170,7 +170,7 @@ export class DiskSearch {
   // --- taking states into memory -----------------------------------------------------------------------
 
   readonly #isOfLevel = (file: StateFile, label: number): number =>
-    file.depthFirst + label === this.#memory.control[CONTROL.depth]! ? 0 : NOT_WANTED;
+    file.depthFirst + label === this.#memory.control[CONTROL.depth] ? 0 : NOT_WANTED;
 
   /** Serial: whether more is to be taken. If not, what was taken is the range to be expanded. */
   mustTakeMore(): boolean {

@@ -118,9 +118,9 @@ export class DiskStates {
     for (let state = 0; state < table.roots.idCount; state += step) {
       if (!table.has(state)) continue;
       table.load(state, ids);
-      for (const [location, part] of ids.entries()) seen[location]!.add(part);
+      for (const [location, part] of ids.entries()) seen[location].add(part);
     }
-    return Int32Array.from([...ids.keys()].sort((a, b) => seen[a]!.size - seen[b]!.size));
+    return Int32Array.from([...ids.keys()].sort((a, b) => seen[a].size - seen[b].size));
   }
 
   /**
@@ -144,8 +144,8 @@ export class DiskStates {
       const strings = this.#strings;
       strings.clear();
       for (let row = 0; row < size * (PARTITIONS + 1); row += PARTITIONS + 1)
-        for (let n = groupStarts[row + partition]!; n < groupStarts[row + partition + 1]!; n++) {
-          const state = groups[n]!;
+        for (let n = groupStarts[row + partition]; n < groupStarts[row + partition + 1]; n++) {
+          const state = groups[n];
           table.load(state, ids);
           const start = strings.room(this.#bytesMax);
           const end = encodeState(ids, this.#order, strings.bytes, start);
@@ -153,7 +153,7 @@ export class DiskStates {
         }
       strings.sort();
       const { bytes, starts, order, count } = strings;
-      for (let n = 0; n < count; n++) writer.add(bytes, starts[order[n]!]!, starts[order[n]! + 1]!);
+      for (let n = 0; n < count; n++) writer.add(bytes, starts[order[n]], starts[order[n] + 1]);
     }, file);
   }
 
@@ -172,7 +172,7 @@ export class DiskStates {
       if (table.has(state) && isWanted(state)) {
         table.load(state, ids);
         partition = partitionOf(ids);
-        counts[partition]!++;
+        counts[partition]++;
       }
       partitions[state - first] = partition;
     }
@@ -180,13 +180,13 @@ export class DiskStates {
     let at = first - from;
     for (let partition = 0; partition < PARTITIONS; partition++) {
       starts[partition] = at;
-      at += counts[partition]!;
+      at += counts[partition];
     }
     starts[PARTITIONS] = at;
     const places = starts.slice();
     for (let state = first; state < end; state++) {
-      const partition = partitions[state - first]!;
-      if (partition !== NOT_WRITTEN) groups[places[partition]!++] = state;
+      const partition = partitions[state - first];
+      if (partition !== NOT_WRITTEN) groups[places[partition]++] = state;
     }
   }
 
@@ -361,6 +361,6 @@ function putLabel(bytes: Uint8Array, at: number, label: number, byteCount: numbe
 /** The label behind the state that was read last; 0 without one. */
 function labelOf({ bytes, length }: StateReader, byteCount: number): number {
   let label = 0;
-  for (let at = length - byteCount; at < length; at++) label = label * 256 + bytes[at]!;
+  for (let at = length - byteCount; at < length; at++) label = label * 256 + bytes[at];
   return label;
 }

@@ -35,7 +35,7 @@ export class MergedStates {
         this.#advance();
         continue;
       }
-      for (let at = shared; at < least.length; at++) bytes[at] = given[at]!;
+      for (let at = shared; at < least.length; at++) bytes[at] = given[at];
       this.shared = shared;
       this.length = least.length;
       return true;
@@ -45,9 +45,9 @@ export class MergedStates {
   /** The first reader goes on, and to its new place. */
   #advance(): void {
     const readers = this.#readers;
-    const reader = readers[0]!;
+    const reader = readers[0];
     const isOver = !reader.next();
-    if (!isOver && (readers.length === 1 || !isBefore(readers[1]!, reader))) return;
+    if (!isOver && (readers.length === 1 || !isBefore(readers[1], reader))) return;
     readers.shift();
     if (!isOver) this.#insert(reader);
   }
@@ -58,7 +58,7 @@ export class MergedStates {
     let high = readers.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (isBefore(readers[middle]!, reader)) low = middle + 1;
+      if (isBefore(readers[middle], reader)) low = middle + 1;
       else high = middle;
     }
     readers.splice(low, 0, reader);
@@ -69,5 +69,5 @@ function isBefore(a: StateReader, b: StateReader): boolean {
   const most = Math.min(a.length, b.length);
   let at = 0;
   while (at < most && a.bytes[at] === b.bytes[at]) at++;
-  return at < most && a.bytes[at]! < b.bytes[at]!;
+  return at < most && a.bytes[at] < b.bytes[at];
 }

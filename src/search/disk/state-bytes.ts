@@ -25,7 +25,7 @@ export function stateBytesMax(locationCount: number): number {
 export function encodeState(ids: Int32Array, order: Int32Array, bytes: Uint8Array, at: number): number {
   let end = at;
   for (let n = 0; n < order.length; n++) {
-    const id = ids[order[n]!]!;
+    const id = ids[order[n]];
     if (id < ONE) bytes[end++] = id;
     else if (id < TWO) {
       const rest = id - ONE;
@@ -53,15 +53,15 @@ export function encodeState(ids: Int32Array, order: Int32Array, bytes: Uint8Arra
 export function decodeState(bytes: Uint8Array, order: Int32Array, at: number, ids: Int32Array): number {
   let end = at;
   for (let n = 0; n < order.length; n++) {
-    const location = order[n]!;
-    const first = bytes[end++]!;
+    const location = order[n];
+    const first = bytes[end++];
     if (first < 0x80) ids[location] = first;
-    else if (first < 0xc0) ids[location] = ONE + (((first & 0x3f) << 8) | bytes[end++]!);
+    else if (first < 0xc0) ids[location] = ONE + (((first & 0x3f) << 8) | bytes[end++]);
     else if (first < 0xe0)
-      ids[location] = TWO + (((first & 0x1f) << 16) | (bytes[end++]! << 8) | bytes[end++]!);
+      ids[location] = TWO + (((first & 0x1f) << 16) | (bytes[end++] << 8) | bytes[end++]);
     else {
-      const top = first < 0xf0 ? first & 0x0f : bytes[end++]!;
-      const rest = (top << 24) | (bytes[end++]! << 16) | (bytes[end++]! << 8) | bytes[end++]!;
+      const top = first < 0xf0 ? first & 0x0f : bytes[end++];
+      const rest = (top << 24) | (bytes[end++] << 16) | (bytes[end++] << 8) | bytes[end++];
       ids[location] = first < 0xf0 ? THREE + rest : rest;
     }
   }
@@ -72,7 +72,7 @@ export function decodeState(bytes: Uint8Array, order: Int32Array, at: number, id
 export function partitionOf(ids: Int32Array): number {
   let hash = 0;
   for (let n = 0; n < ids.length; n++) {
-    hash = Math.imul(hash ^ ids[n]!, 0x9e3779b1);
+    hash = Math.imul(hash ^ ids[n], 0x9e3779b1);
     hash ^= hash >>> 15;
   }
   return Math.imul(hash, 0x85ebca6b) >>> 25;

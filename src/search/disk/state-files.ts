@@ -97,19 +97,19 @@ export class StateFile {
   }
 
   get number(): number {
-    return this.#numbers[FILE.number]!;
+    return this.#numbers[FILE.number];
   }
 
   get holds(): Holds {
-    return this.#numbers[FILE.holds]! as Holds;
+    return this.#numbers[FILE.holds] as Holds;
   }
 
   get depthFirst(): number {
-    return this.#numbers[FILE.depthFirst]!;
+    return this.#numbers[FILE.depthFirst];
   }
 
   get depthLast(): number {
-    return this.#numbers[FILE.depthLast]!;
+    return this.#numbers[FILE.depthLast];
   }
 
   get isMarked(): boolean {
@@ -162,9 +162,9 @@ export class StateFile {
     const at = this.#at(partition);
     const numbers = this.#numbers;
     return {
-      file: this.nameOf(numbers[at + SEGMENT.writer]!),
-      position: numbers[at + SEGMENT.position]!,
-      byteCount: numbers[at + SEGMENT.byteCount]!,
+      file: this.nameOf(numbers[at + SEGMENT.writer]),
+      position: numbers[at + SEGMENT.position],
+      byteCount: numbers[at + SEGMENT.byteCount],
     };
   }
 
@@ -173,11 +173,11 @@ export class StateFile {
   }
 
   countIn(partition: number): number {
-    return this.#numbers[this.#at(partition) + SEGMENT.count]!;
+    return this.#numbers[this.#at(partition) + SEGMENT.count];
   }
 
   takenFrom(partition: number): number {
-    return this.#numbers[this.#at(partition) + SEGMENT.taken]!;
+    return this.#numbers[this.#at(partition) + SEGMENT.taken];
   }
 
   setTaken(partition: number, taken: number): void {
@@ -187,7 +187,7 @@ export class StateFile {
   #sum(field: number): number {
     let sum = 0;
     for (let partition = 0; partition < PARTITIONS; partition++)
-      sum += this.#numbers[this.#at(partition) + field]!;
+      sum += this.#numbers[this.#at(partition) + field];
     return sum;
   }
 
@@ -232,7 +232,7 @@ export class StateFiles {
 
   /** Files have numbers below this one. */
   get next(): number {
-    return this.#numbers[HEADER.next]!;
+    return this.#numbers[HEADER.next];
   }
 
   #place(at: number): Float64Array {
@@ -263,7 +263,7 @@ export class StateFiles {
       const place = this.#place(at);
       if (place[FILE.number] !== 0) continue;
       place.fill(0);
-      place.set([++this.#numbers[HEADER.next]!, holds, depthFirst, depthLast]);
+      place.set([++this.#numbers[HEADER.next], holds, depthFirst, depthLast]);
       return new StateFile(place);
     }
     throw new Error("there are too many state files");
@@ -276,7 +276,7 @@ export class StateFiles {
   }
 
   get base(): readonly [rootCount: number, innerCount: number] {
-    return [this.#numbers[HEADER.rootCount]!, this.#numbers[HEADER.innerCount]!];
+    return [this.#numbers[HEADER.rootCount], this.#numbers[HEADER.innerCount]];
   }
 
   set base([rootCount, innerCount]: readonly [number, number]) {
@@ -288,7 +288,7 @@ export class StateFiles {
   beginJoin(files: readonly StateFile[]): void {
     for (const file of files) file.beJoined();
     this.add(
-      files[0]!.holds,
+      files[0].holds,
       Math.min(...files.map(({ depthFirst }) => depthFirst)),
       Math.max(...files.map(({ depthLast }) => depthLast)),
     );

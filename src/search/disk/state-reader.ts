@@ -53,27 +53,27 @@ export class StateReader {
     }
     const buffer = this.#buffer;
     let at = this.#at;
-    let shared = buffer[at++]!;
+    let shared = buffer[at++];
     if (shared >= 0x80) {
       shared &= 0x7f;
       for (let shift = 7, more = true; more; shift += 7) {
-        const byte = buffer[at++]!;
+        const byte = buffer[at++];
         shared |= (byte & 0x7f) << shift;
         more = byte >= 0x80;
       }
     }
-    let rest = buffer[at++]!;
+    let rest = buffer[at++];
     if (rest >= 0x80) {
       rest &= 0x7f;
       for (let shift = 7, more = true; more; shift += 7) {
-        const byte = buffer[at++]!;
+        const byte = buffer[at++];
         rest |= (byte & 0x7f) << shift;
         more = byte >= 0x80;
       }
     }
     const { bytes } = this;
     const end = shared + rest;
-    for (let to = shared; to < end; to++) bytes[to] = buffer[at++]!;
+    for (let to = shared; to < end; to++) bytes[to] = buffer[at++];
     this.shared = shared;
     this.length = end;
     this.#at = at;
@@ -139,8 +139,8 @@ export class StateReader {
     const buffer = this.#buffer;
     let at = this.#at;
     while (at < this.#safeEnd) {
-      const shared = buffer[at]!;
-      const rest = buffer[at + 1]!;
+      const shared = buffer[at];
+      const rest = buffer[at + 1];
       if (shared <= common || shared >= 0x80 || rest >= 0x80) break;
       at += 2 + rest;
     }
@@ -159,6 +159,6 @@ export class StateReader {
 
   /** Whether the last string is smaller than another that is alike up to a byte. */
   #isLess(wanted: Uint8Array, length: number, common: number): boolean {
-    return common < length && common < this.length && this.bytes[common]! < wanted[common]!;
+    return common < length && common < this.length && this.bytes[common] < wanted[common];
   }
 }

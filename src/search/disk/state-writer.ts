@@ -54,7 +54,7 @@ export class StateWriter {
     const buffer = this.#buffer;
     let used = this.#used;
     for (let at = shared; at < length; at++) {
-      const byte = bytes[start + at]!;
+      const byte = bytes[start + at];
       buffer[used++] = byte;
       last[at] = byte;
     }

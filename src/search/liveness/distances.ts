@@ -59,16 +59,16 @@ export class Distances extends TemporalPass {
     const valueCount = property.check.instances.length;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k]!;
+      const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
-      const slot = space.parentOf[k]!;
-      const moved = space.ranks[k] === 0 ? null : nodes.moved(property, space.ranks[k]!);
+      const slot = space.parentOf[k];
+      const moved = space.ranks[k] === 0 ? null : nodes.moved(property, space.ranks[k]);
       const cost = STEP_COST + (space.isFault(k) ? FAULT_COST : 0);
       for (let value = 0; value < valueCount; value++) {
         if (this.#open[slot * valueCount + value] === 0) continue;
-        const there = words[nodes.distanceAt(target, moved === null ? value : moved[value]!)]!;
-        const at = nodes.distanceAt(space.parents[slot]!, value);
-        if (there === 0 || (words[at] !== 0 && words[at]! <= there + cost)) continue;
+        const there = words[nodes.distanceAt(target, moved === null ? value : moved[value])];
+        const at = nodes.distanceAt(space.parents[slot], value);
+        if (there === 0 || (words[at] !== 0 && words[at] <= there + cost)) continue;
         words[at] = there + cost;
         this.memory.control[CONTROL.gotNearer] = 1;
       }

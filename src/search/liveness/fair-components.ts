@@ -101,8 +101,8 @@ export class FairComponents {
   #target(node: number, step: number): number {
     const { to, rank } = this.#graph;
     const value = node % this.#valueCount;
-    const moved = rank[step] === 0 ? value : this.#renamings.values(rank[step]!)[value]!;
-    return to[step]! * this.#valueCount + moved;
+    const moved = rank[step] === 0 ? value : this.#renamings.values(rank[step])[value];
+    return to[step] * this.#valueCount + moved;
   }
 
   /** The strongly connected components of a set of nodes that have a step within; Tarjan's, with a stack of its own. */
@@ -121,7 +121,7 @@ export class FairComponents {
       index[node] = low[node] = ++count;
       open.push(node);
       path.push(node);
-      next.push(firstStep[Math.floor(node / this.#valueCount)]!);
+      next.push(firstStep[Math.floor(node / this.#valueCount)]);
     };
     for (const root of nodes) {
       if (index[root] !== 0) continue;
@@ -129,17 +129,17 @@ export class FairComponents {
       while (path.length > 0) {
         const node = path.at(-1)!;
         const step = next.at(-1)!;
-        if (step < firstStep[Math.floor(node / this.#valueCount) + 1]!) {
+        if (step < firstStep[Math.floor(node / this.#valueCount) + 1]) {
           next[next.length - 1] = step + 1;
           const target = this.#target(node, step);
           if (part[target] !== own) continue;
           if (index[target] === 0) enter(target);
-          else low[node] = Math.min(low[node]!, index[target]!);
+          else low[node] = Math.min(low[node], index[target]);
           continue;
         }
         path.pop();
         next.pop();
-        if (path.length > 0) low[path.at(-1)!] = Math.min(low[path.at(-1)!]!, low[node]!);
+        if (path.length > 0) low[path.at(-1)!] = Math.min(low[path.at(-1)!], low[node]);
         if (low[node] !== index[node]) continue;
         const component = open.splice(open.lastIndexOf(node));
         // Nodes that are done belong to no set, so that no step into them counts.
@@ -153,7 +153,7 @@ export class FairComponents {
   #hasLoop(node: number): boolean {
     const { firstStep } = this.#graph;
     const state = Math.floor(node / this.#valueCount);
-    for (let step = firstStep[state]!; step < firstStep[state + 1]!; step++)
+    for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
       if (this.#target(node, step) === node) return true;
     return false;
   }
@@ -166,19 +166,19 @@ export class FairComponents {
   ): readonly number[] {
     if (recurring !== null && !component.some((node) => recurring[node] === 1)) return [];
     const { firstStep, by, firstProcess, process, isRefused } = this.#graph;
-    const inside = this.#part[component[0]!]!;
+    const inside = this.#part[component[0]];
     const threadOf = this.#threadsOf(component);
     const taken = new Set<number>();
     const possible = new Map<number, number>();
     const state = (node: number): number => Math.floor(node / this.#valueCount);
     for (const node of component) {
       const x = state(node);
-      for (let step = firstStep[x]!; step < firstStep[x + 1]!; step++)
-        if (by[step]! >= 0 && this.#part[this.#target(node, step)] === inside)
-          taken.add(threadOf(by[step]!, node).key);
-      for (let at = firstProcess[x]!; at < firstProcess[x + 1]!; at++) {
+      for (let step = firstStep[x]; step < firstStep[x + 1]; step++)
+        if (by[step] >= 0 && this.#part[this.#target(node, step)] === inside)
+          taken.add(threadOf(by[step], node).key);
+      for (let at = firstProcess[x]; at < firstProcess[x + 1]; at++) {
         if (isRefused[at] === 1 && !refusedCounts) continue;
-        const { key } = threadOf(process[at]!, node);
+        const { key } = threadOf(process[at], node);
         possible.set(key, (possible.get(key) ?? 0) + 1);
       }
     }
@@ -187,13 +187,13 @@ export class FairComponents {
       if (taken.has(key)) continue;
       if (this.#isStrong(key)) starved.add(key);
       // It is never not possible if it is possible under each of its names in each node.
-      else if (count === component.length * threadOf(key, component[0]!).size) return [];
+      else if (count === component.length * threadOf(key, component[0]).size) return [];
     }
     if (starved.size === 0) return component;
     return component.filter((node) => {
       const x = state(node);
-      for (let at = firstProcess[x]!; at < firstProcess[x + 1]!; at++)
-        if ((isRefused[at] === 0 || refusedCounts) && starved.has(threadOf(process[at]!, node).key))
+      for (let at = firstProcess[x]; at < firstProcess[x + 1]; at++)
+        if ((isRefused[at] === 0 || refusedCounts) && starved.has(threadOf(process[at], node).key))
           return false;
       return true;
     });
@@ -206,27 +206,27 @@ export class FairComponents {
     const { firstStep, rank } = this.#graph;
     const { composed, inverse, process: renamed } = this.#renamings;
     const tau = this.#tau;
-    const inside = this.#part[component[0]!]!;
+    const inside = this.#part[component[0]];
     for (const node of component) tau[node] = -1;
-    tau[component[0]!] = 0;
-    const todo = [component[0]!];
+    tau[component[0]] = 0;
+    const todo = [component[0]];
     /** What going round does to the names of the first node. */
     const rounds = new Set<number>();
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
       const x = Math.floor(node / this.#valueCount);
-      for (let step = firstStep[x]!; step < firstStep[x + 1]!; step++) {
+      for (let step = firstStep[x]; step < firstStep[x + 1]; step++) {
         const target = this.#target(node, step);
         if (this.#part[target] !== inside) continue;
-        const there = composed(tau[node]!, rank[step]!);
+        const there = composed(tau[node], rank[step]);
         if (tau[target] === -1) {
           tau[target] = there;
           todo.push(target);
-        } else if (tau[target] !== there) rounds.add(composed(there, inverse(tau[target]!)));
+        } else if (tau[target] !== there) rounds.add(composed(there, inverse(tau[target])));
       }
     }
     const threads = new Map<number, { readonly key: number; readonly size: number }>();
     return (process, node) => {
-      const first = tau[node] === 0 ? process : renamed(process, inverse(tau[node]!));
+      const first = tau[node] === 0 ? process : renamed(process, inverse(tau[node]));
       const known = threads.get(first);
       if (known !== undefined) return known;
       const orbit = new Set([first]);

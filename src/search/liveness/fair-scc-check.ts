@@ -122,7 +122,7 @@ export class Judge {
     const joined = components.map((_, at) => at);
     const rootOf = (component: number): number => {
       let root = component;
-      while (joined[root] !== root) root = joined[root]!;
+      while (joined[root] !== root) root = joined[root];
       return root;
     };
     components.forEach((nodes, component) => {
@@ -144,7 +144,7 @@ export class Judge {
     const same = this.#space.canonicalizer.automorphisms(this.#ids, this.#memory.arena);
     const values = new Set([node % valueCount]);
     for (const value of values)
-      for (const { rank } of same) values.add(this.#nodes.moved(property, rank)[value]!);
+      for (const { rank } of same) values.add(this.#nodes.moved(property, rank)[value]);
     return [...values].map((value) => nodeOf(property, state, value));
   }
 
@@ -152,7 +152,7 @@ export class Judge {
   #isOpen(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
     return (
       this.#nodes.isPromised(property, state, value) &&
-      !this.#nodes.isTrue(property.check, property.check.instances[value]!, ids)
+      !this.#nodes.isTrue(property.check, property.check.instances[value], ids)
     );
   }
 
@@ -189,9 +189,9 @@ export class Judge {
     const region = new Uint8Array(graph.size * valueCount);
     const recurring = kind === "eventuallyAlways" ? new Uint8Array(region.length) : null;
     for (let x = 0; x < graph.size; x++) {
-      this.#space.table.load(graph.states[x]!, this.#ids);
+      this.#space.table.load(graph.states[x], this.#ids);
       for (let value = 0; value < valueCount; value++) {
-        const isOpen = this.#isOpen(property, graph.states[x]!, value, this.#ids) ? 1 : 0;
+        const isOpen = this.#isOpen(property, graph.states[x], value, this.#ids) ? 1 : 0;
         region[x * valueCount + value] = recurring === null ? isOpen : 1;
         if (recurring !== null) recurring[x * valueCount + value] = isOpen;
       }
@@ -201,7 +201,7 @@ export class Judge {
     );
     return search.find({ valueCount, region, recurring, refusedCounts }).map((nodes) =>
       nodes.map((node) => {
-        const state = graph.states[Math.floor(node / valueCount)]!;
+        const state = graph.states[Math.floor(node / valueCount)];
         return nodeOf(property, state, node % valueCount);
       }),
     );
@@ -216,7 +216,7 @@ export class Judge {
     const count = table.roots.idCount;
     // The steps into a state are counted no more: in their place stands its number, from 1.
     for (let state = 0; state < count; state++)
-      if (words[this.#nodes.countAt(state)]! > 0 && table.has(state))
+      if (words[this.#nodes.countAt(state)] > 0 && table.has(state))
         words[this.#nodes.countAt(state)] = states.push(state);
     const [firstStep, to, rank, by]: number[][] = [[0], [], [], []];
     const [firstProcess, process, isRefused, refusedBy]: number[][] = [[0], [], [], []];
@@ -225,36 +225,36 @@ export class Judge {
       const going = this.#steps.of(this.#ids);
       for (const change of going.changes) {
         const found = this.#space.locate(change.to);
-        const number = found.state < 0 ? 0 : words[this.#nodes.countAt(found.state)]!;
+        const number = found.state < 0 ? 0 : words[this.#nodes.countAt(found.state)];
         if (number <= 0) continue;
-        to!.push(number - 1);
-        rank!.push(found.rank);
-        by!.push(change.process);
+        to.push(number - 1);
+        rank.push(found.rank);
+        by.push(change.process);
       }
-      firstStep!.push(to!.length);
+      firstStep.push(to.length);
       for (const one of going.possible) {
-        process!.push(one);
-        isRefused!.push(0);
-        refusedBy!.push(0);
+        process.push(one);
+        isRefused.push(0);
+        refusedBy.push(0);
       }
       for (const [one, bits] of going.refused) {
-        process!.push(one);
-        isRefused!.push(1);
-        refusedBy!.push(bits);
+        process.push(one);
+        isRefused.push(1);
+        refusedBy.push(bits);
       }
-      firstProcess!.push(process!.length);
+      firstProcess.push(process.length);
     }
     this.#graph = {
       size: states.length,
       states: Int32Array.from(states),
-      firstStep: Int32Array.from(firstStep!),
-      to: Int32Array.from(to!),
-      rank: Int32Array.from(rank!),
-      by: Int32Array.from(by!),
-      firstProcess: Int32Array.from(firstProcess!),
-      process: Int32Array.from(process!),
-      isRefused: Uint8Array.from(isRefused!),
-      refusedBy: Int32Array.from(refusedBy!),
+      firstStep: Int32Array.from(firstStep),
+      to: Int32Array.from(to),
+      rank: Int32Array.from(rank),
+      by: Int32Array.from(by),
+      firstProcess: Int32Array.from(firstProcess),
+      process: Int32Array.from(process),
+      isRefused: Uint8Array.from(isRefused),
+      refusedBy: Int32Array.from(refusedBy),
     };
     return this.#graph;
   }
@@ -267,9 +267,8 @@ export class Judge {
     const graph = this.#cycles();
     const inside = new Set(staying.map((node) => Math.floor(node / valueCount)));
     for (let x = 0; x < graph.size; x++) {
-      if (!inside.has(graph.states[x]!)) continue;
-      for (let at = graph.firstProcess[x]!; at < graph.firstProcess[x + 1]!; at++)
-        bits |= graph.refusedBy[at]!;
+      if (!inside.has(graph.states[x])) continue;
+      for (let at = graph.firstProcess[x]; at < graph.firstProcess[x + 1]; at++) bits |= graph.refusedBy[at];
     }
     return bits;
   }

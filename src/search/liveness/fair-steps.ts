@@ -120,14 +120,14 @@ export class FairSteps {
   }
 
   isStrong(process: number): boolean {
-    return this.#processes[process]!.isStrong;
+    return this.#processes[process].isStrong;
   }
 
   /** Which process one is under other names. */
   renamed(process: number, permutation: Permutation): number {
-    const { instance, given, isStrong } = this.#processes[process]!;
+    const { instance, given, isStrong } = this.#processes[process];
     if (instance === null || permutation.rank === 0) return process;
-    const renamed = this.#renamed[instance.action.ordinal]!.of(instance, permutation);
+    const renamed = this.#renamed[instance.action.ordinal].of(instance, permutation);
     if (renamed === null) throw rangesNotClosed(`action ${instance.action.name}`, instance.action.name);
     const bytes = this.#parts.encodeRenamed(given, permutation);
     return this.#numberOf(`instance ${renamed.ordinal} ${bytes.join()}`, () => ({

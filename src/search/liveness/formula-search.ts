@@ -47,7 +47,7 @@ export class FormulaSearch {
 
   /** Whether the last level has taken the search past a count at which the first levels are judged. */
   get isDue(): boolean {
-    const stored = this.#engine.memory.control[CONTROL.storedBefore]!;
+    const stored = this.#engine.memory.control[CONTROL.storedBefore];
     let due = EARLY_FROM;
     while (due <= stored - this.#lastWidth) due *= 4;
     return due <= stored;
@@ -55,13 +55,13 @@ export class FormulaSearch {
 
   get #lastWidth(): number {
     const { control, levels } = this.#engine.memory;
-    return levels[2 * control[CONTROL.levelCount]! - 1]!;
+    return levels[2 * control[CONTROL.levelCount] - 1];
   }
 
   get #firstLevels(): FirstLevels {
     const { control } = this.#engine.memory;
-    const statesMax = Math.max(EARLY_FROM, control[CONTROL.storedBefore]!) / STORED_PER_JUDGED;
-    return { levelsMax: control[CONTROL.levelCount]! - 1, statesMax };
+    const statesMax = Math.max(EARLY_FROM, control[CONTROL.storedBefore]) / STORED_PER_JUDGED;
+    return { levelsMax: control[CONTROL.levelCount] - 1, statesMax };
   }
 
   start(): void {
@@ -104,7 +104,7 @@ export class FormulaSearch {
   #show({ name }: Finding, context: TraceContext): Violation {
     const { path, states, steps } = this.#found.get(name)!;
     const { loopTo, fair, message } = path;
-    const closes = states[loopTo]!.join() === states.at(-1)!.join();
+    const closes = states[loopTo].join() === states.at(-1)!.join();
     return {
       kind: "temporal",
       property: name,

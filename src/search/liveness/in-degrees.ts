@@ -28,12 +28,12 @@ export class InDegrees extends TemporalPass {
     const goesOn = this.#goesOn.fill(0, 0, space.parentCount);
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k]!;
+      const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       Atomics.add(nodes.words, nodes.countAt(target), 1);
-      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) goesOn[space.parentOf[k]!] = 1;
+      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) goesOn[space.parentOf[k]] = 1;
     }
     for (let slot = 0; slot < space.parentCount; slot++)
-      if (goesOn[slot] === 0) marks[space.parents[slot]!] = 1;
+      if (goesOn[slot] === 0) marks[space.parents[slot]] = 1;
   }
 }

@@ -84,7 +84,7 @@ export class LassoSearch {
   #nodeAt(ids: Int32Array, { ordinal }: CheckInstance): number {
     const { state, rank } = this.#context.space.locate(ids);
     if (state < 0) return -1;
-    return nodeOf(this.#property, state, this.#nodes.moved(this.#property, rank)[ordinal]!);
+    return nodeOf(this.#property, state, this.#nodes.moved(this.#property, rank)[ordinal]);
   }
 
   #distance(ids: Int32Array, instance: CheckInstance): number {
@@ -92,7 +92,7 @@ export class LassoSearch {
     const valueCount = this.#property.check.instances.length;
     return node < 0
       ? 0
-      : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)]!;
+      : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)];
   }
 
   /** The first values for which a state is as near to the end as it was chosen for. */
@@ -103,7 +103,7 @@ export class LassoSearch {
     for (const instance of check.instances) {
       const distance = this.#distance(ids, instance);
       if (distance === 0 || distance >= nearest) continue;
-      if (trigger !== null && !this.#nodes.isTrue(trigger, trigger.instances[instance.ordinal]!, ids))
+      if (trigger !== null && !this.#nodes.isTrue(trigger, trigger.instances[instance.ordinal], ids))
         continue;
       best = instance;
       nearest = distance;

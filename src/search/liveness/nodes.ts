@@ -48,7 +48,7 @@ export class Nodes {
     const temporal = properties.filter(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal.length === 0) return 0;
     const counts = temporal.map(({ bindings }) => productOf(bindings).length);
-    const bits = counts.reduce((sum, count, at) => sum + (isPromised(temporal[at]!.kind) ? count : 0), 0);
+    const bits = counts.reduce((sum, count, at) => sum + (isPromised(temporal[at].kind) ? count : 0), 0);
     return 1 + Math.ceil(bits / 32) + Math.max(...counts);
   }
 
@@ -88,7 +88,7 @@ export class Nodes {
   isPromised({ firstBit }: TemporalProperty, state: number, value: number): boolean {
     if (firstBit < 0) return true;
     const bit = firstBit + value;
-    return (this.words[this.bitsAt(state) + (bit >>> 5)]! & (1 << (bit & 31))) !== 0;
+    return (this.words[this.bitsAt(state) + (bit >>> 5)] & (1 << (bit & 31))) !== 0;
   }
 
   /** Notes that something was promised in a node. */
@@ -120,6 +120,6 @@ export class Nodes {
       );
       this.#moved.set(rank, moved);
     }
-    return moved[this.properties.indexOf(property)]!;
+    return moved[this.properties.indexOf(property)];
   }
 }

@@ -41,13 +41,13 @@ export class Promises extends TemporalPass {
         const value = instance.ordinal;
         const isPromised =
           nodes.isPromised(property, state, value) ||
-          (trigger !== null && nodes.isTrue(trigger, trigger.instances[value]!, ids));
+          (trigger !== null && nodes.isTrue(trigger, trigger.instances[value], ids));
         if (!isPromised) continue;
         const bit = firstBit + value;
         // For whoever looks at the state later: it may end here.
         nodes.promise(property, state, value);
         if (nodes.isTrue(check, instance, ids)) continue;
-        open[at + (bit >>> 5)]! |= 1 << (bit & 31);
+        open[at + (bit >>> 5)] |= 1 << (bit & 31);
         isOpen = true;
       }
     }
@@ -63,16 +63,15 @@ export class Promises extends TemporalPass {
     const { words, bitWords } = nodes;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k]!;
+      const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
-      const from = space.parentOf[k]! * bitWords;
+      const from = space.parentOf[k] * bitWords;
       let isNew = false;
       for (let word = 0; word < bitWords; word++) {
-        const bits =
-          space.ranks[k] === 0 ? this.#open[from + word]! : this.#moved(from, word, space.ranks[k]!);
+        const bits = space.ranks[k] === 0 ? this.#open[from + word] : this.#moved(from, word, space.ranks[k]);
         if (bits === 0) continue;
         const at = nodes.bitsAt(target) + word;
-        if ((words[at]! & bits) === bits) continue;
+        if ((words[at] & bits) === bits) continue;
         if ((Atomics.or(words, at, bits) & bits) !== bits) isNew = true;
       }
       if (isNew && this.hasPassed(target)) this.#late.push(target);
@@ -87,8 +86,8 @@ export class Promises extends TemporalPass {
       const moved = this.nodes.moved(property, rank);
       for (let value = 0; value < moved.length; value++) {
         const bit = firstBit + value;
-        if ((this.#open[from + (bit >>> 5)]! & (1 << (bit & 31))) === 0) continue;
-        const to = firstBit + moved[value]!;
+        if ((this.#open[from + (bit >>> 5)] & (1 << (bit & 31))) === 0) continue;
+        const to = firstBit + moved[value];
         if (to >>> 5 === word) bits |= 1 << (to & 31);
       }
     }

@@ -130,13 +130,13 @@ export class TemporalSearch {
       case PHASE.aim:
         if (this.#propertyOf(target!).firstBit < 0) return PHASE.begin;
         control[CONTROL.gotNearer] = 0;
-        takeLevel(this.#memory, control[CONTROL.levelCount]! - 1, count);
+        takeLevel(this.#memory, control[CONTROL.levelCount] - 1, count);
         return PHASE.near;
       case PHASE.near: {
-        const depth = control[CONTROL.depth]!;
+        const depth = control[CONTROL.depth];
         if (depth === 0 && control[CONTROL.gotNearer] === 0) return PHASE.begin;
         if (depth === 0) control[CONTROL.gotNearer] = 0;
-        takeLevel(this.#memory, depth === 0 ? control[CONTROL.levelCount]! - 1 : depth - 1, count);
+        takeLevel(this.#memory, depth === 0 ? control[CONTROL.levelCount] - 1 : depth - 1, count);
         return PHASE.near;
       }
       default:
@@ -195,7 +195,7 @@ export class TemporalSearch {
     let least = Number.POSITIVE_INFINITY;
     let chosen: number[] = [];
     let chosenDepth = 0;
-    for (let depth = 0; depth < control[CONTROL.levelCount]! && depth * STEP_COST <= least; depth++) {
+    for (let depth = 0; depth < control[CONTROL.levelCount] && depth * STEP_COST <= least; depth++) {
       const [first, end] = rangeOf(this.#memory, depth, count);
       for (let state = first; state < end; state++) {
         const distance = this.#distanceFrom(property, state, depth, ids);
@@ -219,11 +219,11 @@ export class TemporalSearch {
     let least = Number.POSITIVE_INFINITY;
     if (!this.#space.table.has(state) || (kind === "eventually" && depth > 0)) return least;
     for (const { ordinal } of check.instances) {
-      const distance = this.#nodes.words[this.#nodes.distanceAt(state, ordinal)]!;
+      const distance = this.#nodes.words[this.#nodes.distanceAt(state, ordinal)];
       if (distance === 0 || distance >= least) continue;
       if (trigger !== null) {
         this.#space.table.load(state, ids);
-        if (!this.#nodes.isTrue(trigger, trigger.instances[ordinal]!, ids)) continue;
+        if (!this.#nodes.isTrue(trigger, trigger.instances[ordinal], ids)) continue;
       }
       least = distance;
     }
@@ -234,7 +234,7 @@ export class TemporalSearch {
   show(rank: number, target: Finding, context: TraceContext): Violation | null {
     if (rank !== JUDGE_RANK) return null;
     const property = this.#propertyOf(target);
-    const length = this.#memory.control[CONTROL.targetDepth]!;
+    const length = this.#memory.control[CONTROL.targetDepth];
     const path = markedPath({ ...target, levelDepth: length, length }, context);
     const search = new LassoSearch(
       context,
@@ -250,7 +250,7 @@ export class TemporalSearch {
     const run: EndlessRun = {
       states: values,
       steps: steps.map((step) => ({
-        instance: stepper.instances[step.instance.declared]!,
+        instance: stepper.instances[step.instance.declared],
         argument: step.outcome.argument,
         fault: step.outcome.fault !== null,
       })),

@@ -26,7 +26,7 @@ export class Trimming extends TemporalPass {
     const { space, nodes } = this;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k]!;
+      const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       if (Atomics.sub(nodes.words, nodes.countAt(target), 1) !== 1) continue;
       // Nobody else will ask about a state that the range has passed; one that it has yet to come to is left to it.

@@ -62,14 +62,14 @@ export class WholeGraph {
   /** Leaves out the states from `first` on, except those with the view of an earlier state. */
   #leaveOut(first: number): void {
     const { items, length } = this.#standsFor;
-    for (let state = first; state < length; state++) if (items[state]! >= first) items[state] = -1;
+    for (let state = first; state < length; state++) if (items[state] >= first) items[state] = -1;
   }
 
   /** Returns the graph for a property. Errors of tests are reported under its name. */
   graphFor(property: PropertyDefinition): StateGraph {
     const { parts, transitions } = this.#engine;
     const partAt = (state: number, location: number): number =>
-      this.#ids.items[state * this.#width + location]!;
+      this.#ids.items[state * this.#width + location];
     const of = { ...property };
     return {
       initial: this.#initial,
@@ -84,7 +84,7 @@ export class WholeGraph {
         this.#heed();
         const source = (state: number, side: number) => (location: number) => {
           onRead?.(location, side);
-          return parts.value(parts.kindAt[location]!, partAt(state, location));
+          return parts.value(parts.kindAt[location], partAt(state, location));
         };
         of.step = (from, to) => test(from, to);
         const answer = ask({ kind: "step", of }, {}, source(before, 0), source(after, 1));
@@ -101,7 +101,7 @@ export class WholeGraph {
       view === null ? ids.join() : viewKey(this.#engine, view, ids);
     const states = [this.#idsOf(path.start)];
     const steps = path.steps.map((step) => {
-      const wanted = keyOf(this.#idsOf(this.#made.items[step]!));
+      const wanted = keyOf(this.#idsOf(this.#made.items[step]));
       const found = this.#engine.transitions
         .successors(states.at(-1)!)
         .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
@@ -159,7 +159,7 @@ export class WholeGraph {
       return true;
     });
     if (state !== next) return state;
-    for (let at = 0; at < width; at++) this.#ids.push(ids[at]!);
+    for (let at = 0; at < width; at++) this.#ids.push(ids[at]);
     this.#standsFor.push(this.#isInside(ids) ? this.#firstWithView(ids, state) : -1);
     return state;
   }

@@ -66,7 +66,7 @@ export function searchInOrder(
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
   const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
-  const asked = end === "stopped" ? control[CONTROL.interrupt]! : STOP.none;
+  const asked = end === "stopped" ? control[CONTROL.interrupt] : STOP.none;
   // A time limit is the usual end of random walks.
   const limit = walks && asked === STOP.seconds ? STOP.none : asked;
   const stop =

@@ -40,7 +40,7 @@ function retraced(
       at === 0
         ? null
         : stepper
-            .expand(states[at - 1]!)
+            .expand(states[at - 1])
             .successors.find(({ text, parts }) => text === step.action && fits(parts));
     const parts = made === null ? stepper.initialStates().find(fits) : made?.parts;
     if (made === undefined || parts === undefined) throw new Error("a step is not found again");

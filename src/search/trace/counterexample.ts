@@ -102,7 +102,7 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
   }
   candidates.sort((a, b) => compareByContent(context, a, b));
   if (candidates.length === 0) throw lost(context, `no initial state leads to ${finding.name}`);
-  return candidates[0]!;
+  return candidates[0];
 }
 
 /**
@@ -272,7 +272,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
   const isSame = ({ steps }: CompiledOutcome): boolean => steps.join() === step.outcome.steps.join();
   const outcome = found.find(isSame) ?? found[0];
   const to = outcome === undefined ? null : transitions.applyTo(outcome.steps, ids);
-  return to === null ? null : { instance: step.instance, outcome: outcome!, to };
+  return to === null ? null : { instance: step.instance, outcome: outcome, to };
 }
 
 /** Whether a state is the deadlock that was found, or the action throws there. */
@@ -315,7 +315,7 @@ function describe(
     location: (error === null ? null : callSite(error)) ?? declared?.location ?? null,
   };
   const taken = steps.map((step) => ({
-    instance: stepper.instances[step.instance.declared]!,
+    instance: stepper.instances[step.instance.declared],
     argument: step.outcome.argument,
     sent: sentBy(context, step),
   }));
@@ -331,17 +331,17 @@ export function traceOf(
 ): { readonly trace: readonly TraceStep[]; readonly values: readonly Parts[] } {
   const values = states.map((ids) => context.transitions.values.all(ids));
   const made = steps.map((step, at) => {
-    expectRepeatable(context, states[at]!, step);
+    expectRepeatable(context, states[at], step);
     return madeAgain(
       stepper,
-      values[at]!,
-      { ...step, instance: stepper.instances[step.instance.declared]! },
-      values[at + 1]!,
+      values[at],
+      { ...step, instance: stepper.instances[step.instance.declared] },
+      values[at + 1],
     );
   });
   const aliases = stepper.model.dialect?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({
-    ...traceStep(stepper, at, at === 0 ? null : made[at - 1]!, value),
+    ...traceStep(stepper, at, at === 0 ? null : made[at - 1], value),
     ...(aliases[at] && { alias: aliases[at] }),
   }));
   return { trace, values };
@@ -383,9 +383,9 @@ function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, t
 function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
   const sent: { location: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
-    if (outcome.steps[n + 1]! < 0) continue;
-    const { code, operand } = parts.describeOperation(outcome.steps[n + 1]!);
-    if (SENDING.has(code)) sent.push({ location: outcome.steps[n]!, message: operand });
+    if (outcome.steps[n + 1] < 0) continue;
+    const { code, operand } = parts.describeOperation(outcome.steps[n + 1]);
+    if (SENDING.has(code)) sent.push({ location: outcome.steps[n], message: operand });
   }
   return sent;
 }
@@ -407,7 +407,7 @@ function why(
   steps: readonly Step[],
 ): Why {
   const lastStep = states.length - 1;
-  const after = states[lastStep]!;
+  const after = states[lastStep];
   const { values } = context.transitions;
   if (finding.check === null) {
     if (finding.kind !== "action-error")
@@ -429,8 +429,8 @@ function why(
   }
   const { check } = finding;
   const stepped = check.kind === "step" && lastStep > 0;
-  const before = stepped ? states[lastStep - 1]! : after;
-  const skipped = stepped && check.except.has(steps[lastStep - 1]!.instance.action.ordinal);
+  const before = stepped ? states[lastStep - 1] : after;
+  const skipped = stepped && check.except.has(steps[lastStep - 1].instance.action.ordinal);
   for (const asked of skipped ? [] : check.instances) {
     const { bound } = asked;
     const { answer, reads } = context.checks.observe(check, bound, before, after);

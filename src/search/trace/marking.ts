@@ -73,25 +73,25 @@ export class Marking implements Pass {
     if (check === null) return;
     const always = check.kind === "step" ? this.#checks.irreflexiveBits : 0;
     for (let k = 0; k < space.count; k++) {
-      if (((space.concerned[k]! | always) & check.bit) === 0) continue;
+      if (((space.concerned[k] | always) & check.bit) === 0) continue;
       space.loadStep(k);
       if (this.#findings.violates(target, space.actionOf(k), space.from, space.to))
-        this.#mark(space.parentOf[k]!, space.isFault(k) ? 1 : 0);
+        this.#mark(space.parentOf[k], space.isFault(k) ? 1 : 0);
     }
   }
 
   #markAncestors(): void {
     const space = this.#space;
     const { marks, control } = this.#memory;
-    const first = control[CONTROL.levelStart]!;
-    const end = control[CONTROL.levelEnd]!;
+    const first = control[CONTROL.levelStart];
+    const end = control[CONTROL.levelEnd];
     const isOnDisk = control[CONTROL.onDisk] === 1;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
-      const found = space.targets[k]!;
+      const found = space.targets[k];
       // Of the next level are those behind this one; from disk levels come backwards.
       if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
-      this.#mark(space.parentOf[k]!, marks[found]! - 1 + (space.isFault(k) ? 1 : 0));
+      this.#mark(space.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }
   }
 
@@ -103,8 +103,8 @@ export class Marking implements Pass {
 
   #mark(slot: number, cost: number): void {
     const { marks } = this.#memory;
-    const state = this.#space.parents[slot]!;
+    const state = this.#space.parents[slot];
     const mark = Math.min(cost, COST_MAX) + 1;
-    if (marks[state] === 0 || marks[state]! > mark) marks[state] = mark;
+    if (marks[state] === 0 || marks[state] > mark) marks[state] = mark;
   }
 }

@@ -123,11 +123,11 @@ function bindingsOf(s: State, { bindings, computed }: ActionDefinition): unknown
 }
 
 function deliverable(s: State, i: Id, { network: kind, type }: Receive, environment: Environment): unknown[] {
-  if (!kind.owners[1]!.has(i)) return [];
+  if (!kind.owners[1].has(i)) return [];
   const network: Network<Addressed & { readonly type?: string }> = { kind };
   const messages =
     kind.role === "channel"
-      ? membersOf(kind.owners[0]!).flatMap((from) => s.channel(network, from, i).take(1).toArray())
+      ? membersOf(kind.owners[0]).flatMap((from) => s.channel(network, from, i).take(1).toArray())
       : [...s.mailbox(network, i).keys()];
   return messages
     .filter((message) => type === null || message.type === type)

@@ -128,7 +128,7 @@ function stored(s: State, { kind, field }: Item, i: Id): unknown {
 /** Sets an item to an old value, also in what was synced: a power loss must not undo the corruption. */
 function putBack(s: State, { kind, field }: Item, i: Id, copied: unknown): State {
   return partsOf(kind, i).reduce((next, owners) => {
-    const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]!);
+    const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]);
     const write = (state: State, target: PartKind): State =>
       field === null
         ? state.set(partOf(target), ...at(owners), old)

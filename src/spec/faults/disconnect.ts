@@ -17,7 +17,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
   const among = networks.filter(({ owners }) => owners.every((set) => set === nodes));
   const fault = { fault: "disconnect" } as const;
   for (const kinds of connectionsIn(networks)) {
-    const [one, other] = kinds[0]!.owners as readonly [IdSet, IdSet];
+    const [one, other] = kinds[0].owners as readonly [IdSet, IdSet];
     const name =
       among.length === 1 && among[0] === kinds[0]
         ? "Disconnect"
@@ -30,7 +30,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
           const links: [PartKind, Id, Id][] = [];
           for (const i of membersOf(one))
             for (const j of membersOf(one))
-              if (i !== j && ends.has(i) && ends.has(j)) links.push([kinds[0]!, i, j]);
+              if (i !== j && ends.has(i) && ends.has(j)) links.push([kinds[0], i, j]);
           return broken(s, budget, links);
         },
         fault,
@@ -43,7 +43,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
           broken(
             s,
             budget,
-            kinds.map((kind) => [kind, ends[kind.owners[0]!.name]!, ends[kind.owners[1]!.name]!]),
+            kinds.map((kind) => [kind, ends[kind.owners[0].name], ends[kind.owners[1].name]]),
           ),
         fault,
       );
@@ -65,7 +65,7 @@ function connectionsIn(networks: readonly PartKind[]): readonly (readonly PartKi
     const [one, other] = kind.owners;
     const same = connections.find(
       ([there, back]) =>
-        one !== other && back === undefined && there!.owners[0] === other && there!.owners[1] === one,
+        one !== other && back === undefined && there.owners[0] === other && there.owners[1] === one,
     );
     if (same === undefined) connections.push([kind]);
     else same.push(kind);

@@ -176,7 +176,7 @@ function transport(
       const { networks } = surroundings;
       if (networks.length === 0 || networks.some(({ rules }) => rules![refusal] === null))
         return withoutNetwork(surroundings);
-      return `${networks[0]!.name} is a ${networks[0]!.network}: ${networks[0]!.rules![refusal]}`;
+      return `${networks[0].name} is a ${networks[0].network}: ${networks[0].rules![refusal]}`;
     },
     declare: (_, environment, budget) => {
       const { networks } = environment.surroundings;

@@ -147,7 +147,7 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
   const kinds = variables.map(({ kind }) => kind);
   const spares = storedElsewhere.map((kind) => ({
     name: kind.name,
-    because: `a ${kind.owners[0]!.name} has it`,
+    because: `a ${kind.owners[0].name} has it`,
   }));
   return {
     name: budget.kind.name,
@@ -174,7 +174,7 @@ function kept({ name, survives, persistent, synced, afterCrash }: PartKind, isPo
 
 /** The owners of the parts of a variable, or of those that belong to one node. */
 export function partsOf({ owners: [nodes, others] }: PartKind, node?: Id): readonly (readonly Id[])[] {
-  const first = node === undefined ? membersOf(nodes!) : [node];
+  const first = node === undefined ? membersOf(nodes) : [node];
   return others === undefined
     ? first.map((i) => [i])
     : first.flatMap((i) => membersOf(others).map((j) => [i, j]));

@@ -344,7 +344,7 @@ export class Model {
       name,
       role: "perNode",
       owners,
-      initial: ([first, second]) => (typeof initial === "function" ? make(first!, second!) : initial),
+      initial: ([first, second]) => (typeof initial === "function" ? make(first, second) : initial),
       persistent: options.persistent as PartKindOptions["persistent"],
       synced: options.synced,
     });

@@ -29,7 +29,7 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
     // Traces list computed parameters last, and faults take the first node among the parameters for the one that acts.
     else
       throw new SpecError(
-        `${action}: ${cells[0]!.name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
+        `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
       );
   return [Object.fromEntries(fixed), cells];
 }

@@ -199,7 +199,7 @@ export class PartKind {
 
   /** Where the function stands that an operation `record` calls. */
   placeOfRecorder(operand: unknown): SourceLocation | null {
-    return this.#append === null ? this.#changes[(operand as ChangeEvent).change]!.place : this.place;
+    return this.#append === null ? this.#changes[(operand as ChangeEvent).change].place : this.place;
   }
 
   /** Whose members a printed state has it for: all that is for a receiver is told together. */
@@ -212,8 +212,8 @@ export class PartKind {
     let offset = 0;
     for (let at = 0; at < this.owners.length; at++) {
       const id = owners[at];
-      const set = this.owners[at]!;
-      const members = this.#members[at]!;
+      const set = this.owners[at];
+      const members = this.#members[at];
       if (id === undefined)
         throw new RuleError(`${this.name} has a value for each member of ${set.name}; say which one`);
       if (id === null || members[indexOfId(id)] !== id)
@@ -228,7 +228,7 @@ export class PartKind {
     let offset = location - this.firstLocation;
     const positions: number[] = [];
     for (let at = this.owners.length - 1; at >= 0; at--) {
-      const size = this.#members[at]!.length;
+      const size = this.#members[at].length;
       positions.unshift(offset % size);
       offset = Math.floor(offset / size);
     }
@@ -236,7 +236,7 @@ export class PartKind {
   }
 
   ownerIds(location: number): Id[] {
-    return this.ownersAt(location).map((position, at) => membersOf(this.owners[at]!)[position]!);
+    return this.ownersAt(location).map((position, at) => membersOf(this.owners[at])[position]);
   }
 
   /** `server[n1]`, `net[n1->n2]`, `elections`; a mailbox of messages without a sender is `net[n2]`. */
@@ -258,7 +258,7 @@ export class PartKind {
       case "record": {
         if (this.#append !== null) return this.#append(part, operand);
         const { change, given } = operand as ChangeEvent;
-        return this.#changes[change]!.make(part, given);
+        return this.#changes[change].make(part, given);
       }
       case "clear":
         return this.role === "channel" ? List() : ImmutableMap();

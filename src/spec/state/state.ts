@@ -193,7 +193,7 @@ export class State implements StateView {
       return forgets || delivered ? link : link.filter((copies) => copies > 0);
     };
     if (from === undefined)
-      return findingLiterals(mailboxOf(membersOf(kind.owners[0]!).map(linkFrom)), ["has", "get"]);
+      return findingLiterals(mailboxOf(membersOf(kind.owners[0]).map(linkFrom)), ["has", "get"]);
     const link = linkFrom(from);
     // Messages without a sender stand on the link from the receiver to itself.
     const messages = from === to ? link.filter((_, message) => message.from === from) : link;
@@ -305,8 +305,8 @@ export class State implements StateView {
     expectRole(kind, NETWORKS, "clear");
     const [first, second] = owners;
     if (second !== undefined) return this.#with(kind, kind.locate(owners), "clear", null);
-    return membersOf(kind.owners[0]!).reduce(
-      (next: State, from) => next.#with(kind, kind.locate([from, first!]), "clear", null),
+    return membersOf(kind.owners[0]).reduce(
+      (next: State, from) => next.#with(kind, kind.locate([from, first]), "clear", null),
       this,
     );
   }
@@ -411,7 +411,7 @@ export class State implements StateView {
     if (!known) this.#source.onRead?.(location);
     let part = known ? base : this.#source.read(location);
     for (let at = pending.length - 1; at >= 0; at--) {
-      const next = kind.apply(part, pending[at]!.code, pending[at]!.operand);
+      const next = kind.apply(part, pending[at].code, pending[at].operand);
       if (next === undefined && !kind.holdsUndefined)
         throw new RuleError(
           `reads ${kind.name} after a change of it whose function returns nothing; did you forget return?`,
@@ -496,7 +496,7 @@ export function locateMessage(kind: PartKind, message: Addressed): number {
     if (from === undefined) throw new RuleError(`a message on ${kind.name} has no "from"`);
     return kind.locate([from, message.to]);
   }
-  const isNode = from !== undefined && kind.owners[0]!.has(from);
+  const isNode = from !== undefined && kind.owners[0].has(from);
   return kind.locate([isNode ? from : message.to, message.to]);
 }
 

@@ -161,5 +161,5 @@ export function joinedUncertain(links: readonly ImmutableMap<unknown, number>[])
     ? null
     : uncertain.flatMap((one) => one.others!);
   // Only what is not empty is joined.
-  return linkOf(new Contents(known, others, uncertain[0]!.doubts, false));
+  return linkOf(new Contents(known, others, uncertain[0].doubts, false));
 }

@@ -19,7 +19,7 @@ export function fieldNamesOf(value: object): readonly string[] {
   }
   const names = Object.keys(value);
   let node = root;
-  for (let at = 0; at < names.length; at++) node = node.next.get(names[at]!) ?? added(node, names[at]!);
+  for (let at = 0; at < names.length; at++) node = node.next.get(names[at]) ?? added(node, names[at]);
   node.sorted ??= names.sort();
   return node.sorted;
 }

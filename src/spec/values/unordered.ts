@@ -197,7 +197,7 @@ export class Unordered<T> extends Guarded<T> {
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
     const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
     // Without a state to look at, only what counts its calls tells one id from another: it numbers them.
-    if (isDeclaring && made.some(([, one]) => !is(one, made[0]![1]))) noteOrderRead();
+    if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }
 

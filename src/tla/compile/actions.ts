@@ -57,7 +57,7 @@ function solved(unit: Unit, term: TermOf<"operator">): string {
   const variables = unit.refer(unit.linker.variables);
   const found =
     term.operator === "ENABLED"
-      ? writer.write(term.args[0]!, "return true;")
+      ? writer.write(term.args[0], "return true;")
       : writer.write(
           term,
           `if(${variables}.every(v=>n.values[v.index]===undefined||equals(n.get(v),outer.after().get(v))))return true;`,
@@ -136,7 +136,7 @@ export class ActionWriter {
     if (operator === "if" || operator === "=>") return any(args.slice(1));
     if (operator === "case" || operator === "<<A>>_v") return any(args);
     if (operator !== "apply") return operator === "or" || operator === "[A]_v" || operator === "\\cdot";
-    const f = meant(args[0]!);
+    const f = meant(args[0]);
     if (f.kind === "local") return this.#functions.has(f.local);
     return isFunctionTerm(f) && !isFixed(f) && (appliesItself(f) || any([f.body]));
   }
@@ -166,7 +166,7 @@ export class ActionWriter {
         return this.#unless(`${this.#unit.name(term.local)}.isKnown(s)`, meaning, then);
       }
       case "mapped":
-        return this.write(term.args[0]!, then);
+        return this.write(term.args[0], then);
       case "let":
         return this.#hoisting(
           then,
@@ -260,7 +260,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const term = meant(written);
     if (term.kind === "let") return this.#plain(unfold(term)!);
     return term.kind === "mapped" && !this.#mode.own.includes(term.variable)
-      ? this.#plain(term.args[0]!)
+      ? this.#plain(term.args[0])
       : term;
   }
 
@@ -268,7 +268,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     let term = this.#plain(left);
     if (this.#mode.kind !== "initial") {
       if (!isOperation(term, "'")) return null;
-      term = this.#plain(term.args[0]!);
+      term = this.#plain(term.args[0]);
     }
     return term.kind === "variable" || term.kind === "mapped" ? term.variable : null;
   }

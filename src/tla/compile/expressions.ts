@@ -134,7 +134,7 @@ export class ExpressionWriter {
   /** The code gives the domain of a function. */
   domain(term: TermOf<"binder">): string {
     const sets = term.bounds.map((bound) => this.#set(term, bound));
-    return sets.length === 1 ? sets[0]! : `new Product(null,[${sets}])`;
+    return sets.length === 1 ? sets[0] : `new Product(null,[${sets}])`;
   }
 
   /** Returns statements that bind the names of a function to `key`, a member of its domain. */
@@ -197,7 +197,7 @@ export class ExpressionWriter {
 
   #set(term: TermOf<"binder">, bound: Bound): string {
     const { set, locals } = bound;
-    const { name } = locals[0]!;
+    const { name } = locals[0];
     if (set === null)
       return this.failure(
         term,
@@ -213,7 +213,7 @@ export class ExpressionWriter {
     if (level === LEVEL.constant && carried.size === 0) return null;
     const { conditions, isComplete } = sieveOf(term, bound);
     if (conditions.length === 0) return null;
-    const member = this.#unit.name(bound.locals[0]!);
+    const member = this.#unit.name(bound.locals[0]);
     const test = conditions.reduceRight(
       (rest, condition) => {
         const unknown = condition.fields.map(
@@ -248,7 +248,7 @@ export class ExpressionWriter {
         return `s.get(${unit.refer(term.variable)})`;
       case "mapped": {
         const variable = unit.refer(term.variable);
-        return `(s.own?.includes(${variable})?s.get(${variable}):${this.result(term.args[0]!)})`;
+        return `(s.own?.includes(${variable})?s.get(${variable}):${this.result(term.args[0])})`;
       }
       case "local": {
         const name = unit.name(term.local);
@@ -288,7 +288,7 @@ export class ExpressionWriter {
       arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
     );
     if (effects?.includes("level")) codes.push("s");
-    if (totalAt !== undefined) codes.push(String(args[0]!.kind === "lambda" && commutes(args[0]!, totalAt)));
+    if (totalAt !== undefined) codes.push(String(args[0].kind === "lambda" && commutes(args[0], totalAt)));
     return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
   }
 
@@ -332,9 +332,9 @@ export class ExpressionWriter {
       case "CHOOSE": {
         const { isSymmetric } = this.#unit.linker;
         const test = this.#byKey(term, this.truth(body));
-        const sieve = binder === "filter" ? this.#sieve(term, bounds[0]!) : null;
-        if (sieve !== null) return `select(${this.result(bounds[0]!.set!)},${sieve},${test})`;
-        const given = `${this.#set(term, bounds[0]!)},${test}`;
+        const sieve = binder === "filter" ? this.#sieve(term, bounds[0]) : null;
+        if (sieve !== null) return `select(${this.result(bounds[0].set!)},${sieve},${test})`;
+        const given = `${this.#set(term, bounds[0])},${test}`;
         return binder === "filter"
           ? `filter(${given})`
           : `choose(${given},${this.#host(binder, term.place)},${isSymmetric})`;
@@ -363,7 +363,7 @@ export class ExpressionWriter {
     const [a, b, c] = args as [Term, Term, Term];
     const results = (terms = args): string => terms.map((arg) => this.result(arg)).join();
     if ((operator === "\\in" || operator === "\\notin") && isOperation(b, "DOMAIN"))
-      return `${operator === "\\in" ? "" : "!"}isKey(${results([a, b.args[0]!])})`;
+      return `${operator === "\\in" ? "" : "!"}isKey(${results([a, b.args[0]])})`;
     if (CALLED[operator] !== undefined) return `${CALLED[operator]}(${results()})`;
     switch (operator) {
       case "and":

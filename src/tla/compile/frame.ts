@@ -43,7 +43,7 @@ export class Frame {
   }
 
   static of(values: readonly Result[], level = 1): Frame {
-    return new Frame((index) => (index === LEVEL_INDEX ? level : values[index]!));
+    return new Frame((index) => (index === LEVEL_INDEX ? level : values[index]));
   }
 
   /** 1 in an initial state, and 0 while that is built. */
@@ -60,7 +60,7 @@ export class Frame {
 
   /** Returns the same state without its next one. */
   copy(variables: readonly Variable[]): Frame {
-    return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index]!)));
+    return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index])));
   }
 
   /**
@@ -131,8 +131,8 @@ export class Frame {
   ): boolean {
     return variables.every((variable, at) => {
       if (values[at] === undefined) return true;
-      if (this.values[variable.index] !== undefined) return equals(this.get(variable), values[at]!);
-      this.assign(variable.index, values[at]!);
+      if (this.values[variable.index] !== undefined) return equals(this.get(variable), values[at]);
+      this.assign(variable.index, values[at]);
       return assigned.push(variable.index) > 0;
     });
   }

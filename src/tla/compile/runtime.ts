@@ -66,7 +66,7 @@ function choose(set: Result, test: (member: Value) => boolean, host: Host, isSym
     expectFirst("a CHOOSE", set, first, (one) => attempt(() => test(one), true));
   if (isSymmetric && all.some(hasSymmetric))
     host.readsOrder(all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true))));
-  return all[first]!;
+  return all[first];
 }
 
 /** A set of functions or subsets with more members is not listed just because it stands in a record or tuple. */
@@ -75,7 +75,7 @@ const HELD_MAX = 10_000;
 /** Returns a record or tuple. It stays lazy if it holds a large set, as a record of types does. */
 function compound(keys: readonly Value[] | null, items: Result[]): Result {
   for (let at = 0; at < items.length; at++) {
-    const item = items[at]!;
+    const item = items[at];
     if (!(item instanceof Lazy)) continue;
     const isLarge =
       !isListable(item) ||
@@ -89,7 +89,7 @@ function compound(keys: readonly Value[] | null, items: Result[]): Result {
 
 function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): Result {
   const positions = new Mapping(keys, [...items.keys()]);
-  return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]!);
+  return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]);
 }
 
 function asMember(item: Result): Value {
@@ -145,7 +145,7 @@ function removed(f: Result, keys: Result): Result | null {
 function field(record: Result, key: Value): Result {
   if (record instanceof Mapping && record.keys !== null) {
     const { keys } = record;
-    for (let at = 0; at < keys.length; at++) if (keys[at] === key) return record.values[at]!;
+    for (let at = 0; at < keys.length; at++) if (keys[at] === key) return record.values[at];
   }
   return apply(record, key);
 }

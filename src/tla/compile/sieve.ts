@@ -41,7 +41,7 @@ export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound
       level <= LEVEL.state &&
       !hasEffect &&
       !others.some((one) => free.has(one)) &&
-      addFields(term, locals[0]!, fields);
+      addFields(term, locals[0], fields);
     if (isUsable) all.push({ term, fields });
     return isUsable;
   };
@@ -55,7 +55,7 @@ function guardOf({ binder, body }: TermOf<"binder">): Term | null {
   if (binder !== "\\A") return binder === "map" || binder === "function" ? null : body;
   const claim = unfolded(body);
   return isOperation(claim, "=>") || isOperation(claim, "~")
-    ? claim.args[0]!
+    ? claim.args[0]
     : operation("~", [claim], claim.place);
 }
 

@@ -24,9 +24,9 @@ export function agreesInAnyOrder(
     for (let subset = 1; subset < 1 << all.length; subset++)
       for (const [at, last] of all.entries()) {
         if ((subset & (1 << at)) === 0) continue;
-        const total = force(step(totals[subset ^ (1 << at)]!, last));
+        const total = force(step(totals[subset ^ (1 << at)], last));
         totals[subset] ??= total;
-        if (!same(total, force(totals[subset]!))) return false;
+        if (!same(total, force(totals[subset]))) return false;
       }
     return true;
   } catch (error) {
@@ -53,7 +53,7 @@ const COMMUTING: readonly (readonly [any: string, left: string])[] = [
 
 /** Whether an operator changes the result so far, its parameter `at`, only by the operators of one such row. */
 export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
-  return COMMUTING.some((operators) => joins(body, parameters[at]!, operators));
+  return COMMUTING.some((operators) => joins(body, parameters[at], operators));
 }
 
 function joins(written: Term, total: Local, operators: (typeof COMMUTING)[number]): boolean {
@@ -71,5 +71,5 @@ function joins(written: Term, total: Local, operators: (typeof COMMUTING)[number
   const name = term.kind === "native" ? term.native.name : term.operator;
   const using = term.args.filter(usesTotal);
   const fits = name === operators[0] || (name === operators[1] && using[0] === term.args[0]);
-  return fits && using.length === 1 && joins(using[0]!, total, operators);
+  return fits && using.length === 1 && joins(using[0], total, operators);
 }

@@ -44,7 +44,7 @@ function setAsFunction(this: Host, set: Result): Result {
   return fromEntries(groups.map(([key, values]) => [key, firstOf(this, "SetAsFun", setOf(values))]));
 }
 
-const HINT: Form = { arities: [0], termOf: ([hinted]) => hinted! };
+const HINT: Form = { arities: [0], termOf: ([hinted]) => hinted };
 
 export const Apalache: ModuleWithForms = {
   forms: {
@@ -81,8 +81,8 @@ export const Variants: ModuleWithForms = {
     VariantGetOrElse: {
       arities: [0, 0, 0],
       termOf([tag, variant, otherwise], place) {
-        const isTagged = operation("\\in", [tag!, operation("DOMAIN", [variant!], place)], place);
-        return operation("if", [isTagged, operation("apply", [variant!, tag!], place), otherwise!], place);
+        const isTagged = operation("\\in", [tag, operation("DOMAIN", [variant], place)], place);
+        return operation("if", [isTagged, operation("apply", [variant, tag], place), otherwise], place);
       },
     },
   },

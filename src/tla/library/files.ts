@@ -77,7 +77,7 @@ function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): 
       fail(
         `${file}:${at + 1}: ${brief(this.names.string(line))} has ${fields.length} of ${keys.length} fields; check the line and the delimiter`,
       );
-    return fromEntries(keys.map((key, n) => [key, this.names.string(fields[n]!)]));
+    return fromEntries(keys.map((key, n) => [key, this.names.string(fields[n])]));
   };
   const form = JSON.stringify([keys.map(stringOf), separator.source]);
   const records = csvOf(this, file, form, (lines) => tupleOf(lines.map(recordOf)));

@@ -121,7 +121,7 @@ export const FiniteSetsExt: LibraryModule = {
     Choices: (sets) => setOf(members(new Product(null, members(sets))).map(rangeOf)),
     ChooseUnique: taking([0, 1], (set, test) => {
       const found = members(set).filter((one) => truth(test(one)));
-      return found.length === 1 ? found[0]! : fail(`ChooseUnique finds ${found.length} values`);
+      return found.length === 1 ? found[0] : fail(`ChooseUnique finds ${found.length} values`);
     }),
   },
 };
@@ -136,7 +136,7 @@ function inverse(host: Host, f: Result, from: Result, to: Result): Result {
     const keys = members(from).filter((key) => !isTaken || equals(apply(f, key), wanted));
     host.readsOrder(keys);
     if (keys.length > 1 && mayBeOpen(host.names, from))
-      expectFirst("an Inverse", from, members(from).indexOf(keys[0]!), (key) => keys.includes(key));
+      expectFirst("an Inverse", from, members(from).indexOf(keys[0]), (key) => keys.includes(key));
     return keys[0] ?? fail("Inverse finds no key for a value");
   });
 }

@@ -46,7 +46,7 @@ class Links {
 
   table(test: Links["has"]): Value {
     return tabulate(new Product(null, [this.set, this.set]), (pair) =>
-      test(itemsOf(pair)[0]!, itemsOf(pair)[1]!),
+      test(itemsOf(pair)[0], itemsOf(pair)[1]),
     );
   }
 }
@@ -99,7 +99,7 @@ type OnGraph = (this: Host, graph: Graph, ...others: Result[]) => Result;
 /** Returns operators whose first argument is a graph, and those about paths. `edge` makes an edge of its ends. */
 function graphOperators(edge: (ends: Value[]) => Value, own: Record<string, OnGraph>): Record<string, Entry> {
   const isPath = (g: Graph, path: readonly Value[]): boolean =>
-    path.length > 0 && path.slice(1).every((to, at) => g.has(path[at]!, to));
+    path.length > 0 && path.slice(1).every((to, at) => g.has(path[at], to));
   const from = (g: Graph, path: readonly Value[]): Value[] => [
     tupleOf(path),
     ...g.next(path.at(-1)!).flatMap((to) => (path.includes(to) ? [] : from(g, [...path, to]))),
@@ -196,7 +196,7 @@ export const UndirectedGraphs: LibraryModule = {
       IsLoopFreeUndirectedGraph: (g) => g.isWellFormed && isIrreflexive(g),
       UndirectedSubgraph: (g) => setOf(g.subgraphs),
       ConnectedComponents: (g) => setOf(g.nodes.map((node) => setOf([node, ...g.beyond(node).members]))),
-      IsStronglyConnected: (g) => g.nodes.length > 0 && g.nodes.every((node) => g.reaches(g.nodes[0]!, node)),
+      IsStronglyConnected: (g) => g.nodes.length > 0 && g.nodes.every((node) => g.reaches(g.nodes[0], node)),
     }),
     UndirectedGraphs(nodes) {
       return setOf(graphsOn(this, nodes, allEdges(nodes, setOf)));

@@ -73,8 +73,8 @@ function operatorsOf(module: string): Operator[] {
     ...Object.entries(forms).map(([name, form]) => ({ name, ...form })),
     ...Object.entries(refused).flatMap(([remedy, list]) =>
       [...list.matchAll(/(\S+)\/(\d*)/g)].map(([, name, arities]) => ({
-        name: name!,
-        arities: [...arities!].map(Number),
+        name: name,
+        arities: [...arities].map(Number),
         remedy,
       })),
     ),

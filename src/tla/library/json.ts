@@ -92,7 +92,7 @@ function jsonOf(value: Value): string {
 }
 
 function objectOf(keys: readonly Value[], values: readonly Value[]): string {
-  return `{${keys.map((key, at) => `${JSON.stringify(isString(key) ? key.text : textOf(key))}:${jsonOf(values[at]!)}`)}}`;
+  return `{${keys.map((key, at) => `${JSON.stringify(isString(key) ? key.text : textOf(key))}:${jsonOf(values[at])}`)}}`;
 }
 
 export function jsonLines(sequence: Result): string {

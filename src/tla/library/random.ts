@@ -23,7 +23,7 @@ function element(set: Result): Value {
   if (sizeOf(set) === 0) fail("RandomElement is given an empty set");
   if (set instanceof Product) return new Mapping(set.keys, set.sets.map(element));
   if (set instanceof PowerSet) return new FiniteSet(members(set.base).filter(() => below(2) === 1));
-  return set instanceof Interval ? set.low + below(set.size) : members(set)[below(sizeOf(set))]!;
+  return set instanceof Interval ? set.low + below(set.size) : members(set)[below(sizeOf(set))];
 }
 
 function subset(count: number, set: Result): Value {

@@ -16,7 +16,7 @@ export function replaceAll(this: Host, by: Result, old: Result, within: Result):
   const [added, sought, all] = [itemsOf(by), itemsOf(old), itemsOf(within)];
   if (sought.length === 0) return tupleOf(all.flatMap((item) => [...added, item]));
   const starts = [...all.keys()].filter(
-    (at) => at + sought.length <= all.length && sought.every((item, n) => equals(item, all[at + n]!)),
+    (at) => at + sought.length <= all.length && sought.every((item, n) => equals(item, all[at + n])),
   );
   return tupleOf(
     chosenAmong(starts, sought.length, all.length).reduceRight<readonly Value[]>(
@@ -35,12 +35,12 @@ function chosenAmong(starts: readonly number[], length: number, total: number): 
     let gaps = 0;
     // The end of the sequence counts as one more occurrence here.
     const gapsBefore = [...chosen, total].map((at, n) =>
-      at > (n === 0 ? 0 : chosen[n - 1]! + length) ? ++gaps : gaps,
+      at > (n === 0 ? 0 : chosen[n - 1] + length) ? ++gaps : gaps,
     );
     return { chosen, gapsBefore, gaps };
   });
-  const fewest = cuts[0]!.chosen.map((_, n) =>
-    cuts.reduce((least, cut) => Math.min(least, cut.gapsBefore[n]!), total),
+  const fewest = cuts[0].chosen.map((_, n) =>
+    cuts.reduce((least, cut) => Math.min(least, cut.gapsBefore[n]), total),
   );
   const fitting = cuts.filter(({ gapsBefore }) => fewest.every((count, n) => gapsBefore[n] === count));
   return (
@@ -54,11 +54,11 @@ function longestSelections(starts: readonly number[], length: number): number[][
   /** By the position in `starts`: the longest lists of that occurrence and later ones. */
   const from: number[][][] = [...starts.map(() => []), [[]]];
   for (let n = starts.length - 1; n >= 0; n--) {
-    const next = starts.findIndex((at) => at >= starts[n]! + length);
-    const [after, without] = [from.at(next)!, from[n + 1]!];
+    const next = starts.findIndex((at) => at >= starts[n] + length);
+    const [after, without] = [from.at(next)!, from[n + 1]];
     expectListable((after.length + without.length) * starts.length);
-    const taken = after.map((rest) => [starts[n]!, ...rest]);
-    from[n] = taken[0]!.length > without[0]!.length ? taken : [...taken, ...without];
+    const taken = after.map((rest) => [starts[n], ...rest]);
+    from[n] = taken[0].length > without[0].length ? taken : [...taken, ...without];
   }
-  return from[0]!;
+  return from[0];
 }

@@ -75,7 +75,7 @@ function upToLength(set: Result, length: Result): Result {
 function isPrefix(s: Result, t: Result): boolean {
   if (isString(s) && isString(t)) return t.text.startsWith(s.text);
   const [short, long] = [itemsOf(s), itemsOf(t)];
-  return short.length <= long.length && short.every((item, at) => equals(item, long[at]!));
+  return short.length <= long.length && short.every((item, at) => equals(item, long[at]));
 }
 
 function reversed(s: Result): Value {
@@ -160,19 +160,19 @@ export const SequencesExt: LibraryModule = {
     AllSubSeqs: (s) =>
       setOf(
         members(new PowerSet(domain(s))).map((some) =>
-          tupleOf(members(some).map((at) => itemsOf(s)[integer(at) - 1]!)),
+          tupleOf(members(some).map((at) => itemsOf(s)[integer(at) - 1])),
         ),
       ),
     Zip: (s, t) =>
       tupleOf(
         itemsOf(s)
           .slice(0, lengthOf(t))
-          .map((item, at) => tupleOf([item, itemsOf(t)[at]!])),
+          .map((item, at) => tupleOf([item, itemsOf(t)[at]])),
       ),
     Interleave(s, t) {
       if (lengthOf(s) !== lengthOf(t)) fail("Interleave needs two sequences of the same length");
       if (lengthOf(s) === 0) return tupleOf([EMPTY_TUPLE, EMPTY_TUPLE]);
-      return tupleOf(itemsOf(s).flatMap((item, at) => [tupleOf([item]), tupleOf([itemsOf(t)[at]!])]));
+      return tupleOf(itemsOf(s).flatMap((item, at) => [tupleOf([item]), tupleOf([itemsOf(t)[at]])]));
     },
     ReplaceAllSubSeqs: replaceAll,
     FoldSeq: foldFunction,

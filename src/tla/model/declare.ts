@@ -64,7 +64,7 @@ class Declaration implements TlaModel {
       model.namedIds(`{${orbit.map(textOf).join(", ")}}`, orbit.map(textOf), false),
     );
     const shapes = new Map(
-      program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index]! : WHOLE]),
+      program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index] : WHOLE]),
     );
     this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
     const level = useOf(searchedIn(program), ["level"]);
@@ -109,7 +109,7 @@ class Declaration implements TlaModel {
     const choices = choicesOf(pieces, 0);
     // The whole decides where a piece does not hold: an earlier conjunct may guard it, or may have no value itself.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
-      attempt(() => pieces[at as number]!.run(frame, row), false) || whole(frame, []);
+      attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
       if (choices.length === 1)
         return this.model.invariant(name, (state) => this.#run(whole, state, null, []));
@@ -134,7 +134,7 @@ class Declaration implements TlaModel {
   kindsOf(variable: Variable): PartKind[] {
     const { parts, cuts, misfits } = this.#layout;
     const own = new Set(parts.filter((part) => part.variable === variable).map(({ kind }) => kind));
-    return cuts[variable.index]!.kind === "whole" ? [...own] : [...own, misfits!.kind];
+    return cuts[variable.index].kind === "whole" ? [...own] : [...own, misfits!.kind];
   }
 
   pathAt(location: number): Part | null {
@@ -168,7 +168,7 @@ class Declaration implements TlaModel {
     const table = { locals: parameters.map(({ local }) => local), rows };
     const pieces = this.#division.action(action);
     const choices = choicesOf(pieces, parameters.length);
-    const columns = columnsOf(table).map((values, at) => [parameters[at]!.name, values] as const);
+    const columns = columnsOf(table).map((values, at) => [parameters[at].name, values] as const);
     if (choices.length > 1) columns.push([PIECE, choices]);
     const ranges = Object.fromEntries(
       columns.map(([key, values]) => [key, values.map((one) => this.toStored(one))]),
@@ -178,14 +178,14 @@ class Declaration implements TlaModel {
       valid.reduce((sum, { size }) => sum + size, 0) ===
       columns.reduce((count, [, { length }]) => count * length, 1);
     this.model.action(name, ranges, (state, bound) => {
-      const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]!);
+      const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]);
       const at = choice[0] as number;
       const row = parameters.map((parameter) => this.fromStored(bound[parameter.name]));
-      for (let n = 1; n < choice.length; n++) row.push(choice[n]!);
-      if (!areAllValid && !valid[at]!.has(codeOf(tupleOf(row)))) return null;
+      for (let n = 1; n < choice.length; n++) row.push(choice[n]);
+      if (!areAllValid && !valid[at].has(codeOf(tupleOf(row)))) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        pieces[at]!.run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        pieces[at].run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         return steps;
       };
       const made = this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));

@@ -35,7 +35,7 @@ export class Estimates {
     this.#cuts = cuts;
     const all = sample.map((state) => {
       const writes: Write[] = [];
-      for (const [index, cut] of cuts.entries()) addWrites(cut, state[index]!, null, writes);
+      for (const [index, cut] of cuts.entries()) addWrites(cut, state[index], null, writes);
 
       return writes;
     });
@@ -59,7 +59,7 @@ export class Estimates {
     for (const numbers of this.#numbers) {
       let hash = 0;
       for (let at = 0; at < parts.length; at++)
-        hash = (Math.imul(hash, 1000003) + numbers[parts[at]!]!) & 0x3fffffff;
+        hash = (Math.imul(hash, 1000003) + numbers[parts[at]]) & 0x3fffffff;
       hashes.add(hash);
     }
     return hashes.size;
@@ -78,7 +78,7 @@ export class Estimates {
           !this.#cuts.every(
             (cut, index) => values[index] === KEPT || addWrites(cut, values[index]!, parts, []),
           );
-        const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#cuts[index]!, parts)));
+        const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#cuts[index], parts)));
         attempt(() => run(frame, row, write), false);
       }
       const inputs = this.#inputs([...read]);

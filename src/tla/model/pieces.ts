@@ -59,11 +59,11 @@ export class Divider {
       const at = term.args.findIndex((arg) => levelOf(arg) > LEVEL.state && !isOperation(arg, "UNCHANGED"));
       const before = term.args
         .slice(0, at)
-        .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]!) : 0), kept);
+        .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), kept);
       // Each way to satisfy the conjunct counts only as long as some variable has no value.
       if (at >= 0 && before < this.#cuts.length)
         return this.action(
-          term.args[at]!,
+          term.args[at],
           table,
           (one) => around({ ...term, args: term.args.with(at, one) }),
           before,
@@ -73,9 +73,9 @@ export class Divider {
       const never = literal(false, term.place);
       const arm = (at: number): Piece[] =>
         this.action(
-          term.args[at]!,
+          term.args[at],
           table,
-          (one) => around({ ...term, args: [term.args[0]!, never, never].with(at, one) }),
+          (one) => around({ ...term, args: [term.args[0], never, never].with(at, one) }),
           kept,
         );
       return this.#better(whole, [...arm(1), ...arm(2)]);
@@ -94,7 +94,7 @@ export class Divider {
     const inner = opened(written) ?? this.#rewritten(written);
     if (inner !== null) {
       const pieces = this.predicate(inner, table, around);
-      return pieces.length === 1 && pieces[0]!.rows === table.rows ? [whole] : pieces;
+      return pieces.length === 1 && pieces[0].rows === table.rows ? [whole] : pieces;
     }
     const term = written;
     if (isOperation(term, "and"))
@@ -103,7 +103,7 @@ export class Divider {
         term.args.flatMap((arg) => this.predicate(arg, table, around)),
       );
     if (isOperation(term, "=>"))
-      return this.predicate(term.args[1]!, table, (one) => around({ ...term, args: term.args.with(1, one) }));
+      return this.predicate(term.args[1], table, (one) => around({ ...term, args: term.args.with(1, one) }));
     if (term.kind !== "binder" || term.binder !== "\\A") return [whole];
     return this.#better(
       whole,
@@ -123,14 +123,14 @@ export class Divider {
     divide: (term: Term, table: Table, around: Context) => Piece[],
   ): Piece[] | null {
     const [bound, ...others] = term.bounds;
-    const wider = extended(this.#program, table, [bound!], ROWS_MAX);
+    const wider = extended(this.#program, table, [bound], ROWS_MAX);
     if (wider !== null)
       return divide(others.length === 0 ? term.body : { ...term, bounds: others }, wider, around);
     const local = newLocal("bucket", "bound");
-    const sliced = bound!.set && this.#sliced(bound!.set, use(local, term.place));
+    const sliced = bound.set && this.#sliced(bound.set, use(local, term.place));
     if (sliced === null) return null;
     const rows = table.rows.flatMap((row) => sliced.buckets.examples.map((example) => [...row, example]));
-    const piece = around({ ...term, bounds: [{ ...bound!, set: sliced.set }, ...others] });
+    const piece = around({ ...term, bounds: [{ ...bound, set: sliced.set }, ...others] });
     return rows.length > ROWS_MAX ? null : [{ term: piece, locals: [...table.locals, local], rows }];
   }
 
@@ -138,11 +138,11 @@ export class Divider {
   #sliced(written: Term, example: Term): { readonly set: Term; readonly buckets: Buckets } | null {
     const set = unfolded(written);
     if (set.kind === "binder" && set.binder === "filter") {
-      const inner = this.#sliced(set.bounds[0]!.set!, example);
-      return inner && { ...inner, set: { ...set, bounds: [{ ...set.bounds[0]!, set: inner.set }] } };
+      const inner = this.#sliced(set.bounds[0].set!, example);
+      return inner && { ...inner, set: { ...set, bounds: [{ ...set.bounds[0], set: inner.set }] } };
     }
     const isDomain = isOperation(set, "DOMAIN") || (set.kind === "native" && set.native.name === "BagToSet");
-    const cut = this.#cutOf(isDomain ? set.args[0]! : set);
+    const cut = this.#cutOf(isDomain ? set.args[0] : set);
     if (cut?.kind !== "sorted") return null;
     const { buckets } = cut;
     const native = {
@@ -156,8 +156,8 @@ export class Divider {
   /** Returns how the value of a term is likely to be cut. */
   #cutOf(written: Term): Cut | null {
     const term = unfolded(written);
-    if (term.kind === "variable") return this.#cuts[term.variable.index]!;
-    const outer = isOperation(term, "apply") ? this.#cutOf(term.args[0]!) : null;
+    if (term.kind === "variable") return this.#cuts[term.variable.index];
+    const outer = isOperation(term, "apply") ? this.#cutOf(term.args[0]) : null;
     return outer?.kind === "keyed" ? (outer.children.find(({ kind }) => kind !== "whole") ?? null) : null;
   }
 
@@ -188,14 +188,14 @@ export class Divider {
     if ((operator !== "\\in" && operator !== "\\subseteq") || levelOf(b) > LEVEL.constant) return null;
     if (operator === "\\subseteq") return forAll(a, (member) => op("\\in", member, b));
     const set = unfolded(b);
-    if (isOperation(set, "SUBSET")) return op("\\subseteq", a, set.args[0]!);
+    if (isOperation(set, "SUBSET")) return op("\\subseteq", a, set.args[0]);
     if (this.#cutOf(a)?.kind !== "keyed") return null;
     const isIn = (key: Term, range: Term): Term => op("\\in", op("apply", a, key), range);
     if (isOperation(set, "functions"))
       return op(
         "and",
-        op("=", op("DOMAIN", a), set.args[0]!),
-        forAll(set.args[0]!, (key) => isIn(key, set.args[1]!)),
+        op("=", op("DOMAIN", a), set.args[0]),
+        forAll(set.args[0], (key) => isIn(key, set.args[1])),
       );
     if (!isOperation(set, "records")) return null;
     const fields = fieldsOf(set).map(([key, range]) => [literal(key, place), range] as const);

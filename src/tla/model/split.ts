@@ -102,5 +102,5 @@ export function extended(
 
 /** Returns the values that each name takes. */
 export function columnsOf({ locals, rows }: Table): Value[][] {
-  return locals.map((_, at) => distinct(rows.map((row) => row[at]!)));
+  return locals.map((_, at) => distinct(rows.map((row) => row[at])));
 }

@@ -50,7 +50,7 @@ export function surveyOf(program: Program): Survey {
   const actions = splitActions(program, next);
   const sample = sampleOf(program, actions, starts ?? []);
   const columns = program.variables.map(({ index }) => [
-    ...new Set([...sample, ...(starts ?? [])].map((state) => state[index]!)),
+    ...new Set([...sample, ...(starts ?? [])].map((state) => state[index])),
   ]);
   const shaper = new Shaper(columns, program.symmetry, usageIn(next));
   const survey: Survey = {

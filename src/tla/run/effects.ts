@@ -38,7 +38,7 @@ export function orderIn(program: Program, hasLiveness: boolean): Use {
   const all = [...searched, ...postconditions];
   if (program.next === null) return null;
   if (periodic !== null) return { name: "_PERIODIC", location: periodic.place };
-  if (possible.length > 0) return { name: "_POSSIBLE", location: possible[0]!.place };
+  if (possible.length > 0) return { name: "_POSSIBLE", location: possible[0].place };
   return (
     useOf(searched, ["count"]) ??
     useOf([...all, ...assumptions], ["ordered"]) ??

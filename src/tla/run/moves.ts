@@ -22,8 +22,8 @@ export function movesOf({ actions, program }: TlaModel): Move[] {
         above.kind === "binder"
           ? localsOf(above)
               .toReversed()
-              .map((local) => row[locals.lastIndexOf(local)]!)
-          : childrenOf(above).indexOf(path[at + 1]!),
+              .map((local) => row[locals.lastIndexOf(local)])
+          : childrenOf(above).indexOf(path[at + 1]),
       );
     return rows.map((row) => ({ action, row, solve, rank: rankOf(row) }));
   });

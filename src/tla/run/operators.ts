@@ -23,7 +23,7 @@ function recordOf({ names }: Host, fields: Readonly<Record<string, Value>>): Val
 }
 
 function stateOf(host: Host, values: readonly Value[]): Value {
-  return recordOf(host, Object.fromEntries(host.variables.map(({ name, index }) => [name, values[index]!])));
+  return recordOf(host, Object.fromEntries(host.variables.map(({ name, index }) => [name, values[index]])));
 }
 
 function keyOf(given: Result): Value {
@@ -160,12 +160,12 @@ export const EXTENDED: Readonly<Record<string, Entry>> = {
       const steps = this.run.counterexample;
       const states = steps.map(({ values }, at) => tupleOf([at + 1, stateOf(this, values)]));
       const edges = steps.slice(1).map(({ action }, at) => {
-        return tupleOf([states[at]!, recordOf(this, { name: this.names.string(action) }), states[at + 1]!]);
+        return tupleOf([states[at], recordOf(this, { name: this.names.string(action) }), states[at + 1]]);
       });
       return recordOf(this, { action: setOf(edges), state: setOf(states) });
     },
   },
   ToTrace(counterexample) {
-    return tupleOf(members(apply(counterexample, this.names.string("state"))).map((one) => itemsOf(one)[1]!));
+    return tupleOf(members(apply(counterexample, this.names.string("state"))).map((one) => itemsOf(one)[1]));
   },
 };

@@ -51,10 +51,10 @@ export class OrderedGraph {
     const [graph, seen] = [new OrderedGraph(program, false), new Seen(program, false, false)];
     const stored = walk.map((node) => seen.add(node).stored);
     const successors = new Map(stored.map((node): [Node, number[]] => [node, []]));
-    for (let at = 1; at < walk.length; at++) successors.get(stored[at - 1]!)!.push(at);
-    graph.add(walk[0]!, stored[0]!);
+    for (let at = 1; at < walk.length; at++) successors.get(stored[at - 1])!.push(at);
+    graph.add(walk[0], stored[0]);
     for (const [node, places] of successors) {
-      for (const at of places) graph.add(walk[at]!, stored[at]!);
+      for (const at of places) graph.add(walk[at], stored[at]);
       graph.close(node);
     }
     return graph;
@@ -88,14 +88,14 @@ export class OrderedGraph {
       const taken = (count: number): number[] =>
         steps.slice(0, count).filter((step) => graph.by[step] !== WAITING);
       const shown = (at: number | null): number | null => at && taken(at).length;
-      const vertices = [start, ...taken(steps.length).map((step) => graph.made[step]!)];
+      const vertices = [start, ...taken(steps.length).map((step) => graph.made[step])];
       const why = fair.map((one) => ({
         ...one,
         takenAt: shown(one.takenAt),
         impossibleAt: shown(one.impossibleAt),
       }));
       const ending = { loopTo: shown(loopTo)!, fair: shown(loopTo) === vertices.length - 1 ? [] : why };
-      return { path: vertices.map((at) => this.#vertices[at]!.node), about: { message, ending } };
+      return { path: vertices.map((at) => this.#vertices[at].node), about: { message, ending } };
     } catch (error) {
       if (error === STOPPED) return null;
       const isOfSpec = error instanceof NoValue || (error as Error).name === "AssertionFailure";
@@ -122,7 +122,7 @@ export class OrderedGraph {
       if (mustStop()) throw STOPPED;
     };
     return {
-      initial: this.#initial.map((at) => standsFor[at]!),
+      initial: this.#initial.map((at) => standsFor[at]),
       // The last vertex stands for all states outside the constraints.
       first: Int32Array.from([...first, made.length, made.length]),
       standsFor: Int32Array.from([...standsFor, -1]),
@@ -136,10 +136,10 @@ export class OrderedGraph {
         heed();
         onRead?.(0, 0);
         onRead?.(0, 1);
-        const { stored, moment } = vertices[before]!;
+        const { stored, moment } = vertices[before];
         const frame = frameOf(
           stored,
-          before === after ? stored : vertices[after]!.node,
+          before === after ? stored : vertices[after].node,
         ) as unknown as StateView;
         return this.#program.run.during({ isLive: false, ...moment }, () => test(frame, frame));
       },

@@ -194,10 +194,10 @@ class OrderedSearch {
       const before = counts.generated;
       const isSolved = this.#solve(move.solve, node, move);
       if (counts.generated > before || !isSolved) enabled.add(move.action.name);
-      actions[move.action.name]!.generated += counts.generated - before;
+      actions[move.action.name].generated += counts.generated - before;
       if (this.#isOver || (walks && this.#found.length > 0)) break;
     }
-    for (const name of enabled) actions[name]!.enabled++;
+    for (const name of enabled) actions[name].enabled++;
     if (enabled.size === 0 && this.#options.deadlock)
       this.#note({ kind: "deadlock", property: "deadlock" }, node);
     this.#graph?.close(node);

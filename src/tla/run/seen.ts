@@ -52,7 +52,7 @@ export class Seen {
       .reduce((a, b) => (a < b ? a : b));
     const known = this.#nodes.get(key);
     if (known !== undefined) return { stored: known, isNew: false };
-    const stored = { ...node, values: node.values.map((value) => this.#values[this.#numberOf(value)]!) };
+    const stored = { ...node, values: node.values.map((value) => this.#values[this.#numberOf(value)]) };
     this.#nodes.set(key, stored);
     return { stored, isNew: true };
   }

@@ -68,6 +68,6 @@ export class StateDump {
   #textOf({ values }: Node): string {
     const { variables } = this.#tla.program;
     const bullet = variables.length === 1 ? "" : "/\\ ";
-    return variables.map(({ name, index }) => `${bullet}${name} = ${textOf(values[index]!)}`).join("\n");
+    return variables.map(({ name, index }) => `${bullet}${name} = ${textOf(values[index])}`).join("\n");
   }
 }

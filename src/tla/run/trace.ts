@@ -17,7 +17,7 @@ function declaredAs({ model }: TlaModel, { action }: Move) {
 }
 
 export function callOf(tla: TlaModel, move: Move): Call {
-  const bound = move.action.parameters.map(({ name }, at) => [name, tla.toStored(move.row[at]!)]);
+  const bound = move.action.parameters.map(({ name }, at) => [name, tla.toStored(move.row[at])]);
   return tla.program.run.during({ isLive: false }, () =>
     declaredAs(tla, move).call!(Object.fromEntries(bound)),
   );

@@ -80,7 +80,7 @@ export class Access implements Parts {
     }
     const misfit = this.misfits?.get(index) ?? null;
     if (misfit !== null) return this.layout.store.decode(misfit);
-    const cut = this.layout.cuts[index]!;
+    const cut = this.layout.cuts[index];
     if (cut.kind !== "whole" && !this.supposed.includes(index)) this.supposed.push(index);
     return viewOf(cut, this);
   }
@@ -88,7 +88,7 @@ export class Access implements Parts {
   read(number: number): Value {
     const known = this.known[number];
     if (known !== undefined) return known;
-    const part = this.layout.parts[number]!;
+    const part = this.layout.parts[number];
     const stored = this.state.read(part.location);
     if (stored === null) throw MISFIT;
     const at = this.supposed.indexOf(part.variable.index);
@@ -111,7 +111,7 @@ export class Access implements Parts {
       const value = values[index]!;
       if (value === KEPT) continue;
       const count = writes.length;
-      if (addWrites(cuts[index]!, value, this, writes)) {
+      if (addWrites(cuts[index], value, this, writes)) {
         if (misfits !== null) misfits[index] = null;
       } else {
         writes.length = count;
@@ -132,7 +132,7 @@ export function assigned(
 ): State {
   let state = before;
   for (const write of writes) {
-    const part = parts[write[0]]!;
+    const part = parts[write[0]];
     const untyped = state as { set(part: Pick<Part, "kind">, ...ownersAndValue: readonly unknown[]): State };
     // A kind with fewer owners does not look at the others.
     state = untyped.set(
@@ -186,8 +186,8 @@ function changesFrom(first: Access, second: Access, after: StateView | null): Fr
   if (source.isKept === undefined || (misfits !== null && !source.isKept(misfits.kind.firstLocation)))
     return null;
   const changed = (part: number): Value | undefined =>
-    source.isKept!(parts[part]!.location) ? undefined : second.read(part);
-  const next = new Frame((index) => changedView(cuts[index]!, first, changed)!);
+    source.isKept!(parts[part].location) ? undefined : second.read(part);
+  const next = new Frame((index) => changedView(cuts[index], first, changed)!);
   next.before = first.frame;
   for (const _ of cuts) next.values.push(KEPT);
   for (const { location, variable } of parts)

@@ -57,7 +57,7 @@ export class Layout {
     this.byLocation = new Map(this.parts.map((part) => [part.location, part]));
     const isCut = this.cuts.some(({ kind }) => kind !== "whole");
     this.misfits = isCut
-      ? placing(this.parts[0]!.variable.place, () => model.cell("#misfits", misfitsOf([])))
+      ? placing(this.parts[0].variable.place, () => model.cell("#misfits", misfitsOf([])))
       : null;
   }
 
@@ -73,7 +73,7 @@ export class Layout {
     return {
       ...shape,
       children: shape.children.map((child, at) =>
-        this.#cut(variable, child, [...keys, all[at]!], domain ?? all),
+        this.#cut(variable, child, [...keys, all[at]], domain ?? all),
       ),
     };
   }
@@ -87,14 +87,14 @@ export class Layout {
     const path = [...keys, ...(label instanceof Mapping ? label.values : [])];
     // The engine takes the last owner for the one that a part belongs to.
     const atoms = path.flatMap((key) => symmetricIn(key)!).reverse();
-    const sets = atoms.map(({ orbit }) => this.store.sets[orbit]!);
+    const sets = atoms.map(({ orbit }) => this.store.sets[orbit]);
     const owners = atoms.map((atom) => this.store.idOf(atom));
     const texts = path.map((key) => textOf(anonymous(key)));
     if (atoms.length === 0 && domain !== null) {
       const names = domain.filter((key) => !hasSymmetric(key)).map(textOf);
       sets.push(this.#idSet(names));
-      owners.push(membersOf(sets[0]!)[names.indexOf(texts[0]!)]!);
-      texts[0] = `#${sets[0]!.ordinal}`;
+      owners.push(membersOf(sets[0])[names.indexOf(texts[0])]);
+      texts[0] = `#${sets[0].ordinal}`;
     }
     const fields = label === null ? "" : `{${label instanceof Mapping ? keysOf(label).map(textOf) : "..."}}`;
     const kind = this.#kind(`${variable.name}${texts.map((text) => `[${text}]`).join("")}${fields}`, sets);

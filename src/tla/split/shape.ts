@@ -67,7 +67,7 @@ export class Shaper {
   constructor(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
     this.#symmetry = symmetry;
     this.#usage = usage;
-    this.#domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0]!)] : []));
+    this.#domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0])] : []));
   }
 
   shapeOf(values: readonly Value[], parts = PARTS_MAX, owners = OWNERS_MAX): Shape {
@@ -85,20 +85,20 @@ export class Shaper {
   }
 
   #keyed(values: readonly Mapping[], parts: number, owners: number): Shape {
-    const example = values[0]!;
+    const example = values[0];
     const keys = keysOf(example);
     const needed = keys.map((key) => symmetricIn(key)?.length ?? Number.POSITIVE_INFINITY);
     if (keys.length > parts || needed.some((count) => count > owners)) return WHOLE;
     if (this.#symmetry?.preserves(new FiniteSet(keys)) === false) return WHOLE;
     // The fields of a record differ in kind, and the values for other keys are alike.
-    const groups = keys.map((key, at) => (isString(key) ? key : needed[at]!));
+    const groups = keys.map((key, at) => (isString(key) ? key : needed[at]));
     const shapes = new Map<unknown, Shape>();
     for (const group of new Set(groups)) {
       const within = [
         ...new Set(values.flatMap((one) => one.values.filter((_, at) => groups[at] === group))),
       ];
       const hasFew = distinct(within).length <= FEW_VALUES;
-      const left = owners - needed[groups.indexOf(group)]!;
+      const left = owners - needed[groups.indexOf(group)];
       shapes.set(group, hasFew ? WHOLE : this.shapeOf(within, parts / keys.length, left));
     }
     return { kind: "keyed", example, children: groups.map((group) => shapes.get(group)!) };

@@ -33,8 +33,8 @@ export class Store {
     this.#names = names;
     this.sets = sets;
     for (const [at, set] of sets.entries()) {
-      this.#orbits.set(set.name, orbits[at]!);
-      for (const [n, id] of membersOf(set).entries()) this.#ids.set(orbits[at]![n]!, id);
+      this.#orbits.set(set.name, orbits[at]);
+      for (const [n, id] of membersOf(set).entries()) this.#ids.set(orbits[at][n], id);
     }
   }
 
@@ -63,7 +63,7 @@ export class Store {
         this.#remember(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
       );
     if (typeof stored !== "object") return stored as number | boolean;
-    if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)]!;
+    if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)];
     let value = this.#ofObjects.get(stored!);
     if (value === undefined) {
       value = this.#rebuilt(stored!);

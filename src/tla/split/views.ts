@@ -68,7 +68,7 @@ export function addWrites(cut: Cut, value: Result, parts: Parts | null, writes: 
   if (cut.kind === "whole") return writes.push([cut.part, force(value)]) > 0;
   if (cut.kind === "keyed") {
     const write = (item: Result | undefined, at: number): boolean =>
-      item === undefined || addWrites(cut.children[at]!, item, parts, writes);
+      item === undefined || addWrites(cut.children[at], item, parts, writes);
     if (value instanceof KeyedView && value.cut === cut && value.parts === parts)
       return value.changes.every(write);
     const whole = force(value);
@@ -81,7 +81,7 @@ export function addWrites(cut: Cut, value: Result, parts: Parts | null, writes: 
   const changes =
     contents?.cut === cut && contents.parts === parts ? contents.changes : distributed(cut, force(value));
   changes?.forEach((content, at) => {
-    if (content !== undefined) writes.push([cut.parts[at]!, content]);
+    if (content !== undefined) writes.push([cut.parts[at], content]);
   });
   return changes !== null;
 }
@@ -90,17 +90,17 @@ function distributed({ collection, buckets, parts }: Sorted, value: Value): Valu
   const keys = parts.map((): Value[] => []);
   if (collection === "set") {
     if (!(value instanceof FiniteSet)) return null;
-    for (const member of value.members) keys[buckets.of(member)]!.push(member);
+    for (const member of value.members) keys[buckets.of(member)].push(member);
     return keys.map((some) => new FiniteSet(some));
   }
   if (!(value instanceof Mapping) || (collection === "bag" && !value.values.every(isCount))) return null;
   const values = parts.map((): Value[] => []);
   for (const [key, item] of entriesOf(value)) {
     const at = buckets.of(key);
-    keys[at]!.push(key);
-    values[at]!.push(item);
+    keys[at].push(key);
+    values[at].push(item);
   }
-  return keys.map((some, at) => mappingOf(some, values[at]!));
+  return keys.map((some, at) => mappingOf(some, values[at]));
 }
 
 /** Returns the members of any set that are in the same bucket as `example`. */
@@ -173,7 +173,7 @@ class KeyedView extends FunctionView {
   }
 
   item(at: number): Result {
-    this.items[at] ??= viewOf(this.cut.children[at]!, this.parts);
+    this.items[at] ??= viewOf(this.cut.children[at], this.parts);
     return this.items[at];
   }
 
@@ -212,7 +212,7 @@ class Contents {
   }
 
   item(bucket: number): Value {
-    return this.changes[bucket] ?? this.parts.read(this.cut.parts[bucket]!);
+    return this.changes[bucket] ?? this.parts.read(this.cut.parts[bucket]);
   }
 
   /** Changes the bucket to which a member belongs. */
@@ -273,7 +273,7 @@ class MembersView extends LazySet {
     const { labels, numbers } = this.contents.cut.buckets;
     const all: Value[] = [];
     for (const bucket of this.only ?? numbers)
-      if (bucket === labels.length || mayMatter(labels[bucket]!))
+      if (bucket === labels.length || mayMatter(labels[bucket]))
         for (const member of members(this.setAt(bucket))) all.push(member);
     return this.only?.length === 1 ? new FiniteSet(all) : setOf(all);
   }
@@ -283,7 +283,7 @@ class MembersView extends LazySet {
     const { labels, numbers } = cut.buckets;
     const changes = this.contents.changes.slice();
     const only = (this.only ?? numbers).filter((bucket) => {
-      const decided = bucket === labels.length ? null : decide(labels[bucket]!);
+      const decided = bucket === labels.length ? null : decide(labels[bucket]);
       if (decided === null) changes[bucket] = new FiniteSet(members(this.setAt(bucket)).filter(test));
       return decided !== false;
     });

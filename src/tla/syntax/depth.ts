@@ -9,7 +9,7 @@ const HARMLESS_MAX = 500;
 /** Returns the refusal of a specification whose loading has filled the stack. */
 export function tooDeep(modules: readonly SourceText[]): TlaError {
   const parsed = modules.map((source) => parseModule(source).module);
-  let place = parsed[0]!.place;
+  let place = parsed[0].place;
   let deepest = HARMLESS_MAX;
   const left = parsed.map((module): [node: object, depth: number, place: Place] => [module, 0, module.place]);
   for (const [node, depth, around] of left) {

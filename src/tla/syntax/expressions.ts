@@ -130,7 +130,7 @@ export class Expressions {
     this.#in.expect("[");
     const keys = this.#in.list(() => this.expression());
     this.#in.expect("]", opening);
-    return keys.length === 1 ? keys[0]! : form("tuple", keys, opening.place);
+    return keys.length === 1 ? keys[0] : form("tuple", keys, opening.place);
   }
 
   #field(): Expression {
@@ -212,10 +212,10 @@ export class Expressions {
     const items = this.#in.symbol() === "}" ? [] : this.#in.list(() => this.expression());
     let set = form("set", items, place);
     if (items.length === 1 && this.#in.take(":")) {
-      const bound = asBound(items[0]!);
+      const bound = asBound(items[0]);
       set = bound
         ? { kind: "binder", binder: "filter", bounds: [bound], body: this.expression(), place }
-        : { kind: "binder", binder: "map", bounds: this.bounds(), body: items[0]!, place };
+        : { kind: "binder", binder: "map", bounds: this.bounds(), body: items[0], place };
     }
     this.#in.expect("}", opening);
     return set;
@@ -264,7 +264,7 @@ export class Expressions {
   #angles(opening: Token): Expression {
     const items = this.#in.symbol() === ">>" ? [] : this.#in.list(() => this.expression());
     if (items.length === 1 && this.#in.take(">>_"))
-      return form("<<A>>_v", [items[0]!, this.#subscript()], opening.place);
+      return form("<<A>>_v", [items[0], this.#subscript()], opening.place);
     this.#in.expect(">>", opening);
     return form("tuple", items, opening.place);
   }
@@ -349,14 +349,14 @@ function named(part: Applied, place = part.place): Expression {
 
 /** Returns `x \in S` or `<<x, y>> \in S` as a bound; null for any other expression. */
 function asBound(expression: Expression): BoundSyntax | null {
-  if (expression.kind !== "name" || expression.parts[0]!.name !== "\\in") return null;
-  const [left, set] = expression.parts[0]!.args;
+  if (expression.kind !== "name" || expression.parts[0].name !== "\\in") return null;
+  const [left, set] = expression.parts[0].args;
   if (left === undefined || set === undefined) return null;
   const isTuple = left.kind === "form" && left.operator === "tuple";
   const names: Name[] = [];
   for (const item of isTuple ? left.args : [left]) {
-    if (item.kind !== "name" || item.parts.length > 1 || item.parts[0]!.args.length > 0) return null;
-    names.push(item.parts[0]!);
+    if (item.kind !== "name" || item.parts.length > 1 || item.parts[0].args.length > 0) return null;
+    names.push(item.parts[0]);
   }
   return names.length === 0 ? null : { names, isTuple, set };
 }

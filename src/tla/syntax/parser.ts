@@ -176,7 +176,7 @@ class Parser {
 
   #skipTo(...symbols: readonly string[]): string {
     while (!symbols.includes(this.#in.symbol())) {
-      if (this.#in.peek().kind === "end") throw this.#in.unexpected(symbols[0]!);
+      if (this.#in.peek().kind === "end") throw this.#in.unexpected(symbols[0]);
       this.#in.next();
     }
     return this.#in.next().text;

@@ -65,7 +65,7 @@ export const SPELLINGS: ReadonlyMap<string, string> = new Map(
   [...INFIX.keys(), ...PREFIX.keys(), ...POSTFIX, ...PUNCTUATION.split(" "), ...SYNONYMS.split(";")].flatMap(
     (entry) => {
       const all = entry.trim().split(" ");
-      return all.map((spelling) => [spelling, all[0]!] as const);
+      return all.map((spelling) => [spelling, all[0]] as const);
     },
   ),
 );

@@ -36,7 +36,7 @@ export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): C
             set.place,
             `${textOf(member)} is no tuple of ${locals.length} values`,
           );
-        return [...row, ...locals.map((local, at) => [local, values[at]!] as const)];
+        return [...row, ...locals.map((local, at) => [local, values[at]] as const)];
       });
     });
   }

@@ -37,7 +37,7 @@ export class Components {
     let [entered, done] = [0, 0];
     const enter = (node: number): void => {
       index[node] = low[node] = ++entered;
-      nextEdge[node] = first[node]!;
+      nextEdge[node] = first[node];
       open.push(node);
       path.push(node);
     };
@@ -45,19 +45,19 @@ export class Components {
     for (const root of nodes) {
       if (index[root] === 0) enter(root);
       while (path.length > 0) {
-        const node = path[path.length - 1]!;
-        const edge = nextEdge[node]!++;
-        if (edge < first[node + 1]!) {
-          const target = to[edge]!;
+        const node = path[path.length - 1];
+        const edge = nextEdge[node]++;
+        if (edge < first[node + 1]) {
+          const target = to[edge];
           if (index[target] === DONE || !passes(node, edge)) continue;
           if (index[target] === 0) enter(target);
-          else low[node] = Math.min(low[node]!, index[target]!);
+          else low[node] = Math.min(low[node], index[target]);
           continue;
         }
         path.pop();
         if (low[node] !== index[node]) {
-          const parent = path[path.length - 1]!;
-          low[parent] = Math.min(low[parent]!, low[node]!);
+          const parent = path[path.length - 1];
+          low[parent] = Math.min(low[parent], low[node]);
           continue;
         }
         while (index[node] !== DONE) {

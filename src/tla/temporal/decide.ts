@@ -44,7 +44,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       others.length === 0 &&
       fairness.every(({ enabled }) => enabled.shortcut !== undefined) &&
       !graph.standsFor.includes(-1);
-    return hasFairRun || search(assumed, graph, truths, claims[0]!.place) !== null ? "holds" : "vacuous";
+    return hasFairRun || search(assumed, graph, truths, claims[0].place) !== null ? "holds" : "vacuous";
   };
 }
 
@@ -73,14 +73,14 @@ class Run {
     this.#stutters = loopTo === steps.length;
     let state = start;
     for (const step of steps) {
-      this.#steps.push([state, graph.made[step]!]);
-      state = graph.standsFor[graph.made[step]!]!;
+      this.#steps.push([state, graph.made[step]]);
+      state = graph.standsFor[graph.made[step]];
     }
     if (this.#stutters) this.#steps.push([state, state]);
-    if (state !== this.#steps[loopTo]![0]) throw new Error("the loop of a counterexample does not close");
+    if (state !== this.#steps[loopTo][0]) throw new Error("the loop of a counterexample does not close");
   }
 
-  readonly #isTrue = ({ test }: Atom, at: number): boolean => this.#graph.ask(test, ...this.#steps[at]!);
+  readonly #isTrue = ({ test }: Atom, at: number): boolean => this.#graph.ask(test, ...this.#steps[at]);
 
   satisfies(formula: Formula): boolean {
     return truthAlong(formula, this.#steps.length, this.#loopTo, this.#isTrue)(0);
@@ -94,7 +94,7 @@ class Run {
       if (takenAt !== undefined) return { name, strength, takenAt: takenAt + 1, impossibleAt: null };
       const disabled = loop.filter((at) => !this.#isTrue(enabled, at));
       const never = disabled.length === loop.length ? { isNeverPossible: true as const } : {};
-      return { name, strength, takenAt: null, impossibleAt: disabled[0]!, ...never };
+      return { name, strength, takenAt: null, impossibleAt: disabled[0], ...never };
     });
   }
 }

@@ -65,7 +65,7 @@ class CycleSearch {
       condition: and(all.filter(isLimit)),
       promises: all
         .filter(isPromise)
-        .map((duty) => (_: number, edge: number) => !moves[move[edge]!]!.postponed.includes(duty)),
+        .map((duty) => (_: number, edge: number) => !moves[move[edge]].postponed.includes(duty)),
     }));
   }
 
@@ -77,12 +77,12 @@ class CycleSearch {
     const best = this.#best;
     if (best === null) return null;
     const way: number[] = [];
-    let node = best.nodes[0]!;
-    for (; parent[node]! >= 0; node = parent[node]!) way.push(reachedBy[node]!);
-    const isChange = (one: number): boolean => this.#graph.by[one]! >= 0;
+    let node = best.nodes[0];
+    for (; parent[node] >= 0; node = parent[node]) way.push(reachedBy[node]);
+    const isChange = (one: number): boolean => this.#graph.by[one] >= 0;
     const before = way.reverse().filter(isChange);
-    const loop = this.#loop(best, best.goals).map((edge) => step[edge]!);
-    return { start: state[node]!, steps: before.concat(loop.filter(isChange)), loopTo: before.length };
+    const loop = this.#loop(best, best.goals).map((edge) => step[edge]);
+    return { start: state[node], steps: before.concat(loop.filter(isChange)), loopTo: before.length };
   }
 
   /** `givenUp`: formulas <>[]p whose cycles have been looked at. */
@@ -93,10 +93,10 @@ class CycleSearch {
 
   #judge(region: Region, givenUp: readonly Formula[]): void {
     const { nodes, passes } = region;
-    if (this.#best !== null && this.#best.nodes[0]! <= nodes[0]!) return;
+    if (this.#best !== null && this.#best.nodes[0] <= nodes[0]) return;
     this.#graph.heed();
     this.#mark(nodes);
-    const { condition, promises } = this.#duties[this.#product.duties[nodes[0]!]!]!;
+    const { condition, promises } = this.#duties[this.#product.duties[nodes[0]]];
     if (!this.#has(region, passes) || !promises.every((kept) => this.#has(region, kept))) return;
     const need = this.#needOf(condition, region, givenUp);
     if (need === null) return;
@@ -127,7 +127,7 @@ class CycleSearch {
       if (condition.op === "and" ? need === null : need?.choice === null) return need;
       if (need !== null) needs.push(need);
     }
-    if (condition.op === "or") return needs.length <= 1 ? (needs[0] ?? null) : { ...needs[0]!, forced: [] };
+    if (condition.op === "or") return needs.length <= 1 ? (needs[0] ?? null) : { ...needs[0], forced: [] };
     return {
       visits: needs.flatMap(({ visits }) => visits),
       forced: needs.flatMap(({ forced }) => forced),
@@ -139,7 +139,7 @@ class CycleSearch {
   #testOf(limit: Formula): EdgeTest {
     const { state, step } = this.#product;
     const truth = this.#truths.of(coreOf(limit));
-    return (node, edge) => truth(state[node]!, step[edge]!);
+    return (node, edge) => truth(state[node], step[edge]);
   }
 
   #mark(nodes: Int32Array): void {
@@ -151,8 +151,8 @@ class CycleSearch {
   #has({ nodes, passes }: Region, test: EdgeTest): boolean {
     const { first, to } = this.#product;
     for (const node of nodes)
-      for (let edge = first[node]!; edge < first[node + 1]!; edge++)
-        if (this.#marks[to[edge]!] === this.#stamp && passes(node, edge) && test(node, edge)) return true;
+      for (let edge = first[node]; edge < first[node + 1]; edge++)
+        if (this.#marks[to[edge]] === this.#stamp && passes(node, edge) && test(node, edge)) return true;
     return false;
   }
 
@@ -161,14 +161,14 @@ class CycleSearch {
     const { to } = this.#product;
     this.#mark(nodes);
     const edges: number[] = [];
-    let [here, left] = [nodes[0]!, goals];
+    let [here, left] = [nodes[0], goals];
     while (left.length > 0 || here !== nodes[0]) {
       const isGoal: EdgeTest = (node, edge) =>
         left.length === 0 ? to[edge] === nodes[0] : left.some((goal) => goal(node, edge));
       for (const edge of this.#wayTo(here, passes, isGoal)) {
         left = left.filter((goal) => !goal(here, edge));
         edges.push(edge);
-        here = to[edge]!;
+        here = to[edge];
       }
     }
     return edges;
@@ -180,15 +180,15 @@ class CycleSearch {
     cameFrom[start] = start;
     const queue = [start];
     for (const node of queue)
-      for (let edge = first[node]!; edge < first[node + 1]!; edge++) {
-        const target = to[edge]!;
+      for (let edge = first[node]; edge < first[node + 1]; edge++) {
+        const target = to[edge];
         if (this.#marks[target] !== this.#stamp || !passes(node, edge)) continue;
         if (isGoal(node, edge)) {
           const way = [edge];
-          for (let at = node; at !== start; at = cameFrom[at]!) way.push(cameBy[at]!);
+          for (let at = node; at !== start; at = cameFrom[at]) way.push(cameBy[at]);
           return way.reverse();
         }
-        if (cameFrom[target]! >= 0) continue;
+        if (cameFrom[target] >= 0) continue;
         cameFrom[target] = node;
         cameBy[target] = edge;
         queue.push(target);

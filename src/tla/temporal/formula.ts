@@ -46,7 +46,7 @@ export function or(all: readonly Formula[]): Formula {
 
 function junction(op: "and" | "or", all: readonly Formula[]): Formula {
   const of = all.flatMap((one) => (one.op === op ? one.of : [one]));
-  return of.length === 1 ? of[0]! : { op, of };
+  return of.length === 1 ? of[0] : { op, of };
 }
 
 export function always(body: Formula): Formula {

@@ -31,36 +31,36 @@ export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): 
   const guards: Truth[] = [];
   const isPassing: boolean[] = [];
   const allows = (move: number, state: number, step: number): boolean => {
-    guards[move] ??= truths.of(tableau.moves[move]!.guard);
+    guards[move] ??= truths.of(tableau.moves[move].guard);
     return guards[move](state, step);
   };
   const nodeOf = (state: number, duty: number, parent: number, step: number): number => {
     numbers[duty] ??= new Int32Array(graph.standsFor.length);
     const known = numbers[duty];
-    if (known[state] !== 0) return known[state]! - 1;
+    if (known[state] !== 0) return known[state] - 1;
     const node = states.push(state);
     known[state] = node + 1;
     duties.push(duty);
     parents.push(parent);
     reachedBy.push(step);
-    const stutter = graph.first[state]!;
+    const stutter = graph.first[state];
     for (const move of tableau.movesFrom(duty))
-      if (allows(move, state, stutter)) nodeOf(state, tableau.moves[move]!.to, node, stutter);
+      if (allows(move, state, stutter)) nodeOf(state, tableau.moves[move].to, node, stutter);
     return node;
   };
   for (const state of graph.initial) nodeOf(state, 0, -1, -1);
   for (let node = 0; node < states.length; node++) {
     graph.heed();
     first.push(targets.length);
-    const state = states.items[node]!;
-    const duty = duties.items[node]!;
+    const state = states.items[node];
+    const duty = duties.items[node];
     isPassing[duty] ??= tableau.isPassing(duty);
-    const [stutter, end] = [graph.first[state]!, graph.first[state + 1]!];
+    const [stutter, end] = [graph.first[state], graph.first[state + 1]];
     for (const move of tableau.movesFrom(duty)) {
-      const { to, isOfState } = tableau.moves[move]!;
+      const { to, isOfState } = tableau.moves[move];
       if (isOfState && !allows(move, state, stutter)) continue;
       for (let step = stutter; step < end; step++) {
-        const made = graph.standsFor[graph.made[step]!]!;
+        const made = graph.standsFor[graph.made[step]];
         if (made < 0 || !(isOfState || allows(move, state, step))) continue;
         const target = nodeOf(made, to, node, step);
         if (isPassing[duty]) continue;

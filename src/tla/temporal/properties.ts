@@ -141,7 +141,7 @@ class Declaring {
     const count = properties.length;
     placing(place, declare);
     for (let at = count; at < properties.length; at++)
-      properties[at] = { ...properties[at]!, name, ...fields };
+      properties[at] = { ...properties[at], name, ...fields };
   }
 
   #readAssumed(): Assumed {
@@ -159,7 +159,7 @@ class Declaring {
 /** Such a formula would draw anew, and so fail to recognize the steps that the search took. */
 function expectNoDraw(term: Term): void {
   if (!factsOf(term).draws) return;
-  const { definition, place } = drawsIn([term])[0]!;
+  const { definition, place } = drawsIn([term])[0];
   throw unsupported(place, `${definition.name} within a PROPERTY or fairness`, "choose with \\E there");
 }
 

@@ -51,8 +51,8 @@ export class FormulaReader {
     const term = unfolded(whole);
     if (!isOperation(term, "if") && !isOperation(term, "=>")) return term;
     const [condition, then, otherwise = literal(true, term.place)] = term.args;
-    if (levelOf(condition!) !== LEVEL.constant) return term;
-    return this.#chosen(this.#isTrue(condition!) ? then! : otherwise);
+    if (levelOf(condition) !== LEVEL.constant) return term;
+    return this.#chosen(this.#isTrue(condition) ? then : otherwise);
   }
 
   #isTrue(term: Term): boolean {
@@ -90,15 +90,15 @@ export class FormulaReader {
     const { operator, args, place } = term;
     if (operator === "WF" || operator === "SF") return fair(this.fairnessOf({ term, given: [] })!);
     if (operator === "[]" || operator === "<>") {
-      const body = unfolded(args[0]!);
+      const body = unfolded(args[0]);
       if (operator === "<>")
         return eventually(
           isOperation(body, "<<A>>_v")
-            ? holds(this.#stepAtom(body.args[0]!, body.args[1]!))
-            : this.formulaOf(args[0]!),
+            ? holds(this.#stepAtom(body.args[0], body.args[1]))
+            : this.formulaOf(args[0]),
         );
-      if (!isOperation(body, "[A]_v")) return always(this.formulaOf(args[0]!));
-      return always(not(holds(this.#stepAtom(operation("~", [body.args[0]!], place), body.args[1]!))));
+      if (!isOperation(body, "[A]_v")) return always(this.formulaOf(args[0]));
+      return always(not(holds(this.#stepAtom(operation("~", [body.args[0]], place), body.args[1]))));
     }
     const connect = CONNECTIVES[operator];
     if (connect === undefined)

@@ -13,8 +13,8 @@ export type SafetyKind = "initial" | "states" | "steps";
 export function safetyOf(term: Term): { readonly kind: SafetyKind; readonly test: Term } | null {
   if (levelOf(term) <= LEVEL.state) return { kind: "initial", test: term };
   if (!isOperation(term, "[]")) return null;
-  if (levelOf(term.args[0]!) <= LEVEL.state) return { kind: "states", test: term.args[0]! };
-  const step = unfolded(term.args[0]!);
+  if (levelOf(term.args[0]) <= LEVEL.state) return { kind: "states", test: term.args[0] };
+  const step = unfolded(term.args[0]);
   return isOperation(step, "[A]_v") ? { kind: "steps", test: step } : null;
 }
 
@@ -37,8 +37,8 @@ export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term)
   if (!isOperation(term, "if") && !isOperation(term, "=>")) return null;
   const [condition, ...branches] = term.args;
   const tests = branches.map((one) => safetyTest(one, kind, rewrite));
-  if (levelOf(condition!) !== LEVEL.constant || tests.every((test) => test === null)) return null;
-  return { ...term, args: [condition!, ...tests.map((test) => test ?? literal(true, term.place))] };
+  if (levelOf(condition) !== LEVEL.constant || tests.every((test) => test === null)) return null;
+  return { ...term, args: [condition, ...tests.map((test) => test ?? literal(true, term.place))] };
 }
 
 /**

@@ -18,7 +18,7 @@ export class Subactions {
     this.#tla = tla;
     for (const { name, parameters, rows, term } of tla.actions)
       for (const row of rows) {
-        const values = parameters.map(({ local }, at) => [local, row[at]!] as const);
+        const values = parameters.map(({ local }, at) => [local, row[at]] as const);
         this.#steps.set(this.#numbers.of(withValues(term, values)), keyOf(name, row));
       }
   }

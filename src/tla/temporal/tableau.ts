@@ -60,12 +60,12 @@ export class Tableau {
 
   /** Whether every accepted run leaves a state for good: it has a <>F to fulfil that does not come back. */
   isPassing(state: number): boolean {
-    return this.duties[state]!.some((duty) => isPromise(duty) && !this.#recurring.has(duty));
+    return this.duties[state].some((duty) => isPromise(duty) && !this.#recurring.has(duty));
   }
 
   /** Returns positions in `moves`. Throws TooLarge. */
   movesFrom(state: number): readonly number[] {
-    this.#movesFrom[state] ??= this.#expand(this.duties[state]!);
+    this.#movesFrom[state] ??= this.#expand(this.duties[state]);
     return this.#movesFrom[state];
   }
 
@@ -99,7 +99,7 @@ export class Tableau {
         else if (formula.op === "and") open.unshift(...formula.of);
         else if (formula.op === "or") {
           for (const other of formula.of.slice(1)) otherwise([other], []);
-          open.unshift(formula.of[0]!);
+          open.unshift(formula.of[0]);
         } else {
           if (formula.op === "always") next.push(formula);
           else otherwise([], [formula]);

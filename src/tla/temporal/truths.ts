@@ -59,7 +59,7 @@ export class Truths {
         : this.#bySteps(atom, shortcut);
     const known = new Uint8Array(isStep ? by.length : standsFor.length);
     return (state, step) => {
-      if (isStep && by[step]! < 0) return false;
+      if (isStep && by[step] < 0) return false;
       const at = isStep ? step : state;
       known[at] ||= compute(state, step) ? 2 : 1;
       return known[at] === 2;
@@ -74,13 +74,13 @@ export class Truths {
       "test" in changes
         ? this.of(changes)
         : (state, step) =>
-            changes.some((location) => partAt(state, location) !== partAt(made[step]!, location));
+            changes.some((location) => partAt(state, location) !== partAt(made[step], location));
     const compared = [0, 0];
     return (state, step) => {
       let answer = false;
-      for (let other = first[state]! + 1; other < first[state + 1]! && !answer; other++)
-        answer = isOwn[by[other]!]! && (!isStep || made[other] === made[step]) && isChange(state, other);
-      if (compared[Number(answer)]!++ < COMPARED && ask(test, state, made[step]!) !== answer)
+      for (let other = first[state] + 1; other < first[state + 1] && !answer; other++)
+        answer = isOwn[by[other]] && (!isStep || made[other] === made[step]) && isChange(state, other);
+      if (compared[Number(answer)]++ < COMPARED && ask(test, state, made[step]) !== answer)
         throw new Error("the steps of a fair action disagree with its definition");
       return answer;
     };
@@ -90,7 +90,7 @@ export class Truths {
     const { made, partAt, ask } = this.#graph;
     const root = new Map<number, Tree>();
     return (state, step) => {
-      const after = made[step]!;
+      const after = made[step];
       const found = (read: number): number => partAt(read & 1 ? after : state, read >> 1);
       let node = root.get(0);
       while (typeof node === "object") node = node.next.get(found(node.read));

@@ -30,7 +30,7 @@ export function unchangedFirst(step: Term): Term {
     return operation("and", [...conjuncts.filter(keepsVariable), ...others], term.place);
   };
   const [action, subscript] = childrenOf(step);
-  return rewritten(operation("or", [unchanged(subscript!), action!], step.place));
+  return rewritten(operation("or", [unchanged(subscript), action], step.place));
 }
 
 function unchanged(term: Term): Term {
@@ -40,14 +40,14 @@ function unchanged(term: Term): Term {
 /** UNCHANGED of a tuple is a conjunct for each item. */
 function conjunctsOf(term: Term): Term[] {
   if (isOperation(term, "and")) return term.args.flatMap(conjunctsOf);
-  const kept = isOperation(term, "UNCHANGED") ? unfolded(term.args[0]!) : null;
+  const kept = isOperation(term, "UNCHANGED") ? unfolded(term.args[0]) : null;
   return kept !== null && isOperation(kept, "tuple") && kept.args.length > 0
     ? kept.args.map(unchanged).flatMap(conjunctsOf)
     : [term];
 }
 
 function keepsVariable(term: Term): boolean {
-  return isOperation(term, "UNCHANGED") && unfolded(term.args[0]!).kind === "variable";
+  return isOperation(term, "UNCHANGED") && unfolded(term.args[0]).kind === "variable";
 }
 
 /** An expression keeps its value if its variables keep theirs. */

@@ -87,16 +87,16 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
     case "case":
       return args.flatMap((one, at) => (at % 2 === 0 && at < args.length - 1 ? read(one) : within(one)));
     case "UNCHANGED":
-      return variablesOf(args[0]!)?.filter((variable) => hidden.includes(variable)) ?? read(term);
+      return variablesOf(args[0])?.filter((variable) => hidden.includes(variable)) ?? read(term);
     case "=":
     case "\\in": {
       const target = primedIn(term);
       if (target === null || !hidden.includes(target)) return read(term);
-      const asserts = termsIn(args[1]!).some(
+      const asserts = termsIn(args[1]).some(
         (one) => one.kind === "native" && one.native.name.startsWith("Assert"),
       );
       // A set may be empty.
-      if (operator === "\\in" || asserts) read(args[1]!);
+      if (operator === "\\in" || asserts) read(args[1]);
       return [target];
     }
     default:
@@ -106,7 +106,7 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
 
 /** Returns the x of x' = e or x' \in S; else null. */
 function primedIn({ args }: TermOf<"operator">): Variable | null {
-  const left = unfolded(args[0]!);
-  const inner = isOperation(left, "'") ? unfolded(left.args[0]!) : null;
+  const left = unfolded(args[0]);
+  const inner = isOperation(left, "'") ? unfolded(left.args[0]) : null;
   return inner?.kind === "variable" ? inner.variable : null;
 }

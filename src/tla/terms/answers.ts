@@ -37,7 +37,7 @@ export class Answers {
     // Specifications assume this one before they use \cdot.
     if (stringIn(this.#argsOf(term, "TLCGet")?.[0]) === "-Dtlc2.tool.impl.Tool.cdot")
       return literal(this.#names.string("true"), place);
-    if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0]!, "TLCGet")?.[0]) !== "config")
+    if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0], "TLCGet")?.[0]) !== "config")
       return null;
     const field = stringIn(term.args[1]);
     // Any number of our workers find what one finds, a shortest trace included.
@@ -80,7 +80,7 @@ export class Answers {
       return part && { ...term, args: [part, b] };
     }
     if ((term.operator !== "\\in" && term.operator !== "\\notin") || !isOperation(b, "DOMAIN")) return null;
-    const part = this.#partOfEnvironment(b.args[0]!, a);
+    const part = this.#partOfEnvironment(b.args[0], a);
     return part && { ...term, args: [a, operation("DOMAIN", [part], b.place)] };
   }
 

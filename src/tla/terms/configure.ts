@@ -26,7 +26,7 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
     if (scope === undefined)
       throw misconfigured(module!.place, `the specification has no module ${module!.name}`);
     // TLC takes a value for a name that does not exist, and published models have such lines.
-    if (value !== null && !isAtSource && scope.find(name.split("!")[0]!) === undefined) continue;
+    if (value !== null && !isAtSource && scope.find(name.split("!")[0]) === undefined) continue;
     const { definition, origin } = definitionNamed(scope, constant);
     const arity = definition.parameters.length;
     const bodyOf =
@@ -95,7 +95,7 @@ function refuseUsers(modules: Modules, replaced: string): void {
 /** Finds `Name` or `M!Name`. */
 function definitionNamed(scope: Scope, { name, place }: Name): DefinitionMeaning {
   const [first, ...others] = /\w!/.test(name) ? name.split("!") : [name];
-  const meaning = scope.get({ name: first!, place });
+  const meaning = scope.get({ name: first, place });
   if (meaning.kind === "instance" && meaning.parameters.length === 0 && others.length > 0)
     return definitionNamed(meaning.scope, { name: others.join("!"), place });
   if (meaning.kind === "definition" && others.length === 0) return meaning;
@@ -157,7 +157,7 @@ function assigning(
   const matches = (row: ConfigConstant, args: readonly Term[]): Term =>
     operation(
       "and",
-      row.args.map((arg, at) => operation("=", [args[at]!, termOf(arg)], place)),
+      row.args.map((arg, at) => operation("=", [args[at], termOf(arg)], place)),
       place,
     );
   return (args) =>

@@ -35,8 +35,8 @@ export function operatorNamedBy({ parameters, body }: TermOf<"lambda">): Local |
 
 export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; other: Term | null } {
   const arms = Array.from({ length: args.length >> 1 }, (_, n): [Term, Term] => [
-    args[2 * n]!,
-    args[2 * n + 1]!,
+    args[2 * n],
+    args[2 * n + 1],
   ]);
   return { arms, other: args.length % 2 === 1 ? args.at(-1)! : null };
 }
@@ -50,12 +50,12 @@ export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
 
 /** Returns `f` and `S` of `[k \in DOMAIN f \ S |-> f[k]]`, which takes keys out of a function; else null. */
 export function removalIn({ bounds, body }: TermOf<"binder">): [f: Term, keys: Term] | null {
-  const { set, locals, isTuple } = bounds[0]!;
+  const { set, locals, isTuple } = bounds[0];
   if (bounds.length > 1 || isTuple || set === null || !isOperation(set, "\\") || !isOperation(body, "apply"))
     return null;
   const [all, gone] = set.args as [Term, Term];
   const [f, key] = body.args as [Term, Term];
-  const isOfSame = isOperation(all, "DOMAIN") && nameIn(all.args[0]!) === nameIn(f);
+  const isOfSame = isOperation(all, "DOMAIN") && nameIn(all.args[0]) === nameIn(f);
   return isOfSame && nameIn(key) === locals[0] ? [f, gone] : null;
 }
 

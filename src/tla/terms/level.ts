@@ -123,11 +123,11 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
     // As in TLC, a constant without parameters is computed once, whatever its effects.
     const isOnce = parameters.length + body.free.size === 0 && body.level === LEVEL.constant;
     if (isOnce && body.hasEffect && term.definition.body.kind !== "native") return CONSTANT;
-    const args = children.map((arg, at) => (body.carried.has(parameters[at]!) ? arg : levelless(arg)));
+    const args = children.map((arg, at) => (body.carried.has(parameters[at]) ? arg : levelless(arg)));
     return args.reduce(joined, outside(body, parameters));
   }
   // A definition of a LET has a level where it is used.
-  if (term.kind === "let") children[0] = levelless(children[0]!);
+  if (term.kind === "let") children[0] = levelless(children[0]);
   const facts = outside(children.reduce(joined, CONSTANT), localsOf(term));
   const atLeast = (level: number): Facts => ({ ...facts, level: Math.max(level, facts.level) });
   switch (term.kind) {

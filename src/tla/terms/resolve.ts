@@ -116,7 +116,7 @@ export class Resolver {
         const inner = new Scope(scope);
         const old = declareLocal(inner, { name: "@", place }, "bound");
         const [base, ...path] = [expression.base, ...expression.path].map((one) => this.term(one, scope));
-        return { kind: "except", base: base!, path, old, body: this.term(expression.body, inner), place };
+        return { kind: "except", base: base, path, old, body: this.term(expression.body, inner), place };
       }
       case "lambda":
         throw wrong(
@@ -168,11 +168,11 @@ export class Resolver {
   #arguments({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
     if (args.length !== arities.length)
       throw wrong(place, `${name} takes ${counted(arities.length)}, not ${args.length}`);
-    return args.map((arg, at) => this.argument(arg, arities[at]!, scope));
+    return args.map((arg, at) => this.argument(arg, arities[at], scope));
   }
 
   #callee({ parts, place }: ExpressionOf<"name">, scope: Scope): Callee {
-    const first = parts[0]!;
+    const first = parts[0];
     const value = VALUES.get(first.name);
     if (value !== undefined) return { arities: [], call: () => literal(value, place) };
     const [operator, arity = 0] = BUILT_IN.get(first.name) ?? [];
@@ -187,11 +187,11 @@ export class Resolver {
     const enclosing = this.#around.enclosingOf(first.name, meaning);
     let at = 0;
     while (meaning.kind === "instance") {
-      const { name } = parts[at]!;
+      const { name } = parts[at];
       parameters.push(...meaning.parameters);
-      given.push(...this.#arguments(parts[at]!, aritiesOf(meaning.parameters), scope));
+      given.push(...this.#arguments(parts[at], aritiesOf(meaning.parameters), scope));
       if (++at === parts.length) throw wrong(place, `${name} is an instance of a module; write ${name}!Name`);
-      meaning = meaning.scope.get(parts[at]!);
+      meaning = meaning.scope.get(parts[at]);
     }
     const selectors = parts.slice(at + 1);
     let definition = meaning.kind === "definition" ? meaning.definition : null;
@@ -203,7 +203,7 @@ export class Resolver {
           arities: parts.at(-1)!.args.map(() => 0),
           call: () => ({ kind: "unsupported", construct, remedy: "give it a definition of its own", place }),
         };
-      given.push(...this.#arguments(parts[at]!, aritiesOf(definition.parameters), scope));
+      given.push(...this.#arguments(parts[at], aritiesOf(definition.parameters), scope));
     }
     if (meaning.kind === "variable")
       return {

@@ -30,7 +30,7 @@ export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   if (!hasMarks(enabled)) return null;
   const { own = [], place } = enabled;
   const uses = new Uses();
-  const conjuncts = conjunctsOf(enabled.args[0]!, own);
+  const conjuncts = conjunctsOf(enabled.args[0], own);
   for (const [at, conjunct] of conjuncts.entries()) {
     uses.add(conjunct, own, false);
     if (uses.shared === null) continue;
@@ -63,8 +63,8 @@ function conjunctsOf(term: Term, own: Giver): Term[] {
   if (isMarked(term)) return [term];
   if (isOperation(term, "and")) return term.args.flatMap((arg) => conjunctsOf(arg, own));
   if (isOperation(term, "<<A>>_v")) {
-    const change = operation("~", [operation("UNCHANGED", [term.args[1]!], term.place)], term.place);
-    return [...conjunctsOf(term.args[0]!, own), change];
+    const change = operation("~", [operation("UNCHANGED", [term.args[1]], term.place)], term.place);
+    return [...conjunctsOf(term.args[0], own), change];
   }
   const inner = term.kind === "mapped" ? null : unfoldedBy(term, own);
   return inner === null ? [term] : conjunctsOf(inner, own);

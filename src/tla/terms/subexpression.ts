@@ -12,11 +12,11 @@ export function subexpression(whole: Expression, [first, ...others]: readonly Ap
 
 function operandsOf(expression: Expression): readonly Expression[] {
   if (expression.kind === "group") return operandsOf(expression.body);
-  if (expression.kind === "name") return expression.parts.length === 1 ? expression.parts[0]!.args : [];
+  if (expression.kind === "name") return expression.parts.length === 1 ? expression.parts[0].args : [];
   if (expression.kind !== "form" || ["record", "records", "case"].includes(expression.operator)) return [];
   const { operator, args, place } = expression;
   // Without bullets, a /\ b /\ c is (a /\ b) /\ c. It then begins where its first operand does.
-  const isChain = (operator === "and" || operator === "or") && args.length > 2 && place === args[0]!.place;
+  const isChain = (operator === "and" || operator === "or") && args.length > 2 && place === args[0].place;
   return isChain ? [{ ...expression, args: args.slice(0, -1) }, args.at(-1)!] : args;
 }
 

@@ -21,7 +21,7 @@ export function unfold(term: Term): Term | null {
     case "local":
       return term.local.meaning;
     case "mapped":
-      return term.args[0]!;
+      return term.args[0];
     default:
       return null;
   }
@@ -42,7 +42,7 @@ export function expand(call: TermOf<"call">): Term {
   const args = argumentsOf(call).map((meaning, at) => {
     const isName = meaning.kind === "variable" || (meaning.kind === "local" && meaning.args.length === 0);
     if (isName || meaning.kind === "lambda" || isFixed(meaning)) return meaning;
-    named.push({ name: call.definition.parameters[at]!.name, role: "argument", arity: 0, meaning });
+    named.push({ name: call.definition.parameters[at].name, role: "argument", arity: 0, meaning });
     return use(named.at(-1)!, meaning.place);
   });
   const made = named.reduce<Term>(
@@ -63,7 +63,7 @@ function argumentsOf({ definition, args, own }: TermOf<"call">): readonly Term[]
 }
 
 function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, args: readonly Term[]): Term {
-  return args.length === 0 ? body : substitute(body, new Map(parameters.map((one, at) => [one, args[at]!])));
+  return args.length === 0 ? body : substitute(body, new Map(parameters.map((one, at) => [one, args[at]])));
 }
 
 class Substitution {
@@ -120,7 +120,7 @@ class Substitution {
       case "except": {
         const [inner, rename] = this.#within(term);
         const [base, ...path] = all([term.base, ...term.path]);
-        return { ...term, base: base!, path, old: rename(term.old), body: inner.of(term.body) };
+        return { ...term, base: base, path, old: rename(term.old), body: inner.of(term.body) };
       }
       default:
         return term;

@@ -28,7 +28,7 @@ export function expectSupported(formula: Term): void {
   };
   const visit = (term: Term, place = term.place): void => {
     if (term.kind === "unsupported") throw unsupported(place, term.construct, term.remedy);
-    if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]!) > LEVEL.state)
+    if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]) > LEVEL.state)
       throw wrong(term.place, "an expression that has a prime is primed again");
     if (term.kind === "call" && hidesAction(term))
       throw unsupported(

@@ -19,7 +19,7 @@ export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
     const place = { file, line, column: 1 };
     const [whole, tag, inner = ""] = piece.exec(text) ?? [];
     const fields = new Map(
-      [...inner.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name!, decoded(value!)]),
+      [...inner.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name, decoded(value)]),
     );
     if (whole === undefined || (tag === "launchConfiguration" && fields.get("type") !== MODEL_TYPE))
       throw new TlaError(
@@ -39,7 +39,7 @@ function decoded(value: string): string {
   return value
     .replace(/\r\n|[\r\n\t]/g, " ")
     .replace(/&(?:#(\d{1,6})|#x([\da-fA-F]{1,5})|(lt|gt|amp|quot|apos));/g, (_, decimal, hex, name) =>
-      name ? ENTITIES[name]! : String.fromCodePoint(Number(decimal ?? `0x${hex}`)),
+      name ? ENTITIES[name] : String.fromCodePoint(Number(decimal ?? `0x${hex}`)),
     )
     .replace(/\r\n?/g, "\n");
 }

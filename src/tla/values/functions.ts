@@ -72,7 +72,7 @@ export function fromEntries(entries: (readonly [Value, Value])[]): Mapping {
 }
 
 export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
-  return keysOf(f).map((key, at) => [key, f.values[at]!]);
+  return keysOf(f).map((key, at) => [key, f.values[at]]);
 }
 
 /**
@@ -86,7 +86,7 @@ export function except(
   place: Place | null,
   from = 0,
 ): Result {
-  const key = path[from]!;
+  const key = path[from];
   const isLast = from === path.length - 1;
   if (f instanceof Mapping) {
     if (f.keys === null && f.values.length > 0 && typeof key !== "number" && !isUntyped(key))
@@ -94,7 +94,7 @@ export function except(
     const at = positionOf(f, key);
     if (at < 0) return unchanged(f, place);
     const values = f.values.slice();
-    values[at] = force(isLast ? change(values[at]!) : except(values[at]!, path, change, place, from + 1));
+    values[at] = force(isLast ? change(values[at]) : except(values[at], path, change, place, from + 1));
     return new Mapping(f.keys, values);
   }
   if (!(f instanceof LazyFunction)) return expected("a function", f);

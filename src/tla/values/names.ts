@@ -32,7 +32,7 @@ export class Names {
   }
 
   textAt(rank: number): string {
-    return this.#texts[rank]!;
+    return this.#texts[rank];
   }
 
   string(text: string): Atom {

@@ -24,19 +24,18 @@ function openBetween(a: Value, b: Value): Pair | null {
     return openWithin(a.members) ?? openWithin(b.members) ?? openAtDifference(a.members, b.members);
   if (!(a instanceof Mapping && b instanceof Mapping) || a.values.length !== b.values.length) return null;
   if (!areSame(a.keys, b.keys)) return openBetween(new FiniteSet(keysOf(a)), new FiniteSet(keysOf(b)));
-  const differing = keysOf(a).filter((_, at) => !same(a.values[at]!, b.values[at]!));
+  const differing = keysOf(a).filter((_, at) => !same(a.values[at], b.values[at]));
   return openWithin(differing) ?? openAtDifference(a.values, b.values);
 }
 
 function openAtDifference(some: readonly Value[], others: readonly Value[]): Pair | null {
-  const at = some.findIndex((one, n) => !same(one, others[n]!));
-  return openBetween(some[at]!, others[at]!);
+  const at = some.findIndex((one, n) => !same(one, others[n]));
+  return openBetween(some[at], others[at]);
 }
 
 function openWithin(sorted: readonly Value[]): Pair | null {
   let pair: Pair | null = null;
-  for (let at = 1; pair === null && at < sorted.length; at++)
-    pair = openBetween(sorted[at - 1]!, sorted[at]!);
+  for (let at = 1; pair === null && at < sorted.length; at++) pair = openBetween(sorted[at - 1], sorted[at]);
   return pair;
 }
 
@@ -70,7 +69,7 @@ export function expectOrder(construct: string, names: Names, set: Result, isHarm
   const all = members(set);
   const pair = names.hasOpenOrder ? openWithin(all) : null;
   const isOpen =
-    pair !== null || (isKSubset(set) && all.some((one, at) => at > 0 && areExchanged(all[at - 1]!, one)));
+    pair !== null || (isKSubset(set) && all.some((one, at) => at > 0 && areExchanged(all[at - 1], one)));
   if (!isOpen || isHarmless()) return;
   if (pair === null) refuseKSubset(construct);
   refuseOrder(construct, pair);
@@ -91,8 +90,8 @@ export function expectFirst(
   const all = members(set);
   const isOfSubsets = isKSubset(set);
   for (const later of all.slice(first + 1)) {
-    const pair = openBetween(all[first]!, later);
+    const pair = openBetween(all[first], later);
     if (pair !== null && fits(later)) refuseOrder(construct, pair);
-    if (isOfSubsets && areExchanged(all[first]!, later) && fits(later)) refuseKSubset(construct);
+    if (isOfSubsets && areExchanged(all[first], later) && fits(later)) refuseKSubset(construct);
   }
 }

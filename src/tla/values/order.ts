@@ -34,7 +34,7 @@ function compareAtoms(a: Atom, b: Atom): number {
 function compareAll(some: readonly Value[], others: readonly Value[]): number {
   for (let at = 0; at < some.length; at++) {
     if (some[at] === others[at]) continue;
-    const order = compare(some[at]!, others[at]!);
+    const order = compare(some[at], others[at]);
     if (order !== 0) return order;
   }
   return 0;
@@ -79,7 +79,7 @@ export function same(a: Value, b: Value): boolean {
 export function areSame(some: readonly Value[] | null, others: readonly Value[] | null): boolean {
   if (some === others) return true;
   if (some === null || others === null || some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++) if (!same(some[at]!, others[at]!)) return false;
+  for (let at = 0; at < some.length; at++) if (!same(some[at], others[at])) return false;
   return true;
 }
 
@@ -88,7 +88,7 @@ export function search(sorted: readonly Value[], value: Value): number {
   let low = 0;
   for (let high = sorted.length; low < high; ) {
     const middle = (low + high) >>> 1;
-    const order = compare(value, sorted[middle]!);
+    const order = compare(value, sorted[middle]);
     if (order === 0) return middle;
     if (order < 0) high = middle;
     else low = middle + 1;
@@ -107,11 +107,11 @@ export function setOf(values: Value[]): FiniteSet {
     let at = count;
     let order = 1;
     for (; at > 0; at--) {
-      order = compare(value, values[at - 1]!);
+      order = compare(value, values[at - 1]);
       if (order >= 0) break;
     }
     if (order === 0) continue;
-    for (let to = count++; to > at; to--) values[to] = values[to - 1]!;
+    for (let to = count++; to > at; to--) values[to] = values[to - 1];
     values[at] = value;
   }
   return new FiniteSet(count === values.length ? values : values.slice(0, count));

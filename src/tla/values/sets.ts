@@ -173,19 +173,19 @@ function changed(set: Result, some: Result, areAdded: boolean): Result | null {
 
 function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
   if (b.length === 1) {
-    const at = search(a, b[0]!);
-    return new FiniteSet(at >= 0 ? a : a.toSpliced(~at, 0, b[0]!));
+    const at = search(a, b[0]);
+    return new FiniteSet(at >= 0 ? a : a.toSpliced(~at, 0, b[0]));
   }
   const all: Value[] = [];
   let atA = 0;
   let atB = 0;
   while (atA < a.length && atB < b.length) {
-    const order = compare(a[atA]!, b[atB]!);
-    all.push(order <= 0 ? a[atA++]! : b[atB]!);
+    const order = compare(a[atA], b[atB]);
+    all.push(order <= 0 ? a[atA++] : b[atB]);
     if (order >= 0) atB++;
   }
-  while (atA < a.length) all.push(a[atA++]!);
-  while (atB < b.length) all.push(b[atB++]!);
+  while (atA < a.length) all.push(a[atA++]);
+  while (atB < b.length) all.push(b[atB++]);
   return new FiniteSet(all);
 }
 

@@ -55,7 +55,7 @@ export function addSubsets(all: readonly Value[], size: number, subsets: Value[]
   const extend = (from: number): void => {
     if (chosen.length === size) return expectListable(subsets.push(new FiniteSet(chosen.slice())));
     for (let at = from; at <= all.length - size + chosen.length; at++) {
-      chosen.push(all[at]!);
+      chosen.push(all[at]);
       extend(at + 1);
       chosen.pop();
     }
@@ -81,7 +81,7 @@ export class Product extends LazySet {
     const { keys, values } = asMapping(member);
     const { sets } = this;
     if (values.length !== sets.length || !areSame(keys, this.keys)) return false;
-    for (let at = 0; at < sets.length; at++) if (!isIn(values[at]!, sets[at]!)) return false;
+    for (let at = 0; at < sets.length; at++) if (!isIn(values[at], sets[at])) return false;
     return true;
   }
 
@@ -101,7 +101,7 @@ export class Product extends LazySet {
     const extend = (at: number): void => {
       if (at === choices.length) all.push(new Mapping(this.keys, chosen.slice()));
       else
-        for (const value of choices[at]!) {
+        for (const value of choices[at]) {
           chosen[at] = value;
           extend(at + 1);
         }

@@ -41,8 +41,8 @@ export class Symmetry {
       orbit.slice(1).map(
         (atom, at) =>
           new Map([
-            [atom, orbit[at]!],
-            [orbit[at]!, atom],
+            [atom, orbit[at]],
+            [orbit[at], atom],
           ]),
       ),
     );
