@@ -30,8 +30,12 @@ export function runInfo(
     parameters,
     command: commandFor(file, options, false),
     declared: declaredBy(model),
-    networks: model.kinds.filter((kind) => kind.network !== null).map((kind) => kind.name),
-    budgets: model.kinds.filter((kind) => kind.role === "budget").map((kind) => kind.name),
+    networks: model.variables
+      .filter((variable) => variable.network !== null)
+      .map((variable) => variable.name),
+    budgets: model.variables
+      .filter((variable) => variable.role === "budget")
+      .map((variable) => variable.name),
     meanings: meaningsOf(model),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
@@ -39,27 +43,27 @@ export function runInfo(
     ...(model.assumed.length === 0 ? {} : { assumed: model.assumed }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
-    deadlockChecked: search.deadlock && model.dialect?.checksDeadlock !== false,
+    deadlockChecked: search.deadlock && model.frontEnd?.checksDeadlock !== false,
     audited: search.audit !== false,
-    ...dialectInfo(file, model, parameters, options),
+    ...frontEndInfo(file, model, parameters, options),
   };
 }
 
 /** Returns what a run of a spec in TLA+ has besides, or instead. */
-export function dialectInfo(
+export function frontEndInfo(
   file: string,
-  { dialect }: Model,
+  { frontEnd }: Model,
   parameters: RunInfo["parameters"],
   { files, search }: Pick<CheckedOptions, "files" | "search">,
 ): Partial<RunInfo> {
-  if (dialect === null) return {};
-  const applied = appliedView(dialect, search.trustsView);
+  if (frontEnd === null) return {};
+  const applied = appliedView(frontEnd, search.trustsView);
   return {
     files: storedFiles(file, files),
     // A model value that stands for itself tells a reader nothing.
     parameters: Object.fromEntries(
       Object.entries(parameters).filter(
-        ([name, value]) => name !== value && (name !== SEED || dialect.seed !== null),
+        ([name, value]) => name !== value && (name !== SEED || frontEnd.seed !== null),
       ),
     ),
     ...(search.trustsSymmetry && {
@@ -67,16 +71,16 @@ export function dialectInfo(
       assumed: ["the spec is symmetric (--trust-symmetry)"],
     }),
     remarks: [
-      ...partialRemarks(search.symmetry ? dialect.partialSymmetry : null),
-      ...viewRemarks(dialect.view, applied !== null),
-      ...dialect.unused,
+      ...partialRemarks(search.symmetry ? frontEnd.partialSymmetry : null),
+      ...viewRemarks(frontEnd.view, applied !== null),
+      ...frontEnd.unused,
     ].map((remark) => ({
       ...remark,
       location: sourcePlace(remark.location, { locate: (location) => location }),
     })),
-    ...(dialect.uncovered.length === 0 ? {} : { uncovered: dialect.uncovered }),
+    ...(frontEnd.uncovered.length === 0 ? {} : { uncovered: frontEnd.uncovered }),
     ...(applied === null ? {} : { view: applied.name }),
-    ...(dialect.run.level && { hasLevel: true }),
+    ...(frontEnd.run.level && { hasLevel: true }),
   };
 }
 
@@ -131,14 +135,14 @@ export function meaningsOf(model: Model): RunInfo["meanings"] {
 }
 
 export function declaredBy(model: Model): Declared {
-  const { dialect } = model;
+  const { frontEnd } = model;
   return {
     idSets: model.idSets.map((set) => ({
       name: set.name,
       ordered: set.ordered,
       members: membersOf(set).map(nameOfId),
     })),
-    variables: model.kinds.map(({ name, role, printedFor }) => ({
+    variables: model.variables.map(({ name, role, printedFor }) => ({
       name,
       role,
       owners: printedFor.map((set) => set.name),
@@ -155,10 +159,10 @@ export function declaredBy(model: Model): Declared {
       meaning,
       location,
     })),
-    ...(dialect && {
-      notation: { modelValues: dialect.modelValues },
-      idSets: dialect.idSets,
-      variables: dialect.variables.map(({ name, owners }) => ({
+    ...(frontEnd && {
+      notation: { modelValues: frontEnd.modelValues },
+      idSets: frontEnd.idSets,
+      variables: frontEnd.variables.map(({ name, owners }) => ({
         name,
         role: owners.length === 0 ? "cell" : "perNode",
         owners,

@@ -4,7 +4,7 @@ import { didYouMean } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
 import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { PartKind } from "../spec/state/state-variable.ts";
+import type { StateVariable } from "../spec/state/state-variable.ts";
 import { type Id, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import { isPlainObject } from "../spec/values/value.ts";
 import type { LogMap } from "./map.ts";
@@ -15,8 +15,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** What a line shows of one part of a state. */
 export interface ShownPart {
-  readonly kind: PartKind;
-  readonly location: number;
+  readonly kind: StateVariable;
+  readonly slot: number;
   readonly pattern: unknown;
 }
 
@@ -176,26 +176,31 @@ export class EventReader {
 
   #partsOf(state: unknown, where: string): ShownPart[] {
     if (!isPlainObject(state)) throw new MapError(`${where} gave no object; return { variable: value }`);
-    const { kinds } = this.#model;
+    const { variables } = this.#model;
     return Object.entries(state).flatMap(([name, pattern]) => {
-      const kind = kinds.find((one) => one.name === name);
-      if (kind === undefined)
+      const variable = variables.find((one) => one.name === name);
+      if (variable === undefined)
         throw new MapError(
           `${where}: the spec has no variable ${name}${didYouMean(
             name,
-            kinds.map((one) => one.name),
+            variables.map((one) => one.name),
           )}`,
         );
-      if (kind.role === "budget")
+      if (variable.role === "budget")
         throw new MapError(`${where}: ${name} is a budget, which a log cannot show`);
-      return ownedParts(kind, [], pattern, `${where}.${name}`);
+      return ownedParts(variable, [], pattern, `${where}.${name}`);
     });
   }
 }
 
-function ownedParts(kind: PartKind, owners: readonly Id[], pattern: unknown, where: string): ShownPart[] {
+function ownedParts(
+  kind: StateVariable,
+  owners: readonly Id[],
+  pattern: unknown,
+  where: string,
+): ShownPart[] {
   const set = kind.owners[owners.length];
-  if (set === undefined) return [{ kind, location: kind.locate(owners), pattern }];
+  if (set === undefined) return [{ kind, slot: kind.locate(owners), pattern }];
   const members = membersOf(set);
   if (!isPlainObject(pattern))
     throw new MapError(`${where} has a value for each ${set.name}; write { ${nameOfId(members[0])}: value }`);

@@ -29,7 +29,7 @@ const RUNS_MAX = 2000;
 const MEMBERS_MAX = 30;
 const CONDITIONS_MAX = 3;
 
-type Slot = Pick<Read, "location" | "field"> & { readonly path?: readonly string[] };
+type SlotField = Pick<Read, "slot" | "field"> & { readonly path?: readonly string[] };
 
 export class Explainer {
   readonly #stepper: Stepper;
@@ -79,22 +79,21 @@ export class Explainer {
     const { run, claim, cause, call, step, assertion } = attempt;
     const path =
       step === undefined ? run : { ...run, last: { previous: run.last, step, line, isUnseen: false } };
-    const slots = attempt.differences.map(({ location, path }) =>
-      location === null
+    const slots = attempt.differences.map(({ slot, path }) =>
+      slot === null
         ? null
-        : { location, field: null, path: this.#stepper.kindAt(location).role === "mailbox" ? [] : path },
+        : { slot, field: null, path: this.#stepper.kindAt(slot).role === "mailbox" ? [] : path },
     );
     const { writers } = this.#writers(path, slots);
-    const differences = attempt.differences.map(({ location, path, logged, spec }, at) => ({
-      what: [...(location === null ? [] : [this.#nameOf(location)]), ...path].join("."),
+    const differences = attempt.differences.map(({ slot, path, logged, spec }, at) => ({
+      what: [...(slot === null ? [] : [this.#nameOf(slot)]), ...path].join("."),
       logged,
       spec,
       written: writers[at] ? this.#stepAt(writers[at].link) : null,
     }));
     const { conditions, reads } = this.#observed(call, run.parts);
     const guard = cause === "guard" && conditions.at(-1)?.refuses ? conditions.at(-1) : undefined;
-    const declared =
-      claim.action?.location ?? (slots[0] ? this.#stepper.kindAt(slots[0].location).place : null);
+    const declared = claim.action?.location ?? (slots[0] ? this.#stepper.kindAt(slots[0].slot).place : null);
     const links = linksOf(run);
     return {
       file: line.file,
@@ -131,7 +130,7 @@ export class Explainer {
       action.receive === null ? Object.values(bound).find(isId) : bound.to;
     const ids = new Set([
       ...claim.instances.map(actor),
-      ...claim.before.map(({ kind, location }) => kind.ownerIds(location)[0]),
+      ...claim.before.map(({ kind, slot }) => kind.ownerIds(slot)[0]),
     ]);
     const isEnabled = (call: Call): boolean => steps.run(call, parts).moves.length > 0;
     const texts = this.#stepper.instances
@@ -145,18 +144,21 @@ export class Explainer {
   }
 
   /** Returns the values at the end of a path. */
-  #values(path: Path, read: readonly Slot[]): SpecValue[] {
+  #values(path: Path, read: readonly SlotField[]): SpecValue[] {
     const slots = read.filter(({ field }) => field !== SHAPE);
     const { parts, writers } = this.#writers(path, slots);
     return slots.map((slot, at) => ({
-      what: this.#nameOf(slot.location) + (slot.field === null ? "" : `.${slot.field}`),
+      what: this.#nameOf(slot.slot) + (slot.field === null ? "" : `.${slot.field}`),
       spec: toItf(valueAt(parts, slot)),
       written: writers[at] ? this.#stepAt(writers[at].link) : null,
     }));
   }
 
   /** Returns the last state of a path, and for each slot the last step that changed it. */
-  #writers(path: Path, slots: readonly (Slot | null)[]): { parts: Parts; writers: (Replayed | undefined)[] } {
+  #writers(
+    path: Path,
+    slots: readonly (SlotField | null)[],
+  ): { parts: Parts; writers: (Replayed | undefined)[] } {
     const writers: (Replayed | undefined)[] = [];
     let parts = path.start;
     for (const made of replayed(path)) {
@@ -168,8 +170,8 @@ export class Explainer {
     return { parts, writers };
   }
 
-  #nameOf(location: number): string {
-    return this.#stepper.kindAt(location).describe(location);
+  #nameOf(slot: number): string {
+    return this.#stepper.kindAt(slot).describe(slot);
   }
 
   #stepAt({ step, line: { file, line }, isUnseen }: Link): StepAt {
@@ -190,15 +192,15 @@ function textOf({ instance, argument }: Call): string {
   return actionText(instance, argument);
 }
 
-function valueAt(parts: Parts, { location, field, path = [] }: Slot): unknown {
-  const part = parts[location];
+function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
+  const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
 /** Returns the parts that rule out a step although the action does not read them: its link, or what refuses an operation. */
-function slotsBehind({ cause, claim, refused }: Attempt): Slot[] {
-  if (refused !== undefined) return [{ location: refused.location, field: null }];
-  return cause === "message" ? claim.instances.map(({ location }) => ({ location, field: null })) : [];
+function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
+  if (refused !== undefined) return [{ slot: refused.slot, field: null }];
+  return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];
 }
 
 function reasonOf({ cause, claim, call, refused, assertion, differences }: Attempt): string {

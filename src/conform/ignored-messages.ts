@@ -15,34 +15,34 @@ export class IgnoredMessages {
   readonly #links: ReadonlyMap<number, IgnoringLink>;
 
   constructor(model: Model) {
-    this.#links = new Map(ignoringLinks(model).map((link) => [link.location, link]));
+    this.#links = new Map(ignoringLinks(model).map((link) => [link.slot, link]));
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 
   /** Returns a state whose links lack them. */
   hiding(partAt: PartAt): PartAt {
     if (this.#links.size === 0) return partAt;
-    return (location) => {
-      const link = this.#links.get(location);
-      return (link && droppedFrom(link, partAt)?.left) ?? partAt(location);
+    return (slot) => {
+      const link = this.#links.get(slot);
+      return (link && droppedFrom(link, partAt)?.left) ?? partAt(slot);
     };
   }
 
   /** Returns the removals of those at the head of a queue, after each of which the next message can be received. */
-  skips(location: number, part: unknown, partAt: PartAt): Operation[] {
-    const link = this.#links.get(location);
+  skips(slot: number, part: unknown, partAt: PartAt): Operation[] {
+    const link = this.#links.get(slot);
     if (link?.network.role !== "channel") return [];
     const skipped = (part as Channel).takeWhile((message) =>
       ignores(link.rules, message, link.receiver, partAt),
     );
-    return [...skipped].map((operand) => ({ kind: link.network, location, code: "remove", operand }));
+    return [...skipped].map((operand) => ({ kind: link.network, slot, code: "remove", operand }));
   }
 
   /** Returns operations in which none of them keeps `sendOnce` from sending it again. */
-  unhindered(operations: readonly Operation[], partAt: PartAt): readonly Operation[] {
+  withoutFaults(operations: readonly Operation[], partAt: PartAt): readonly Operation[] {
     if (this.#links.size === 0) return operations;
     return operations.map((operation) => {
-      const link = operation.code === "sendOnce" && this.#links.get(operation.location);
+      const link = operation.code === "sendOnce" && this.#links.get(operation.slot);
       return link && ignores(link.rules, operation.operand, link.receiver, partAt)
         ? { ...operation, code: "send" }
         : operation;

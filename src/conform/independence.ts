@@ -73,7 +73,7 @@ export class Independence implements Watcher {
         const { receive } = instance.action;
         if (receive === null) break;
         // Later messages queue behind the head.
-        if (receive.network.role === "channel" && !(parts[instance.location] as Channel).isEmpty()) continue;
+        if (receive.network.role === "channel" && !(parts[instance.slot] as Channel).isEmpty()) continue;
         const offered = messagesFor(instance, (at) => parts[at]).filter((one) => fits(claim.argument, one));
         this.#choices.push({ line, claim, instance, offered });
       }
@@ -88,7 +88,7 @@ export class Independence implements Watcher {
         (type === null || (message as { type?: unknown }).type === type) &&
         fits(claim.argument, message) &&
         !offered.some((one) => is(one, message));
-      if (!this.#ambiguous.has(line) && this.#sent.get(instance.location)?.some(isRival))
+      if (!this.#ambiguous.has(line) && this.#sent.get(instance.slot)?.some(isRival))
         this.#ambiguous.add(line);
     }
     this.#choices = [];
@@ -98,32 +98,32 @@ export class Independence implements Watcher {
     return this.#knownCount > before;
   }
 
-  reads(location: number): void {
-    this.#note(location, "read");
+  reads(slot: number): void {
+    this.#note(slot, "read");
   }
 
-  receives(location: number): void {
-    this.#note(location, "take");
+  receives(slot: number): void {
+    this.#note(slot, "take");
   }
 
   operates(operation: Operation, isDelivery: boolean): void {
-    const { location, code, operand } = operation;
-    this.#note(location, accessOf(operation, isDelivery));
+    const { slot, code, operand } = operation;
+    this.#note(slot, accessOf(operation, isDelivery));
     if (!SENDING.has(code)) return;
-    if (!this.#sent.has(location)) this.#sent.set(location, []);
-    this.#sent.get(location)!.push(operand);
+    if (!this.#sent.has(slot)) this.#sent.set(slot, []);
+    this.#sent.get(slot)!.push(operand);
   }
 
-  #note(location: number, access: Access): void {
-    const accesses = this.#accesses.get(location) ?? new Map<Access, Set<number>>();
+  #note(slot: number, access: Access): void {
+    const accesses = this.#accesses.get(slot) ?? new Map<Access, Set<number>>();
     const machines = accesses.get(access) ?? new Set();
     if (!machines.has(this.#machine)) {
       for (const [other, by] of accesses)
         if (other !== COMMUTES_WITH[access] && [...by].some((one) => one !== this.#machine))
-          this.#contested.add(location);
-      this.#accesses.set(location, accesses.set(access, machines.add(this.#machine)));
+          this.#contested.add(slot);
+      this.#accesses.set(slot, accesses.set(access, machines.add(this.#machine)));
     }
-    this.#touchesContested ||= this.#contested.has(location);
+    this.#touchesContested ||= this.#contested.has(slot);
   }
 }
 

@@ -9,8 +9,8 @@ const QUESTIONS_MAX = 1_000_000;
  * Returns the names of all that is lifted. A limit of 0 stays, as it switches something off; so does the `limit` that a
  * spec can read.
  */
-export function liftLimits({ bounds, kinds, constraints, givenSteps }: Model): string[] {
-  const budgets = kinds.filter(({ role, limit }) => role === "budget" && limit > 0);
+export function liftLimits({ bounds, variables, constraints, givenSteps }: Model): string[] {
+  const budgets = variables.filter(({ role, limit }) => role === "budget" && limit > 0);
   for (const budget of budgets) budget.isLifted = true;
   const lifted = bounds.filter(({ limit }) => limit !== 0);
   const { within } = State.prototype;

@@ -10,7 +10,7 @@ import type { Run } from "./runs.ts";
 import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "./steps.ts";
 
 /** A difference in a part of the state, or (null) in a message or an argument. */
-export type PartDifference = Difference & { readonly location: number | null };
+export type PartDifference = Difference & { readonly slot: number | null };
 
 export interface Attempt {
   readonly run: Run;
@@ -80,12 +80,12 @@ function attempts(steps: Steps, run: Run, claim: Claim): Attempt[] {
 
 function stateDifferences(shown: readonly ShownPart[], parts: Parts): PartDifference[] {
   return shown.flatMap((part) =>
-    differences(part.pattern, shownValue(part, parts)).map((one) => ({ ...one, location: part.location })),
+    differences(part.pattern, shownValue(part, parts)).map((one) => ({ ...one, slot: part.slot })),
   );
 }
 
 function outside(pattern: unknown, value: unknown, name: string): PartDifference[] {
-  return differences(pattern, value, [name]).map((one) => ({ ...one, location: null }));
+  return differences(pattern, value, [name]).map((one) => ({ ...one, slot: null }));
 }
 
 /** Returns the arguments for which the action's range has no member that fits, each with its range. */
@@ -101,8 +101,6 @@ function outOfRange(steps: Steps, parts: Parts, { action, instances, argument }:
   return ranges.flatMap(({ name, values }) => {
     const pattern = (argument as Record<string, unknown>)[name];
     if (pattern === undefined || values.some((value) => fits(pattern, value))) return [];
-    return [
-      { location: null, path: [name], logged: patternToItf(pattern), spec: { "#set": values.map(toItf) } },
-    ];
+    return [{ slot: null, path: [name], logged: patternToItf(pattern), spec: { "#set": values.map(toItf) } }];
   });
 }

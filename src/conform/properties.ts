@@ -42,10 +42,8 @@ export class Properties {
   failure(from: Parts, step: Step | null, to: Parts): Failure | null {
     const [before, after] = [this.#steps.propertyReader(from), this.#steps.propertyReader(to)];
     const isChange =
-      step?.operations.some(({ kind, location }) =>
-        kind.role === "budget"
-          ? from[location] !== to[location]
-          : !isSame(this.#codec, before(location), after(location)),
+      step?.operations.some(({ kind, slot }) =>
+        kind.role === "budget" ? from[slot] !== to[slot] : !isSame(this.#codec, before(slot), after(slot)),
       ) ?? true;
     if (!isChange) return null;
     for (const question of this.#questions) {
@@ -71,7 +69,7 @@ export class Properties {
     if (!answer) return { property, instance: boundText(bound), reads: recorder.reads };
     question.held = recorder.reads.map((read) => ({
       read,
-      part: (read.side === 0 ? before : after)(read.location),
+      part: (read.side === 0 ? before : after)(read.slot),
     }));
     return null;
   }
@@ -80,8 +78,8 @@ export class Properties {
 function stillHolds({ held }: Question, before: PartAt, after: PartAt): boolean {
   if (held === null) return false;
   for (const one of held) {
-    const { side, location, field } = one.read;
-    const part = (side === 0 ? before : after)(location);
+    const { side, slot, field } = one.read;
+    const part = (side === 0 ? before : after)(slot);
     if (part === one.part) continue;
     if (field === null || !isFielded(part) || !isFielded(one.part)) return false;
     // Records of one factory have one shape, whose text is slow to make.

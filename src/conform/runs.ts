@@ -61,13 +61,13 @@ export function byPlausibility(one: Run, other: Run): number {
 export class RunSet {
   readonly runs: Run[] = [];
   readonly #codec: Codec;
-  readonly #locations: readonly number[];
+  readonly #slots: readonly number[];
   /** Indexes of runs by hash. A single run is not hashed: most lines of most logs leave one. */
   readonly #buckets = new Map<number, number[]>();
 
-  constructor(codec: Codec, locations: readonly number[]) {
+  constructor(codec: Codec, slots: readonly number[]) {
     this.#codec = codec;
-    this.#locations = locations;
+    this.#slots = slots;
   }
 
   /** Returns whether the run is new. Of two that count as one, the set keeps that with fewer unseen steps. */
@@ -90,7 +90,7 @@ export class RunSet {
   #bucketOf({ parts, positions }: Run): number[] {
     let hash = 0;
     for (const position of positions) hash = mixed(hash, position);
-    for (const location of this.#locations) hash = mixed(hash, hashOf(parts[location]));
+    for (const slot of this.#slots) hash = mixed(hash, hashOf(parts[slot]));
     const bucket = this.#buckets.get(hash) ?? [];
     this.#buckets.set(hash, bucket);
     return bucket;
@@ -100,7 +100,7 @@ export class RunSet {
     return (
       (one.broken === null) === (other.broken === null) &&
       one.positions.every((position, machine) => position === other.positions[machine]) &&
-      this.#locations.every((at) => isSame(this.#codec, one.parts[at], other.parts[at]))
+      this.#slots.every((at) => isSame(this.#codec, one.parts[at], other.parts[at]))
     );
   }
 }

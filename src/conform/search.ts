@@ -140,7 +140,7 @@ class Pass {
   readonly #independence: Independence | null;
   readonly #problem: Problem;
   readonly #effort: Effort;
-  readonly #locations: readonly number[];
+  readonly #slots: readonly number[];
   readonly #budgetCount: number;
   #frontier: readonly Run[];
   #lineCount = 0;
@@ -154,7 +154,7 @@ class Pass {
     this.#independence = independence;
     this.#problem = problem;
     this.#effort = effort;
-    this.#locations = problem.steps.comparedLocations();
+    this.#slots = problem.steps.comparedSlots();
     this.#budgetCount = problem.steps.budgetsRead.size;
     const positions = Array<number>(problem.log.machineCount).fill(0);
     this.#frontier = problem.starts
@@ -228,8 +228,8 @@ class Pass {
   #advance(): { readonly tried: readonly Run[]; readonly next: Run[] } {
     const { codec, unseen, unseenMax } = this.#problem;
     const { enough, hopeless } = this.#effort;
-    const next = new RunSet(codec, this.#locations);
-    const seen = new RunSet(codec, this.#locations);
+    const next = new RunSet(codec, this.#slots);
+    const seen = new RunSet(codec, this.#slots);
     let layer = this.#frontier;
     for (let depth = 0; layer.length > 0; depth++) {
       this.#takeLines(layer, next);

@@ -31,10 +31,10 @@ function swapped(stepper: Stepper, parts: Parts, set: IdSet, index: number): Par
   const { codec } = stepper;
   const naming = (ordinal: number, at: number): number =>
     ordinal !== set.ordinal ? at : at === index ? index - 1 : at === index - 1 ? index : at;
-  return parts.map((_, location) => {
-    const kind = stepper.kindAt(location);
-    const positions = kind.ownersAt(location);
-    const owners = kind.owners.map((ids, at) => membersOf(ids)[naming(ids.ordinal, positions[at])]);
-    return codec.decode(codec.encode(parts[kind.locate(owners)], naming));
+  return parts.map((_, slot) => {
+    const variable = stepper.kindAt(slot);
+    const positions = variable.ownersAt(slot);
+    const owners = variable.owners.map((ids, at) => membersOf(ids)[naming(ids.ordinal, positions[at])]);
+    return codec.decode(codec.encode(parts[variable.locate(owners)], naming));
   });
 }

@@ -17,8 +17,8 @@ import {
   type Channel,
   Disabled,
   type Mailbox,
-  type PartKind,
   SENDING,
+  type StateVariable,
 } from "../spec/state/state-variable.ts";
 import { Unordered } from "../spec/values/unordered.ts";
 import { actionText } from "../walk/step-text.ts";
@@ -56,9 +56,9 @@ export interface CallResult {
 
 /** Is told what steps touch. */
 export interface Watcher {
-  reads(location: number): void;
+  reads(slot: number): void;
   /** The messages of a link are offered to an action. */
-  receives(location: number): void;
+  receives(slot: number): void;
   /** `isDelivery`: the operation takes the message that the action receives. */
   operates(operation: Operation, isDelivery: boolean): void;
 }
@@ -68,22 +68,23 @@ export type Guard = <T>(call: () => T) => T | undefined;
 
 export class Steps {
   /** Budgets that a function of the spec has read with `s.left`. Only these tell states apart. */
-  readonly budgetsRead = new Set<PartKind>();
+  readonly budgetsRead = new Set<StateVariable>();
   readonly #codec: Codec;
   readonly #ignored: IgnoredMessages;
   #watcher: Watcher | null = null;
-  readonly #budgetAt: (PartKind | undefined)[];
+  readonly #budgetAt: (StateVariable | undefined)[];
 
   constructor(model: Model) {
-    const { kinds, locationCount } = model;
+    const { variables, slotCount } = model;
     this.#codec = new Codec(model.idSets);
     this.#ignored = new IgnoredMessages(model);
-    this.#budgetAt = Array.from({ length: locationCount });
-    for (const kind of kinds) if (kind.role === "budget") this.#budgetAt[kind.firstLocation] = kind;
+    this.#budgetAt = Array.from({ length: slotCount });
+    for (const variable of variables)
+      if (variable.role === "budget") this.#budgetAt[variable.firstSlot] = variable;
   }
 
   /** Returns the locations that tell states apart. */
-  comparedLocations(): number[] {
+  comparedSlots(): number[] {
     return this.#budgetAt.flatMap((budget, at) =>
       budget === undefined || this.budgetsRead.has(budget) ? [at] : [],
     );
@@ -106,18 +107,18 @@ export class Steps {
 
   /** Returns a state as properties read it. */
   propertyReader(parts: Parts): PartAt {
-    return (location) => {
-      const budget = this.#budgetAt[location];
+    return (slot) => {
+      const budget = this.#budgetAt[slot];
       if (budget !== undefined) this.budgetsRead.add(budget);
-      this.#watcher?.reads(location);
-      return parts[location];
+      this.#watcher?.reads(slot);
+      return parts[slot];
     };
   }
 
   /** Returns all moves from a state that make a claim true. */
   claimed(claim: Claim, parts: Parts, guard: Guard): Move[] {
     if (this.#watcher !== null)
-      for (const { location } of [...claim.before, ...claim.after]) this.#watcher.reads(location);
+      for (const { slot } of [...claim.before, ...claim.after]) this.#watcher.reads(slot);
     if (!shows(claim.before, parts)) return [];
     if (claim.action === null) return [{ step: null, parts }];
     return this.moves(claim.instances, parts, guard, claim.argument).filter(
@@ -160,14 +161,14 @@ export class Steps {
   }
 
   #deliveries(instance: Instance, parts: Parts): Call[] {
-    const { location } = instance;
-    const link = parts[location];
-    this.#watcher?.receives(location);
+    const { slot } = instance;
+    const link = parts[slot];
+    this.#watcher?.receives(slot);
     const calls: Call[] = messagesFor(instance, () => link).map((argument) => ({ instance, argument }));
-    const skips = this.#ignored.skips(location, link, this.reader(parts));
+    const skips = this.#ignored.skips(slot, link, this.reader(parts));
     for (let count = 1; count <= skips.length; count++) {
       // More than the head of the queue matters now.
-      this.#watcher?.reads(location);
+      this.#watcher?.reads(slot);
       for (const argument of messagesFor(instance, () => (link as Channel).skip(count)))
         calls.push({ instance, argument, skips: skips.slice(0, count) });
     }
@@ -183,7 +184,7 @@ export class Steps {
     const moves: CallResult["moves"][number][] = [];
     let refused: Operation | null = null;
     for (const { operations: made, fault } of outcomes) {
-      const own = this.#ignored.unhindered(made, this.reader(from));
+      const own = this.#ignored.withoutFaults(made, this.reader(from));
       const operations = call.skips === undefined ? own : [...call.skips, ...own];
       for (const [at, operation] of operations.entries())
         this.#watcher?.operates(operation, at === 0 && instance.action.receive?.keep === false);
@@ -201,10 +202,10 @@ export class Steps {
 /** Changes `parts`. Returns the first operation that cannot be done, or null. */
 export function applyAll(operations: readonly Operation[], parts: unknown[]): Operation | null {
   for (const operation of operations) {
-    const { kind, location, code, operand } = operation;
-    const part = applied(kind, parts[location], code, operand);
+    const { kind, slot, code, operand } = operation;
+    const part = applied(kind, parts[slot], code, operand);
     if (part instanceof Disabled) return operation;
-    parts[location] = part;
+    parts[slot] = part;
   }
   return null;
 }
@@ -256,11 +257,9 @@ export function sentBy({ operations }: Step): Bag {
 }
 
 /** Returns the value that a pattern is compared with: of a mailbox the messages that can be delivered. */
-export function shownValue({ kind, location }: ShownPart, parts: Parts): unknown {
-  if (kind.role !== "mailbox") return parts[location];
-  return new Bag(
-    [...(parts[location] as Mailbox)].flatMap(([message, copies]) => Array(copies).fill(message)),
-  );
+export function shownValue({ kind, slot }: ShownPart, parts: Parts): unknown {
+  if (kind.role !== "mailbox") return parts[slot];
+  return new Bag([...(parts[slot] as Mailbox)].flatMap(([message, copies]) => Array(copies).fill(message)));
 }
 
 function shows(shown: readonly ShownPart[], parts: Parts): boolean {

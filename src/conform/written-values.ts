@@ -20,11 +20,11 @@ export function checkWritten(
   operations: readonly Operation[],
   parts: Parts,
 ): void {
-  for (const { kind, location, operand } of operations) {
-    const written = kind.network === null ? parts[location] : operand;
+  for (const { kind, slot, operand } of operations) {
+    const written = kind.network === null ? parts[slot] : operand;
     if (!isValue(written))
       storing(
-        () => `action ${action}: ${kind.describe(location)}`,
+        () => `action ${action}: ${kind.describe(slot)}`,
         action,
         () => codec.encode(written),
       );

@@ -6,9 +6,9 @@
 
 import type { Model } from "../spec/model/model.ts";
 import { DecisionTree } from "./evaluation/decision-tree.ts";
-import { RunTree } from "./evaluation/evaluation-tree.ts";
+import { EvaluationTree } from "./evaluation/evaluation-tree.ts";
 import { instancesOf } from "./evaluation/instances.ts";
-import type { BrokenRules } from "./evaluation/spec-errors.ts";
+import type { SpecErrors } from "./evaluation/spec-errors.ts";
 import { IgnoreWatch } from "./ignore/ignore-watch.ts";
 import { IgnoredMessages } from "./ignore/ignored.ts";
 import { initialBits } from "./layout.ts";
@@ -19,7 +19,7 @@ import { Findings } from "./properties/findings.ts";
 import { WholeReads } from "./split/whole-reads.ts";
 import { StateSpace } from "./state-space.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
-import { NameTable } from "./symmetry/permutation.ts";
+import { ScalarsetMembers } from "./symmetry/permutation.ts";
 import { Transitions } from "./transitions/transitions.ts";
 
 /** Options of a search that concern its tables. */
@@ -72,7 +72,7 @@ export class Engine {
     this.model = model;
     this.memory = memory;
     this.#selected = options.properties;
-    this.parts = new PartStore(model, new NameTable(model.idSets, options.symmetry), memory);
+    this.parts = new PartStore(model, new ScalarsetMembers(model.idSets, options.symmetry), memory);
     const instanceCount = instancesOf(model.actions).length;
     const checkCount = Checks.instanceCount(model);
     this.spareRoot = spareRootOf(model);
@@ -99,7 +99,7 @@ export class Engine {
       this.parts,
       this.checks,
       this.ignored,
-      new RunTree(this.tree, 1),
+      new EvaluationTree(this.tree, 1),
       memory,
       tables,
       worker,
@@ -162,13 +162,13 @@ export class Engine {
     this.space.refresh();
   }
 
-  /** Has `brokenRules` note each rule that a function of the spec breaks, and each reason to switch `m.ignore` off. */
-  noteBrokenRules(brokenRules: BrokenRules): void {
+  /** Has `specErrors` note each rule that a function of the spec breaks, and each reason to switch `m.ignore` off. */
+  noteSpecErrors(specErrors: SpecErrors): void {
     const { length } = this.model.actions;
-    this.transitions.onBrokenRule = (action, error) => brokenRules.note(2 * action, error);
-    this.checks.onBrokenRule = ({ ordinal }, error) => brokenRules.note(2 * (length + ordinal), error);
+    this.transitions.onSpecError = (action, error) => specErrors.note(2 * action, error);
+    this.checks.onSpecError = ({ ordinal }, error) => specErrors.note(2 * (length + ordinal), error);
     // No variable of such a model is split, so nothing else listens to reads.
-    if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, brokenRules, this.#selected);
+    if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, specErrors, this.#selected);
   }
 
   /** Serial, when states have been expanded; see IgnoreWatch.checkSteps. */

@@ -9,7 +9,7 @@
  * compute it themselves.
  */
 import type { Model } from "../spec/model/model.ts";
-import type { PartKind } from "../spec/state/state-variable.ts";
+import type { StateVariable } from "../spec/state/state-variable.ts";
 
 const WORD_BITS = 31;
 
@@ -25,29 +25,29 @@ export interface Layout {
 }
 
 /** Where the bits of a kind stand: those of a network's links between different nodes, and of all else. */
-export function bitsAt(kind: PartKind, location: number): number {
-  if (kind.rules === null) return 2 * kind.ordinal;
-  const [from, to] = kind.ownersAt(location);
-  return 2 * kind.ordinal + (from === to ? 0 : 1);
+export function bitsAt(variable: StateVariable, slot: number): number {
+  if (variable.rules === null) return 2 * variable.ordinal;
+  const [from, to] = variable.ownersAt(slot);
+  return 2 * variable.ordinal + (from === to ? 0 : 1);
 }
 
 /** How many numbers of bits there are: two for each kind. */
 export function bitsCount(model: Model): number {
-  return 2 * model.kinds.length;
+  return 2 * model.variables.length;
 }
 
 /** Bits to begin with. */
 export function initialBits(model: Model): number[] {
-  return model.kinds.flatMap((kind) => {
-    if (kind.rules !== null) return [0, 0];
+  return model.variables.flatMap((variable) => {
+    if (variable.rules !== null) return [0, 0];
     // A model of TLA+ has many parts, most of them with few values.
-    if (model.dialect !== null) return [2, 0];
-    return [isSmallBudget(kind) ? Math.ceil(Math.log2(Math.max(2, kind.limit + 1))) : FIRST_BITS, 0];
+    if (model.frontEnd !== null) return [2, 0];
+    return [isSmallBudget(variable) ? Math.ceil(Math.log2(Math.max(2, variable.limit + 1))) : FIRST_BITS, 0];
   });
 }
 
 /** Of a budget all values are known: a small one needs no more bits than it begins with. */
-function isSmallBudget({ role, limit }: PartKind): boolean {
+function isSmallBudget({ role, limit }: StateVariable): boolean {
   return role === "budget" && limit < 2 ** FIRST_BITS;
 }
 
@@ -70,7 +70,7 @@ export function growBits(
 ): boolean {
   const before = bits.slice();
   const countAt = (at: number): number => (used[at] === 0 ? 0 : counts(at >>> 1));
-  const isKnown = (at: number): boolean => isSmallBudget(model.kinds[at >>> 1]);
+  const isKnown = (at: number): boolean => isSmallBudget(model.variables[at >>> 1]);
   const isNarrow = (at: number): boolean =>
     (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at] * FULL;
   if (!bits.some((_, at) => isNarrow(at) && before[at] < WORD_BITS)) return false;
@@ -103,29 +103,29 @@ function bitsNeeded(count: number): number {
 }
 
 export function layoutFor(model: Model, bits: Int32Array): Layout {
-  const wordOf = new Int32Array(model.locationCount);
-  const shiftOf = new Int32Array(model.locationCount);
-  const maskOf = new Int32Array(model.locationCount);
+  const wordOf = new Int32Array(model.slotCount);
+  const shiftOf = new Int32Array(model.slotCount);
+  const maskOf = new Int32Array(model.slotCount);
   const used: number[] = [];
-  const widths = new Int32Array(model.locationCount);
-  for (const kind of model.kinds)
-    for (let at = kind.firstLocation; at < kind.firstLocation + kind.locationCount; at++)
-      widths[at] = bits[bitsAt(kind, at)];
+  const widths = new Int32Array(model.slotCount);
+  for (const variable of model.variables)
+    for (let at = variable.firstSlot; at < variable.firstSlot + variable.slotCount; at++)
+      widths[at] = bits[bitsAt(variable, at)];
   const place = (unit: readonly number[], firstWord = 0): void => {
-    const size = unit.reduce((sum, location) => sum + widths[location], 0);
+    const size = unit.reduce((sum, slot) => sum + widths[slot], 0);
     if (size > WORD_BITS) {
       // Words of its own, so that states that differ in other nodes share them.
       const own = used.length;
-      for (const location of unit) place([location], own);
+      for (const slot of unit) place([slot], own);
       return;
     }
     let word = used.findIndex((taken, at) => at >= firstWord && taken + size <= WORD_BITS);
     if (word < 0) word = used.push(0) - 1;
-    for (const location of unit) {
-      wordOf[location] = word;
-      shiftOf[location] = used[word];
-      maskOf[location] = 2 ** widths[location] - 1;
-      used[word] += widths[location];
+    for (const slot of unit) {
+      wordOf[slot] = word;
+      shiftOf[slot] = used[word];
+      maskOf[slot] = 2 ** widths[slot] - 1;
+      used[word] += widths[slot];
     }
   };
   for (const unit of unitsOf(model)) place(unit);
@@ -137,8 +137,8 @@ export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: Layout): number
   return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at], maskOf[at]]).flat()];
 }
 
-export function placesWords(locationCount: number): number {
-  return 1 + 3 * locationCount;
+export function placesWords(slotCount: number): number {
+  return 1 + 3 * slotCount;
 }
 
 /** The layout that `placesOf` gave. */
@@ -151,19 +151,19 @@ export function layoutIn([wordCount, ...places]: readonly number[]): Layout {
 function unitsOf(model: Model): number[][] {
   const byOwner = new Map<string, number[]>();
   const global: number[] = [];
-  for (const kind of model.kinds)
-    for (let n = 0; n < kind.locationCount; n++) {
-      const location = kind.firstLocation + n;
-      if (kind.owners.length === 0) {
-        global.push(location);
+  for (const variable of model.variables)
+    for (let n = 0; n < variable.slotCount; n++) {
+      const slot = variable.firstSlot + n;
+      if (variable.owners.length === 0) {
+        global.push(slot);
         continue;
       }
-      const owners = kind.ownersAt(location);
+      const owners = variable.ownersAt(slot);
       const last = owners.length - 1;
-      const key = `${kind.owners[last].ordinal}:${owners[last]}`;
+      const key = `${variable.owners[last].ordinal}:${owners[last]}`;
       const unit = byOwner.get(key);
-      if (unit === undefined) byOwner.set(key, [location]);
-      else unit.push(location);
+      if (unit === undefined) byOwner.set(key, [slot]);
+      else unit.push(slot);
     }
   return [...byOwner.values(), global];
 }

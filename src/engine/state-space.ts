@@ -29,7 +29,7 @@ export interface Pass {
   /** Whether the pass stores successors and asks nothing of those that were stored before; it then gets no representative of some. */
   readonly skipsKnown?: true;
   /** Whether steps that change nothing may be left out of the batch; `generated` and `enabled` count them all the same. */
-  readonly skipsIdle?: boolean;
+  readonly skipsStuttering?: boolean;
   /**
    * Whether a state is expanded. All are, if it is left out. `isKnown`: it was wanted before, in a batch that was put off,
    * or is from `next`. Its slot, if it is wanted, will be `parentCount`.
@@ -42,7 +42,7 @@ export interface Pass {
   /** A state from which faults alone lead on. */
   readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
   /** A state all of whose successors are the state itself. */
-  readonly onIdle?: (ids: Int32Array) => void;
+  readonly onStuttering?: (ids: Int32Array) => void;
   readonly onError: (slot: number, action: number) => void;
   /** A constraint that excludes a successor, or throws: what was found, as bits. */
   readonly onExcluded: (check: Check, found: number) => void;
@@ -100,9 +100,9 @@ export class StateSpace implements Batch {
       createLoop(memory, { transitions, ignored, table, canonicalizer }, capacityMin);
     this.#loop = this.#makeLoop(0);
     this.#batch = this.#loop.batch;
-    this.from = new Int32Array(model.locationCount);
-    this.to = new Int32Array(model.locationCount);
-    this.changed = new Int32Array(Math.floor(model.locationCount / 32) + 1);
+    this.from = new Int32Array(model.slotCount);
+    this.to = new Int32Array(model.slotCount);
+    this.changed = new Int32Array(Math.floor(model.slotCount / 32) + 1);
   }
 
   get parentCount(): number {
@@ -267,7 +267,7 @@ export class StateSpace implements Batch {
       roots.wantsGrowth ||
       inner.wantsGrowth ||
       this.#parts.crowded ||
-      this.#transitions.isCrowded
+      this.#transitions.needsResizing
     )
       Atomics.store(control, CONTROL.pause, 1);
     return Atomics.load(control, CONTROL.pause) !== 0;

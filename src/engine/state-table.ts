@@ -166,7 +166,7 @@ export class StateTable {
    * Serial, instead of inserting them: the first pairs are there, as another process had them under a layout of its own. False
    * if there is no room.
    */
-  takeUp(
+  restore(
     layout: Layout,
     { innerPairs, rootPairs, slots }: { innerPairs: number; rootPairs: number; slots: number },
   ): boolean {

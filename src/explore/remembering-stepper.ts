@@ -6,7 +6,7 @@
 import type { Model } from "../spec/model/model.ts";
 import { type Expansion, type Parts, Stepper } from "../walk/stepper.ts";
 
-export class RememberingStepper extends Stepper {
+export class MemoizingStepper extends Stepper {
   readonly #expansions: Recent<Expansion>;
   readonly #keys = new WeakMap<Parts, string>();
   #initial: readonly Parts[] | null = null;

@@ -19,7 +19,7 @@ import type { Parts, Successor } from "../walk/stepper.ts";
 import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../walk/trace.ts";
 import { messagesOf, traceStep } from "../walk/trace-step.ts";
 import type { FailureNow, Offer, Path, StateAnswer } from "./api.ts";
-import { RememberingStepper } from "./remembering-stepper.ts";
+import { MemoizingStepper } from "./remembering-stepper.ts";
 
 /** States whose successors are remembered; some 10 KB each with five servers. */
 const STATES_MAX = 2000;
@@ -67,7 +67,7 @@ interface Followed {
 }
 
 export class Session {
-  readonly #stepper: RememberingStepper;
+  readonly #stepper: MemoizingStepper;
   readonly #options: SessionOptions;
   readonly #networks: readonly string[];
   readonly #initial: readonly Parts[];
@@ -79,13 +79,15 @@ export class Session {
 
   /** Throws a SpecError when there is no initial state, or when making one fails. */
   constructor(model: Model, options: SessionOptions) {
-    this.#stepper = new RememberingStepper(model, STATES_MAX);
+    this.#stepper = new MemoizingStepper(model, STATES_MAX);
     this.#options = options;
-    this.#networks = model.kinds.filter((kind) => kind.network !== null).map((kind) => kind.name);
+    this.#networks = model.variables
+      .filter((variable) => variable.network !== null)
+      .map((variable) => variable.name);
     this.#initial = differentInitialStates(this.#stepper);
     if (this.#initial.length === 0)
       throw new SpecError(
-        `the spec has no initial state; ${model.dialect === null ? "what m.initial() is given must return at least one" : "no state satisfies the initial predicate"}`,
+        `the spec has no initial state; ${model.frontEnd === null ? "what m.initial() is given must return at least one" : "no state satisfies the initial predicate"}`,
       );
   }
 

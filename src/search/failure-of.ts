@@ -15,7 +15,7 @@ import { withTlaAdvice } from "./tla-advice.ts";
 /** `model`: null before it is declared. */
 export function failureOf(error: unknown, model: Model | null): SearchFailure {
   const failure = asThrown(error, model);
-  if (model?.dialect == null) return failure;
+  if (model?.frontEnd == null) return failure;
   const symmetryOff = error instanceof AsymmetryError && { symmetryOff: symmetryRemark(error, failure) };
   return { ...failure, message: withTlaAdvice(failure.message), ...symmetryOff };
 }

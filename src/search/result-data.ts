@@ -10,7 +10,7 @@ import { CONTROL, STATS } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../guard/audit/audit-plan.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
-import type { PartKind } from "../spec/state/state-variable.ts";
+import type { StateVariable } from "../spec/state/state-variable.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
@@ -53,7 +53,7 @@ export interface Outcomes {
   /** Null if nothing was audited. */
   readonly audit: AuditedShare | null;
   /** The number of states that the second opinion tested; null if there was none. */
-  readonly lookedAgain: number | null;
+  readonly crossChecked: number | null;
   readonly symmetry: string[];
   readonly specWarnings: SpecWarning[];
   /** By action; see SearchResult. */
@@ -114,7 +114,9 @@ export class ResultData {
     return sum;
   }
 
-  outcomes(told: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "lookedAgain">): Outcomes {
+  outcomes(
+    told: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "crossChecked">,
+  ): Outcomes {
     const { model, memory, parts, transitions, checks, findings, space, values, wholeReads } = this.#engine;
     const { control, levels } = memory;
     const distinct = this.total(STATS.distinct);
@@ -129,11 +131,12 @@ export class ResultData {
       boundTerminal: this.total(STATS.boundTerminal),
       faultTerminal: this.total(STATS.faultTerminal),
       // In TLA+ a step that changes nothing is the usual way to say that an end is meant.
-      idle: memory.control[CONTROL.returnedSame] === 0 || model.dialect !== null ? 0 : this.total(STATS.idle),
+      idle:
+        memory.control[CONTROL.returnedSame] === 0 || model.frontEnd !== null ? 0 : this.total(STATS.idle),
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]),
       properties: joinedByName(this.#properties()),
-      bounds: model.dialect === null ? this.#bounds() : joinedBounds(this.#bounds()),
+      bounds: model.frontEnd === null ? this.#bounds() : joinedBounds(this.#bounds()),
       undecided: this.#undecided(),
       reached: checks.all
         .filter((check) => check.kind === "reachable" && check.property!.expected)
@@ -141,21 +144,21 @@ export class ResultData {
       actions: this.#coverage(),
       symmetry: parts.names.sets.map((set) => set.name),
       specWarnings:
-        model.dialect !== null
-          ? model.dialect.slips.remarksOf(findings.slips).map((remark) => ({ kind: "field", ...remark }))
+        model.frontEnd !== null
+          ? model.frontEnd.slips.remarksOf(findings.slips).map((remark) => ({ kind: "field", ...remark }))
           : specWarningsIn(
               values.declared,
-              (kind) => this.#valuesOf(kind, told.isOnDisk),
-              (kind) => transitions.groups.isRead(kind),
+              (variable) => this.#valuesOf(variable, told.isOnDisk),
+              (variable) => transitions.groups.isRead(variable),
               (action) => transitions.refused.everMissedMessage(action),
             ),
-      whyNever: model.dialect === null ? this.#whyNever() : {},
+      whyNever: model.frontEnd === null ? this.#whyNever() : {},
       // A new value of a link costs an operation, and no run.
       slowVariables: this.#withManyValues(({ rules }) => rules === null),
       crowdedVariables: this.#withManyValues(({ isBucket, owners }) => isBucket && owners.length === 0),
       wholeReaders: wholeReads.readers(Math.max(SLOW_RUNS_MIN, distinct / STATES_PER_SLOW_VALUE)),
-      splitVariables: model.kinds
-        .filter(({ firstLocation }) => values.isSplitAt(firstLocation))
+      splitVariables: model.variables
+        .filter(({ firstSlot }) => values.isSplitAt(firstSlot))
         .map(({ name }) => name),
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,
@@ -166,20 +169,22 @@ export class ResultData {
   }
 
   /** Returns the values that a declared variable has had, or null if they are too many to look at. */
-  #valuesOf(kind: PartKind, isOnDisk: boolean): unknown[] | null {
+  #valuesOf(variable: StateVariable, isOnDisk: boolean): unknown[] | null {
     const { model, parts, values, space } = this.#engine;
-    if (!values.isSplitAt(kind.firstLocation)) return parts.valuesOf(kind.ordinal, VALUES_MAX);
+    if (!values.isSplitAt(variable.firstSlot)) return parts.valuesOf(variable.ordinal, VALUES_MAX);
     if (isOnDisk || this.total(STATS.distinct) > JOINED_STATES_MAX) return null;
-    const own = model.kinds.filter(({ partOf }) => partOf === kind);
-    return storedValuesOf({ table: space.table, values }, kind, own, VALUES_MAX);
+    const own = model.variables.filter(({ partOf }) => partOf === variable);
+    return storedValuesOf({ table: space.table, values }, variable, own, VALUES_MAX);
   }
 
   /** Returns the names of those variables that have so many values that they make the search slow. */
-  #withManyValues(isAsked: (kind: PartKind) => boolean): string[] {
+  #withManyValues(isAsked: (variable: StateVariable) => boolean): string[] {
     const { model, parts } = this.#engine;
-    if (model.dialect !== null) return [];
+    if (model.frontEnd !== null) return [];
     const least = Math.max(SLOW_VALUES_MIN, this.total(STATS.distinct) / STATES_PER_SLOW_VALUE);
-    const slow = model.kinds.filter((kind) => isAsked(kind) && parts.countOf(kind.ordinal) >= least);
+    const slow = model.variables.filter(
+      (variable) => isAsked(variable) && parts.countOf(variable.ordinal) >= least,
+    );
     return [...new Set(slow.map(({ name }) => name))];
   }
 
@@ -290,7 +295,7 @@ export class ResultData {
   #bounds(): BoundResult[] {
     const hit = this.#engine.memory.control[CONTROL.boundsHit];
     const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
-    const view = appliedView(this.#engine.model.dialect, this.#options.trustsView);
+    const view = appliedView(this.#engine.model.frontEnd, this.#options.trustsView);
     return [
       // A view that is applied on trust may leave out states that matter.
       ...(view?.doubt == null
@@ -302,8 +307,8 @@ export class ResultData {
         limit,
         hit: isHit(name),
       })),
-      ...this.#engine.model.kinds
-        .filter((kind) => kind.role === "budget")
+      ...this.#engine.model.variables
+        .filter((variable) => variable.role === "budget")
         .map(({ name, limit, fault }) => ({
           name,
           kind: fault ? ("fault" as const) : ("budget" as const),

@@ -261,7 +261,7 @@ class Search {
         return;
       }
       case "outline":
-        if (this.#checkpoints !== null) this.#checkpoints.outline = message.outline;
+        if (this.#checkpoints !== null) this.#checkpoints.schema = message.schema;
         return;
       case "anew":
         this.#watch.secondsBefore = 0;

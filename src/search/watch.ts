@@ -27,7 +27,7 @@ const WARM_SECONDS = 3;
 const WIDE = 1000;
 
 /** What is done for temporal properties before they are decided. */
-const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.judge]);
+const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
 /** How long workers may take to end by themselves, and after how long a function of the spec is said not to return. */
 const END_MS = 500;

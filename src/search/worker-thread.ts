@@ -21,7 +21,7 @@ import { bundlePath } from "../spec/source-facts.ts";
 import { copyingTypes } from "../spec/values/record-types.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import { beginSpecThread } from "./begin-spec-thread.ts";
-import type { Outline } from "./checkpoint/checkpoint.ts";
+import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
 import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
@@ -35,7 +35,7 @@ export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }
   | { readonly type: "refused"; readonly why: unknown }
   /** For checkpoints; after "loaded". */
-  | { readonly type: "outline"; readonly outline: Outline }
+  | { readonly type: "outline"; readonly schema: CheckpointSchema }
   /** The search was to go on from a checkpoint, and begins. */
   | { readonly type: "anew"; readonly why: string }
   | { readonly type: "growing"; readonly growing: string }
@@ -169,7 +169,7 @@ try {
         refusal: ({ place, error }) => tell({ type: "refusal", place, failure: failureOf(error, model) }),
       },
     );
-    if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", outline: program.outline });
+    if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", schema: program.schema });
     if (options.plans !== undefined) refuseEqualDefaults(() => true);
     program.run();
     tell({ type: "told", worker, changes: outerChanges() });

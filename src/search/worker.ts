@@ -10,8 +10,8 @@
 import { Engine } from "../engine/engine.ts";
 import type { DecisionTree } from "../engine/evaluation/decision-tree.ts";
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
-import { remembersCalls } from "../engine/evaluation/recorded-calls.ts";
-import { type BrokenRule, BrokenRules } from "../engine/evaluation/spec-errors.ts";
+import { memoizesCalls } from "../engine/evaluation/recorded-calls.ts";
+import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
 import type { IgnoredMessages } from "../engine/ignore/ignored.ts";
 import { growBits } from "../engine/layout.ts";
 import { CapacityError, PartStore } from "../engine/parts/part-store.ts";
@@ -30,7 +30,7 @@ import type { Transitions } from "../engine/transitions/transitions.ts";
 import { Audit, auditRenamings } from "../guard/audit/audit.ts";
 import { AuditPlan } from "../guard/audit/audit-plan.ts";
 import { type AuditContext, RenamedStates, sortedText } from "../guard/audit/audited-evaluation.ts";
-import { SecondOpinion } from "../guard/audit/cross-check.ts";
+import { CrossCheck } from "../guard/audit/cross-check.ts";
 import { settle } from "../guard/audit/disagreement.ts";
 import { IgnoredAudit } from "../guard/audit/ignored-audit.ts";
 import { mute } from "../guard/patches/spec-console.ts";
@@ -48,13 +48,13 @@ import { expectSameAsWhole, finerPlans, STORED_MAX } from "./bfs/slow-collection
 import { growing } from "./bfs/unbounded.ts";
 import { ViewFilter } from "./bfs/view-filter.ts";
 import {
+  type Checkpoint,
   CheckpointError,
+  type CheckpointSchema,
   isUnderstood,
-  type Kept,
-  type Outline,
-  outlineOf,
-  takeUp,
-  takeUpStates,
+  restore,
+  restoreStates,
+  schemaOf,
 } from "./checkpoint/checkpoint.ts";
 import { DiskMarks } from "./disk/disk-marks.ts";
 import { DiskSearch } from "./disk/disk-search.ts";
@@ -79,7 +79,7 @@ export type { Outcomes };
  * How a worker tells what was found. Which worker explains which violation depends on timing, so each tells its
  * own, with its place in the order of all.
  */
-export interface Tell {
+export interface Reporter {
   /** Which variables keep growing in a search that takes long, or "". */
   readonly growing: (growing: string) => void;
   readonly outcomes: (outcomes: Outcomes) => void;
@@ -87,7 +87,7 @@ export interface Tell {
   /** Of a violation that was told. */
   readonly causes: (place: number, causes: readonly Cause[]) => void;
   /** The first rule that this worker saw broken. */
-  readonly refusal: (refusal: BrokenRule) => void;
+  readonly refusal: (refusal: PendingSpecError) => void;
   /** Why the search does not go on from what was kept, and begins. */
   readonly anew?: (why: string) => void;
 }
@@ -110,7 +110,7 @@ export interface WorkerSetup {
   /** Where states go for which memory has no room; null if nowhere. */
   readonly storage?: Storage | null;
   /** Opens what the search goes on from; null where it begins. One worker does. */
-  readonly kept?: (() => Kept) | null;
+  readonly kept?: (() => Checkpoint) | null;
   /** For the second opinion: the model once more, from a copy of its module. One worker has it. */
   readonly copy?: Model | null;
   /** Called with each batch of steps that this worker has made, before the next. */
@@ -121,10 +121,10 @@ export interface WorkerSetup {
 export function memoryNeeds(model: Model, workers = 0): MemoryNeeds {
   refuseTooLarge(model);
   return {
-    fileWords: workers === 0 ? 0 : StateFiles.words(model.locationCount),
+    fileWords: workers === 0 ? 0 : StateFiles.words(model.slotCount),
     groupWords: workers * (PARTITIONS + 1),
     statsPerWorker: 2 * model.actions.length,
-    partKinds: PartStore.kindCount(model),
+    stateVariables: PartStore.kindCount(model),
     tableWords: Engine.tableWords(model) + AuditPlan.tableWords(Audit.functionCount(model)),
     rootWords: Engine.rootWords(model),
     nodeWords: Nodes.words(model),
@@ -143,14 +143,14 @@ export function wipeMemory(memory: SharedMemory): void {
     headers,
     control,
     saved,
-    putOff,
+    deferred,
     files,
     audited,
   } = memory;
   new PairTable(roots, rootIndex, headerOf(memory, "roots")).wipe();
   new PairTable(inner, innerIndex, headerOf(memory, "inner")).wipe();
   PartStore.wipe(memory);
-  for (const region of [stats, tables, headers, control, saved, putOff, files, audited]) region.fill(0);
+  for (const region of [stats, tables, headers, control, saved, deferred, files, audited]) region.fill(0);
 }
 
 /** Why a search does not go on, in one line. */
@@ -170,9 +170,9 @@ export class WorkerProgram {
   readonly #options: SearchOptions;
   readonly #worker: number;
   readonly #copy: Model | null;
-  readonly #kept: (() => Kept) | null;
+  readonly #kept: (() => Checkpoint) | null;
   /** For the thread that writes checkpoints. */
-  readonly outline: Outline;
+  readonly schema: CheckpointSchema;
   readonly #engine: Engine;
   readonly #parts: PartStore;
   readonly #tree: DecisionTree;
@@ -189,7 +189,7 @@ export class WorkerProgram {
   /** Null unless the VIEW of a spec in TLA+ applies. */
   readonly #viewFilter: ViewFilter | null;
   readonly #barrier: Barrier;
-  readonly #brokenRules: BrokenRules;
+  readonly #specErrors: SpecErrors;
   /** Null where no checkpoint is written. */
   readonly #savepoint: Savepoint | null;
   /** Null where all states stay in memory. */
@@ -203,14 +203,14 @@ export class WorkerProgram {
   /** Whether the search has begun without this worker. */
   readonly #joins: boolean;
   #ignoredAudit: IgnoredAudit | null = null;
-  readonly #tell: Tell;
+  readonly #tell: Reporter;
   #retiredAt = -2;
   /** This worker has explained these violations. */
   readonly #failed: { readonly place: number; readonly path: FailedPath }[] = [];
   /** When this worker looks again at what grows. */
   #growthAt = GROWTH_MS;
 
-  constructor(model: Model, setup: WorkerSetup, tell: Tell) {
+  constructor(model: Model, setup: WorkerSetup, tell: Reporter) {
     const { memory, options, worker } = setup;
     this.#model = model;
     this.#memory = memory;
@@ -221,7 +221,7 @@ export class WorkerProgram {
     this.#tell = tell;
     const engine = new Engine(model, memory, options, worker);
     this.#engine = engine;
-    this.outline = outlineOf(engine);
+    this.schema = schemaOf(engine);
     this.#parts = engine.parts;
     this.#tree = engine.tree;
     this.#checks = engine.checks;
@@ -231,10 +231,10 @@ export class WorkerProgram {
     this.#space = engine.space;
     this.#table = engine.space.table;
     this.#resultData = new ResultData(engine, options);
-    const view = searchedView(model.dialect, options.trustsView);
+    const view = searchedView(model.frontEnd, options.trustsView);
     this.#viewFilter = view && new ViewFilter(engine, view);
     this.#temporal =
-      model.dialect === null
+      model.frontEnd === null
         ? new TemporalSearch(model, memory, this.#space, engine)
         : new FormulaSearch(engine, view);
     this.#marking = new Marking(this.#space, memory, this.#transitions, this.#checks, this.#findings);
@@ -262,9 +262,9 @@ export class WorkerProgram {
       isFull: () => states?.isFull() ?? false,
       ...(onSteps && { onSteps: () => onSteps(this.#space, this.#parts) }),
     });
-    this.#brokenRules = new BrokenRules(memory.control);
+    this.#specErrors = new SpecErrors(memory.control);
     this.#savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
-    engine.noteBrokenRules(this.#brokenRules);
+    engine.noteSpecErrors(this.#specErrors);
     if (options.audit === false) return;
     for (const { plain } of [this.#transitions, this.#checks])
       if (plain !== null) plain.isOn = options.audit !== "full";
@@ -274,25 +274,26 @@ export class WorkerProgram {
       isSample: options.audit === "sample",
       isCounted: (of) => of < model.actions.length,
       isFull:
-        options.audit === "full" || model.picksByOrder || remembersCalls(model, options.plans !== undefined),
+        options.audit === "full" || model.picksByOrder || memoizesCalls(model, options.plans !== undefined),
     });
-    this.#audit = new Audit(this.#auditContext(), renamings, plan, this.#brokenRules);
+    this.#audit = new Audit(this.#auditContext(), renamings, plan, this.#specErrors);
     this.#auditPlan = plan;
     const audit = this.#audit;
-    this.#transitions.onRun = (instance, message, ids, run) => audit.afterRun(instance, message, ids, run);
+    this.#transitions.onEvaluation = (instance, message, ids, run) =>
+      audit.afterRun(instance, message, ids, run);
     this.#transitions.onAppend = (...append) => audit.afterAppend(...append);
-    this.#checks.onRun = (run) => audit.afterAnswer(run);
+    this.#checks.onEvaluation = (run) => audit.afterAnswer(run);
     this.#ignored.onAsked = (asked) => audit.afterIgnoring(asked);
     if (model.ignores.length === 0) return;
     const ignored = new IgnoredAudit(
       engine,
-      (error) => this.#brokenRules.note(Number.MAX_SAFE_INTEGER, error),
+      (error) => this.#specErrors.note(Number.MAX_SAFE_INTEGER, error),
       () => memory.control[CONTROL.interrupt] !== STOP.none,
       this.#savepoint !== null,
     );
     this.#ignoredAudit = ignored;
     this.#transitions.onChange = (...change) => ignored.note(...change);
-    this.#transitions.onRun = (instance, message, ids, run) => {
+    this.#transitions.onEvaluation = (instance, message, ids, run) => {
       if (audit.isActive) ignored.noteRun(instance, message, ids, run);
       return audit.afterRun(instance, message, ids, run);
     };
@@ -312,12 +313,12 @@ export class WorkerProgram {
       this.#space.release();
       if (this.#savepoint !== null) {
         this.#parts.release();
-        this.#savepoint.notePutOff(this.#worker, this.#space.postponed);
+        this.#savepoint.noteDeferred(this.#worker, this.#space.postponed);
       }
       Atomics.add(control, CONTROL.postponed, this.#space.postponed.length);
       this.#barrier.meet(() => this.#serial());
     }
-    if (this.#brokenRules.first !== null) this.#tell.refusal(this.#brokenRules.first);
+    if (this.#specErrors.first !== null) this.#tell.refusal(this.#specErrors.first);
   }
 
   #runInOrder(): void {
@@ -340,8 +341,8 @@ export class WorkerProgram {
       return this.#show(this.#temporal.work(phase, rank, target, () => this.#traceContext()));
     const pass = this.#temporal.passOf(phase, target);
     if (pass !== null) return this.#space.run(pass);
-    if (phase === PHASE.judge) this.#temporal.judge(rank);
-    else if (phase === PHASE.aim) this.#temporal.aim(rank, target!);
+    if (phase === PHASE.fairScc) this.#temporal.judge(rank);
+    else if (phase === PHASE.target) this.#temporal.aim(rank, target!);
     else if (phase === PHASE.begin) this.#temporal.begin(rank, target!);
     else this.#show(this.#temporal.show(rank, target!, this.#traceContext()));
   }
@@ -375,21 +376,21 @@ export class WorkerProgram {
     this.#audit?.repeat();
     this.#transitions.onChange = null;
     if (this.#ignoredAudit?.finish() === false) this.#memory.control[CONTROL.unshown] = 1;
-    if (this.#brokenRules.first === null && this.#hasSecondOpinion) this.#lookAgain();
+    if (this.#specErrors.first === null && this.#hasCrossCheck) this.#crossCheck();
   }
 
   /** It needs all states of a level in memory. */
-  get #hasSecondOpinion(): boolean {
-    if (this.#viewFilter !== null || this.#model.dialect?.hasBehaviour === false) return false;
+  get #hasCrossCheck(): boolean {
+    if (this.#viewFilter !== null || this.#model.frontEnd?.hasBehaviour === false) return false;
     return this.#options.secondOpinion !== false && !this.#isOnDisk && !this.#resultData.isSampled;
   }
 
   /** The first worker alone has a copy of the model. */
-  #lookAgain(): void {
+  #crossCheck(): void {
     const copy = this.#copy;
     if (copy === null) return;
     const { control } = this.#memory;
-    const opinion = new SecondOpinion(this.#engine, copy, {
+    const opinion = new CrossCheck(this.#engine, copy, {
       deadlock: this.#options.deadlock,
       isComplete:
         control[CONTROL.stoppedBy] === STOP.none &&
@@ -400,8 +401,8 @@ export class WorkerProgram {
     mute(true);
     const { states, disagreement } = runningCopy(() => opinion.look());
     mute(false);
-    control[CONTROL.lookedAgain] = states;
-    if (disagreement !== null) settle(disagreement, this.#auditContext(), this.#brokenRules);
+    control[CONTROL.crossChecked] = states;
+    if (disagreement !== null) settle(disagreement, this.#auditContext(), this.#specErrors);
   }
 
   #auditContext(): AuditContext {
@@ -463,7 +464,7 @@ export class WorkerProgram {
       this.#transitions.plain?.isOn !== true &&
       sortedText(states) !== sortedText(initialStates(this.#engine, true))
     )
-      this.#brokenRules.note(
+      this.#specErrors.note(
         -1,
         new RuleError(
           "initial state: there were others when they were made again; what makes them must not read time, Math.random, module variables or the order of unordered collections",
@@ -473,15 +474,14 @@ export class WorkerProgram {
       throw new SpecError(
         "the spec has no initial state; what m.initial() is given must return at least one",
       );
-    const hasBehaviour = this.#model.dialect?.hasBehaviour ?? true;
+    const hasBehaviour = this.#model.frontEnd?.hasBehaviour ?? true;
     let insideCount = 0;
     for (const ids of hasBehaviour ? states : []) {
       stats[STATS.generated]++;
       if (this.#ignoredAudit !== null)
-        for (const [location, part] of ids.entries())
-          this.#ignoredAudit.note(location, part, part, ids, null);
+        for (const [slot, part] of ids.entries()) this.#ignoredAudit.note(slot, part, part, ids, null);
       // A spec in TLA+ may have initial states by the 100,000.
-      if (this.#model.dialect !== null) this.#tree.makeRoom();
+      if (this.#model.frontEnd !== null) this.#tree.makeRoom();
       if (!this.#findings.checkInitial(ids)) continue;
       insideCount++;
       this.#insert(this.#space.canonicalizer.representative(ids, this.#memory.arena));
@@ -492,7 +492,7 @@ export class WorkerProgram {
     this.#applyView(0);
     control[CONTROL.depth] = 0;
     this.#beginLevel(0, 0);
-    if (this.#brokenRules.any) control[CONTROL.phase] = PHASE.end;
+    if (this.#specErrors.any) control[CONTROL.phase] = PHASE.end;
     else {
       this.#savepoint?.takeAtStart();
       if (this.#mustEndLevels()) this.#endLevels();
@@ -508,14 +508,14 @@ export class WorkerProgram {
    * Goes on where another process was. What properties and actions have read is known by its notes, or checks would be skipped
    * in states that they concern.
    */
-  #resume(kept: Kept): void {
-    if (!isUnderstood(kept, this.outline)) {
+  #resume(kept: Checkpoint): void {
+    if (!isUnderstood(kept, this.schema)) {
       this.#tell.anew?.("is of a model that this version of dscheck declares in another way");
       return this.#begin(kept.search.files?.last);
     }
     const { isAtStart, putOff } = kept.search;
     try {
-      this.#takeUp(kept);
+      this.#restore(kept);
       this.#expectRepresentatives();
     } catch (error) {
       throw unfit(this.#options.checkpoint!.directory, error as Error);
@@ -526,19 +526,19 @@ export class WorkerProgram {
       return;
     }
     this.#savepoint!.takeAtStart();
-    if (this.#mustJudgeEarly()) this.#memory.control[CONTROL.phase] = PHASE.judge;
+    if (this.#mustJudgeEarly()) this.#memory.control[CONTROL.phase] = PHASE.fairScc;
     else if (this.#mustEndLevels()) this.#endLevels();
     else this.#endIfSlow(this.#memory.control[CONTROL.depth]);
   }
 
   /** Puts in its place what was kept, and makes anew what follows from it. */
-  #takeUp(kept: Kept): void {
+  #restore(kept: Checkpoint): void {
     const { control } = this.#memory;
-    takeUp(this.#engine, this.outline, kept);
+    restore(this.#engine, this.schema, kept);
     this.#engine.forgetRuns();
     this.#limitStates();
     this.#auditPlan?.restart();
-    this.#ignoredAudit?.takeUp();
+    this.#ignoredAudit?.restore();
     // All that was ever read is in the keys from now on.
     control[CONTROL.groupsGrew] = 1;
     this.#transitions.regroup();
@@ -546,7 +546,7 @@ export class WorkerProgram {
     this.#setChunk();
     this.#transitions.refresh();
     this.#table.refresh();
-    if (!takeUpStates(this.#engine, kept, SLOTS_FIRST)) throw new CapacityError("states");
+    if (!restoreStates(this.#engine, kept, SLOTS_FIRST)) throw new CapacityError("states");
     this.#refresh();
   }
 
@@ -615,7 +615,7 @@ export class WorkerProgram {
     if (phase === PHASE.explore) {
       if (levelDone) this.#engine.checkIgnoredSteps();
       this.#saveWithin();
-      if (this.#brokenRules.any && (levelDone || control[CONTROL.interrupt] !== STOP.none))
+      if (this.#specErrors.any && (levelDone || control[CONTROL.interrupt] !== STOP.none))
         control[CONTROL.phase] = PHASE.end;
       else if (this.#mustWrite(levelDone)) control[CONTROL.phase] = PHASE.write;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
@@ -625,7 +625,7 @@ export class WorkerProgram {
       control[CONTROL.phase] = PHASE.explore;
       this.#nextLevel();
     } else if (control[CONTROL.explored] === 0) {
-      if (this.#brokenRules.any && levelDone) control[CONTROL.phase] = PHASE.end;
+      if (this.#specErrors.any && levelDone) control[CONTROL.phase] = PHASE.end;
       else if (control[CONTROL.interrupt] !== STOP.none) this.#endExploration();
       else if (this.#temporal instanceof FormulaSearch && this.#temporal.isEarly) this.#expandLevel();
       else if (levelDone) this.#nextTemporal(phase);
@@ -661,7 +661,7 @@ export class WorkerProgram {
       // The tables are emptied, and the last savepoint has its states there. Later ones have them in files.
       if (!this.#isOnDisk) this.#savepoint?.drop();
       search.afterWrite();
-      if (!this.#brokenRules.any) this.#savepoint?.takeWithin();
+      if (!this.#specErrors.any) this.#savepoint?.takeWithin();
     } else if (phase === PHASE.join) search.afterJoin();
     else if (phase === PHASE.merge) {
       search.afterMerge();
@@ -711,7 +711,7 @@ export class WorkerProgram {
     // With states on disk there is one whenever all of them are there.
     if (this.#isOnDisk || control[CONTROL.isTorn] === 1) return;
     if (reason === STOP.none && control[CONTROL.savepointWanted] === 0) return;
-    if (reason !== STOP.capacity && !this.#brokenRules.any) this.#savepoint?.takeWithin();
+    if (reason !== STOP.capacity && !this.#specErrors.any) this.#savepoint?.takeWithin();
   }
 
   #makeRoom(): void {
@@ -748,7 +748,7 @@ export class WorkerProgram {
     const rewrite = (): void => {
       inner.clear();
       this.#refresh();
-      const ids = new Int32Array(this.#model.locationCount);
+      const ids = new Int32Array(this.#model.slotCount);
       for (let state = 0; state < count; state++) {
         if (states[2 * state] === -1) continue;
         reader(state, ids);
@@ -789,7 +789,7 @@ export class WorkerProgram {
     const depth = control[CONTROL.depth];
     this.#beginLevel(depth + 1, control[CONTROL.levelEnd]);
     this.#savepoint?.takeAtStart();
-    if (this.#mustJudgeEarly()) control[CONTROL.phase] = PHASE.judge;
+    if (this.#mustJudgeEarly()) control[CONTROL.phase] = PHASE.fairScc;
     else this.#expandLevel();
   }
 
@@ -877,7 +877,7 @@ export class WorkerProgram {
     const { control } = this.#memory;
     const next = this.#temporal.next(phase, this.#target);
     if (next !== null) control[CONTROL.phase] = next;
-    else if (phase === PHASE.judge) this.#endExploration();
+    else if (phase === PHASE.fairScc) this.#endExploration();
     else if (phase === PHASE.begin) this.#markFrom(control[CONTROL.targetDepth]);
     else this.#nextTarget();
   }
@@ -885,7 +885,7 @@ export class WorkerProgram {
   /** Marks the ways to states of a level that are marked already. */
   #markFrom(depth: number): void {
     if (depth === 0) {
-      this.#memory.control[CONTROL.phase] = PHASE.show;
+      this.#memory.control[CONTROL.phase] = PHASE.lasso;
       return;
     }
     this.#memory.control[CONTROL.phase] = PHASE.mark;
@@ -900,7 +900,7 @@ export class WorkerProgram {
     control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
     control[CONTROL.interrupt] = STOP.none;
     control[CONTROL.statesMax] = 0;
-    if (this.#audit === null && !this.#hasSecondOpinion) this.#explainFindings();
+    if (this.#audit === null && !this.#hasCrossCheck) this.#explainFindings();
     else control[CONTROL.phase] = PHASE.repeat;
   }
 
@@ -908,7 +908,7 @@ export class WorkerProgram {
   #afterAudit(): void {
     const { control } = this.#memory;
     const reason = control[CONTROL.interrupt];
-    if (this.#brokenRules.any) control[CONTROL.phase] = PHASE.end;
+    if (this.#specErrors.any) control[CONTROL.phase] = PHASE.end;
     else {
       const isCut = control[CONTROL.unshown] !== 0;
       if (isCut && control[CONTROL.stoppedBy] === STOP.none) control[CONTROL.stoppedBy] = reason;
@@ -934,7 +934,7 @@ export class WorkerProgram {
       if (at >= targets.length) return this.#finish();
       const target = targets[at];
       if (target.kind === "temporal") {
-        control[CONTROL.phase] = PHASE.aim;
+        control[CONTROL.phase] = PHASE.target;
         return;
       }
       if (target.levelDepth < 0) {
@@ -966,7 +966,7 @@ export class WorkerProgram {
       return;
     }
     if (this.#target!.kind === "temporal") {
-      this.#memory.control[CONTROL.phase] = PHASE.show;
+      this.#memory.control[CONTROL.phase] = PHASE.lasso;
       return;
     }
     this.#explain();
@@ -1023,7 +1023,7 @@ export class WorkerProgram {
       storedBytes: this.#storedBytes(),
       isOnDisk: this.#isOnDisk,
       audit: this.#auditPlan?.share ?? null,
-      lookedAgain: this.#hasSecondOpinion ? this.#memory.control[CONTROL.lookedAgain] : null,
+      crossChecked: this.#hasCrossCheck ? this.#memory.control[CONTROL.crossChecked] : null,
     });
     this.#tell.outcomes(concluded(this.#engine, this.#options, outcomes));
   }
@@ -1040,18 +1040,18 @@ export class WorkerProgram {
     const { control, levels } = this.#memory;
     const depth = control[CONTROL.levelCount] - 1;
     const disk = this.#isOnDisk ? this.#disk!.search : null;
-    const { dialect } = this.#model;
+    const { frontEnd } = this.#model;
     return growing(
       {
-        kinds: this.#model.kinds,
+        variables: this.#model.variables,
         depth,
         width: (at) => levels[2 * at + 1],
         statesAt: (at, count) => disk?.statesAt(at, count) ?? this.#statesAt(at, count),
         value: (kind, part) => this.#parts.value(kind, part),
       },
       isExact,
-      dialect && {
-        hasIdleView: dialect.view !== null && appliedView(dialect, this.#options.trustsView) === null,
+      frontEnd && {
+        hasIdleView: frontEnd.view !== null && appliedView(frontEnd, this.#options.trustsView) === null,
       },
     );
   }
@@ -1063,7 +1063,7 @@ export class WorkerProgram {
     const isLast = depth === control[CONTROL.levelCount] - 1;
     const end = isLast ? control[CONTROL.levelEnd] : levels[2 * depth + 2];
     const stride = Math.max(1, Math.ceil((end - first) / count));
-    const parts = new Int32Array(this.#model.locationCount);
+    const parts = new Int32Array(this.#model.slotCount);
     for (let state = first; state < end; state += stride) {
       if (!this.#table.has(state)) continue;
       this.#table.load(state, parts);

@@ -68,7 +68,7 @@ export class AssertionFailure extends SpecError {
 
 /**
  * The spec broke a rule that the engine relies on: purity, symmetry, reading what may not be read. The last
- * one is remembered until `takeBrokenRule`, so that a `try` in the spec cannot hide it.
+ * one is remembered until `takeSpecError`, so that a `try` in the spec cannot hide it.
  */
 export class RuleError extends SpecError {
   override readonly name: string = "RuleError";
@@ -80,7 +80,7 @@ export class RuleError extends SpecError {
     super(message);
     this.culprit = culprit;
     this.place = place;
-    brokenRule ??= this;
+    specError ??= this;
   }
 }
 
@@ -124,12 +124,12 @@ export function impure(name: string, impurity: string, culprit: string | null): 
   return new RuleError(`${name} gave different ${impurity}`, culprit);
 }
 
-let brokenRule: RuleError | null = null;
+let specError: RuleError | null = null;
 
 /** The first rule broken since the last call, or null. */
-export function takeBrokenRule(): RuleError | null {
-  const taken = brokenRule;
-  brokenRule = null;
+export function takeSpecError(): RuleError | null {
+  const taken = specError;
+  specError = null;
   return taken;
 }
 

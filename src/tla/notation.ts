@@ -2,9 +2,9 @@
  * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
-import type { Dialect, Shown } from "../spec/model/front-end.ts";
+import type { FrontEnd, Shown } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
-import { surveyOf } from "./model/survey.ts";
+import { profileOf } from "./model/survey.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { declareCalls } from "./notation-calls.ts";
 import type { Program } from "./program.ts";
@@ -12,7 +12,7 @@ import { same } from "./values/order.ts";
 import { textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isModelValue, isString, keysOf, Mapping, type Value } from "./values/value.ts";
 
-type Printing = Pick<Dialect, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
+type Printing = Pick<FrontEnd, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
 
 const FIELD = /^\w*[A-Za-z]\w*$/;
 
@@ -26,8 +26,8 @@ export function declareNotation(tla: TlaModel): Printing {
     modelValues,
     ...nodesOf(program),
     stateOf: (partAt) => shownState(program, tla.join(partAt), modelValues),
-    partOf: (partAt, location) => {
-      const path = tla.pathAt(location);
+    partOf: (partAt, slot) => {
+      const path = tla.pathAt(slot);
       if (path === null) return null;
       let [what, value] = [path.variable.name, tla.join(partAt)[path.variable.index]];
       for (const key of path.keys) {
@@ -49,7 +49,7 @@ export function declareNotation(tla: TlaModel): Printing {
 
 /** Diagrams have a lane for each node. The nodes are the set of model values that is the domain of most variables. */
 function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
-  const [state = []] = surveyOf(program).sample;
+  const [state = []] = profileOf(program).sample;
   const domains = state.map((value) =>
     value instanceof Mapping && value.keys?.every(isModelValue) ? value.keys : null,
   );

@@ -110,7 +110,7 @@ function declare(
   const trivial = properties ? declareProperties(tla) : [];
   completeConstraints(tla);
   if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
-  model.dialect = {
+  model.frontEnd = {
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
     hasBehaviour: program.next !== null,

@@ -32,14 +32,14 @@ export interface FailedPath {
   readonly steps: readonly {
     readonly instance: Instance;
     readonly argument: unknown;
-    readonly sent: readonly { readonly location: number; readonly message: unknown }[];
+    readonly sent: readonly { readonly slot: number; readonly message: unknown }[];
   }[];
   readonly failure: Failure;
 }
 
 /** Something in a state: a part, a field of it, or a message on a link. */
 interface Item {
-  readonly location: number;
+  readonly slot: number;
   readonly field: string | null;
   readonly message?: unknown;
 }
@@ -101,7 +101,7 @@ class Causes {
         );
       };
       throws(after);
-      if (message !== null) this.#needMessage({ location: instance.location, field: null, message }, last);
+      if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, last);
       this.#examine(recorder.reads.slice(), last, unless(throws), null);
       return;
     }
@@ -142,7 +142,7 @@ class Causes {
     const message = instance.action.receive === null ? null : argument;
     const recorder = new Recorder();
     runAction(instance, message, partsOf(at(from)), recorder);
-    if (message !== null) this.#needMessage({ location: instance.location, field: null, message }, step - 1);
+    if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, step - 1);
     const differs = (parts: Parts): Difference | null => {
       const { successors } = this.#stepper.expandBy(instance, message, parts);
       const missing = successors.map(({ parts: made }) =>
@@ -160,7 +160,7 @@ class Causes {
     const found: (Difference & { readonly item: Item; readonly writer: number })[] = [];
     const possible: typeof found = [];
     for (const item of reads) {
-      if (item.field === SHAPE || item.location >= this.#stepper.model.locationCount) continue;
+      if (item.field === SHAPE || item.slot >= this.#stepper.model.slotCount) continue;
       const writer = this.#writerOf(item, state);
       if (writer === 0) continue;
       possible.push({ item, writer, missing: null });
@@ -172,7 +172,7 @@ class Causes {
       if (difference !== null) found.push({ item, writer, ...difference });
     }
     for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
-      this.#needed[writer].push({ location: item.location, field: item.field });
+      this.#needed[writer].push({ slot: item.slot, field: item.field });
       const { what, value: after } = this.#shown(item, writer);
       this.#causes.push({
         step: writer,
@@ -186,8 +186,8 @@ class Causes {
   }
 
   #effectOf(item: Item, step: number): Effect {
-    const { location, message } = item;
-    if (message !== undefined) return { message: messageToItf(this.#stepper.kindAt(location), message) };
+    const { slot, message } = item;
+    if (message !== undefined) return { message: messageToItf(this.#stepper.kindAt(slot), message) };
     return this.#shown(item, step);
   }
 
@@ -204,37 +204,36 @@ class Causes {
     if (sender > 0) this.#needed[sender].push(item);
   }
 
-  #sends(step: number, { location, message }: Item): boolean {
+  #sends(step: number, { slot, message }: Item): boolean {
     return this.#steps[step - 1].sent.some(
-      (sent) => sent.location === location && isEqual(this.#stepper, sent.message, message),
+      (sent) => sent.slot === slot && isEqual(this.#stepper, sent.message, message),
     );
   }
 
-  #isSame({ location, field, message }: Item, a: Parts, b: Parts): boolean {
+  #isSame({ slot, field, message }: Item, a: Parts, b: Parts): boolean {
     if (message === undefined) {
-      if (a[location] === b[location]) return true;
-      const [one, other] = [valueAt(a, location, field), valueAt(b, location, field)];
+      if (a[slot] === b[slot]) return true;
+      const [one, other] = [valueAt(a, slot, field), valueAt(b, slot, field)];
       return one === other || isEqual(this.#stepper, one, other);
     }
     // What is left of a link that others use as well says less than whether the message is there.
-    const link = a[location] as Mailbox | Channel;
+    const link = a[slot] as Mailbox | Channel;
     return isList(link) ? link.includes(message) : link.has(message);
   }
 
-  #shown({ location, field }: Item, step: number): ReturnType<typeof shownAt> {
-    return shownAt(this.#stepper, this.#states[step], location, field);
+  #shown({ slot, field }: Item, step: number): ReturnType<typeof shownAt> {
+    return shownAt(this.#stepper, this.#states[step], slot, field);
   }
 }
 
-function at(parts: Parts): (location: number) => unknown {
-  return (location) => parts[location];
+function at(parts: Parts): (slot: number) => unknown {
+  return (slot) => parts[slot];
 }
 
 /** A state with one item as it is in another. */
-function withItem(parts: Parts, { location, field }: Item, other: Parts): Parts {
+function withItem(parts: Parts, { slot, field }: Item, other: Parts): Parts {
   const made = [...parts];
-  made[location] =
-    field === null ? other[location] : withField(parts[location], field, valueAt(other, location, field));
+  made[slot] = field === null ? other[slot] : withField(parts[slot], field, valueAt(other, slot, field));
   return made;
 }
 

@@ -146,7 +146,7 @@ function evaluate(
 }
 
 function at(parts: Parts): PartAt {
-  return (location) => parts[location];
+  return (slot) => parts[slot];
 }
 
 /** What read something: an action that failed, a question about a state, or one about the last step. */
@@ -160,18 +160,18 @@ export function readValues(
   by: ReadBy,
 ): ReadValue[] {
   const last = states.length - 1;
-  const { dialect } = stepper.model;
-  const isShown = ({ location }: Read): boolean => dialect?.partOf(at(states[last]), location) !== null;
-  const values = (dialect === null ? reads : wholeReads(reads).filter(isShown))
-    .filter(({ field, location }) => field !== SHAPE && location < stepper.model.locationCount)
-    .map(({ side, location, field }): ReadValue => {
+  const { frontEnd } = stepper.model;
+  const isShown = ({ slot }: Read): boolean => frontEnd?.partOf(at(states[last]), slot) !== null;
+  const values = (frontEnd === null ? reads : wholeReads(reads).filter(isShown))
+    .filter(({ field, slot }) => field !== SHAPE && slot < stepper.model.slotCount)
+    .map(({ side, slot, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
-      const value = valueAt(states[at], location, field);
+      const value = valueAt(states[at], slot, field);
       let writtenAt = at;
-      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], location, field), value))
+      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], slot, field), value))
         writtenAt--;
-      const shown = shownAt(stepper, states[at], location, field);
+      const shown = shownAt(stepper, states[at], slot, field);
       return {
         what: shown.what,
         side: isBeforeStep || by === "action" ? "before" : "after",
@@ -179,7 +179,7 @@ export function readValues(
         writtenAt,
       };
     });
-  if (dialect === null) return values;
+  if (frontEnd === null) return values;
   // Several parts may hold one value, which the last writer of any of them has written.
   const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
   const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
@@ -190,21 +190,21 @@ export function readValues(
 export function shownAt(
   stepper: Stepper,
   parts: Parts,
-  location: number,
+  slot: number,
   field: string | null,
 ): Pick<ReadValue, "what" | "value"> {
-  const { dialect } = stepper.model;
+  const { frontEnd } = stepper.model;
   return (
-    dialect?.partOf(at(parts), location) ?? {
-      what: stepper.kindAt(location).describe(location) + (field === null ? "" : `.${field}`),
-      value: toItf(valueAt(parts, location, field)),
+    frontEnd?.partOf(at(parts), slot) ?? {
+      what: stepper.kindAt(slot).describe(slot) + (field === null ? "" : `.${field}`),
+      value: toItf(valueAt(parts, slot, field)),
     }
   );
 }
 
 /** What is at a location, or a field of it. */
-export function valueAt(parts: Parts, location: number, field: string | null): unknown {
-  const part = parts[location];
+export function valueAt(parts: Parts, slot: number, field: string | null): unknown {
+  const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : part;
 }
 

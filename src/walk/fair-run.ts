@@ -11,7 +11,7 @@ import type { Parts, Stepper } from "./stepper.ts";
 import type { Ending, FairProcess } from "./trace.ts";
 
 /** States from the initial one on, and what leads from each to the next. */
-export interface EndlessRun {
+export interface LassoTrace {
   readonly states: readonly Parts[];
   readonly steps: readonly {
     readonly instance: Instance;
@@ -32,7 +32,7 @@ export function endingOf(
   stepper: Stepper,
   property: PropertyDefinition,
   bound: Record<string, unknown>,
-  run: EndlessRun,
+  run: LassoTrace,
 ): Ending {
   const { states, loopTo } = run;
   const refuse = (why: string): never => {
@@ -48,7 +48,7 @@ export function endingOf(
 }
 
 /** The first state in which what `leadsTo` begins with is true, and after which the rest never is. */
-function dueIn(property: PropertyDefinition, bound: Record<string, unknown>, { states }: EndlessRun): number {
+function dueIn(property: PropertyDefinition, bound: Record<string, unknown>, { states }: LassoTrace): number {
   const done = states.findLastIndex((parts) => isTrue("goal", property, bound, parts));
   return states.findIndex((parts, at) => at > done && isTrue("premise", property, bound, parts));
 }
@@ -60,13 +60,13 @@ function isTrue(
   parts: Parts,
 ): boolean {
   const question = { kind: what === "goal" ? of.kind : what, of } as const;
-  return ask(question, bound, (location) => parts[location]) === true;
+  return ask(question, bound, (slot) => parts[slot]) === true;
 }
 
 function isBroken(
   property: PropertyDefinition,
   bound: Record<string, unknown>,
-  { states, loopTo }: EndlessRun,
+  { states, loopTo }: LassoTrace,
 ): boolean {
   const has = (parts: Parts): boolean => isTrue("goal", property, bound, parts);
   const loop = states.slice(loopTo);
@@ -88,7 +88,7 @@ function isBroken(
 }
 
 /** All that must go on where it can. What only a bound refuses counts as possible. */
-function processesOf(stepper: Stepper, { states, steps, loopTo }: EndlessRun): FairProcess[] {
+function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): FairProcess[] {
   const known = new Map<string, Process>();
   const fairness = new Map<string, FairnessDefinition>(
     stepper.model.fairness.flatMap((one) => one.actions.map((name) => [name, one] as const)),

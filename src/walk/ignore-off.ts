@@ -79,7 +79,7 @@ function* reasonsIn(
 
 function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<IgnoreOff> {
   if (reducedNetworks(model).every(({ faultBudgets }) => faultBudgets.length === 0)) return;
-  const partAt = (location: number): unknown => parts[location];
+  const partAt = (slot: number): unknown => parts[slot];
   for (const instance of instances) {
     const recorder = new Recorder();
     for (const message of messagesFor(instance, partAt)) runAction(instance, message, partAt, recorder);
@@ -99,8 +99,8 @@ function* asked(
     ask(
       question,
       bound,
-      (location) => before[location],
-      (location) => after[location],
+      (slot) => before[slot],
+      (slot) => after[slot],
       recorder,
     ),
   );

@@ -13,7 +13,7 @@ export class Recording {
 
   constructor({ model }: Stepper, stepsOnly: boolean) {
     this.stepsOnly = stepsOnly;
-    this.networks = model.kinds.filter(({ network }) => network !== null).map(({ name }) => name);
+    this.networks = model.variables.filter(({ network }) => network !== null).map(({ name }) => name);
   }
 
   /**

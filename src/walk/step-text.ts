@@ -5,7 +5,7 @@ import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { ActionDefinition, Transport } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { mailboxOf } from "../spec/state/state.ts";
-import type { Channel, Mailbox, PartKind } from "../spec/state/state-variable.ts";
+import type { Channel, Mailbox, StateVariable } from "../spec/state/state-variable.ts";
 import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
@@ -51,7 +51,7 @@ export function argumentsOf(instance: Instance, argument: unknown): Record<strin
   );
 }
 
-export function messageToItf(network: PartKind, message: unknown): TraceMessage {
+export function messageToItf(network: StateVariable, message: unknown): TraceMessage {
   const { from, to } = message as { from?: unknown; to: unknown };
   return {
     network: network.name,
@@ -62,29 +62,29 @@ export function messageToItf(network: PartKind, message: unknown): TraceMessage 
 }
 
 /** A state as values by variable; a variable with owners is a map from owners, a mailbox has its receiver. */
-export function stateToItf(model: Model, valueAt: (location: number) => unknown): ItfState {
-  if (model.dialect !== null) return model.dialect.stateOf(valueAt);
+export function stateToItf(model: Model, valueAt: (slot: number) => unknown): ItfState {
+  if (model.frontEnd !== null) return model.frontEnd.stateOf(valueAt);
   const state: Record<string, Itf> = {};
-  for (const kind of model.kinds) {
-    if (kind.owners.length === 0) {
-      state[kind.name] = toItf(valueAt(kind.firstLocation));
+  for (const variable of model.variables) {
+    if (variable.owners.length === 0) {
+      state[variable.name] = toItf(valueAt(variable.firstSlot));
       continue;
     }
-    if (kind.role === "mailbox") {
-      const [senders, receivers] = kind.owners as [IdSet, IdSet];
+    if (variable.role === "mailbox") {
+      const [senders, receivers] = variable.owners as [IdSet, IdSet];
       const entries = membersOf(receivers).map((to): Itf => {
-        const links = membersOf(senders).map((from) => valueAt(kind.locate([from, to])) as Mailbox);
+        const links = membersOf(senders).map((from) => valueAt(variable.locate([from, to])) as Mailbox);
         return [nameOfId(to), toItf(mailboxOf(links))];
       });
-      state[kind.name] = { "#map": entries };
+      state[variable.name] = { "#map": entries };
       continue;
     }
     const entries: Itf[] = [];
-    for (let location = kind.firstLocation; location < kind.firstLocation + kind.locationCount; location++) {
-      const names = kind.ownerIds(location).map(nameOfId);
-      entries.push([names.length === 1 ? names[0] : { "#tup": names }, toItf(valueAt(location))]);
+    for (let slot = variable.firstSlot; slot < variable.firstSlot + variable.slotCount; slot++) {
+      const names = variable.ownerIds(slot).map(nameOfId);
+      entries.push([names.length === 1 ? names[0] : { "#tup": names }, toItf(valueAt(slot))]);
     }
-    state[kind.name] = { "#map": entries };
+    state[variable.name] = { "#map": entries };
   }
   return state;
 }
@@ -93,7 +93,7 @@ export function stateToItf(model: Model, valueAt: (location: number) => unknown)
 export function transported(
   instance: Instance,
   argument: unknown,
-  before: (location: number) => unknown,
+  before: (slot: number) => unknown,
 ): TraceMessage | null {
   const { transport, receive } = instance.action;
   if (transport === null) return null;

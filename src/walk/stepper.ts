@@ -27,7 +27,7 @@ import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
-import { Disabled, type PartKind, SENDING } from "../spec/state/state-variable.ts";
+import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
@@ -92,7 +92,7 @@ export class Stepper {
   readonly codec: Codec;
   readonly instances: readonly Instance[];
   readonly ignoringLinks: readonly IgnoringLink[];
-  readonly #kindAt: readonly PartKind[];
+  readonly #kindAt: readonly StateVariable[];
   readonly #isPlain: boolean;
   readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
 
@@ -112,7 +112,9 @@ export class Stepper {
     this.instances = instancesOf(model.actions);
     this.ignoringLinks = keepsIgnored ? [] : ignoringLinks(model);
     this.#isPlain = isPlain;
-    this.#kindAt = model.kinds.flatMap((kind) => Array.from({ length: kind.locationCount }, () => kind));
+    this.#kindAt = model.variables.flatMap((variable) =>
+      Array.from({ length: variable.slotCount }, () => variable),
+    );
   }
 
   /**
@@ -120,9 +122,9 @@ export class Stepper {
    * steps of m.startAfter that lead there.
    */
   initialStates(onGiven: (step: Successor, at: number) => void = () => {}): Parts[] {
-    const first = this.#kindAt.map((kind, location) => {
-      const operand = initialPart(kind, location);
-      return this.#stored(operand, { kind, location, code: "assign", operand }, "initial state");
+    const first = this.#kindAt.map((kind, slot) => {
+      const operand = initialPart(kind, slot);
+      return this.#stored(operand, { kind, slot, code: "assign", operand }, "initial state");
     });
     let states: Parts[] = [first];
     for (const make of this.model.initializers)
@@ -130,9 +132,9 @@ export class Stepper {
         runInitializer(make, partsOf(from), (operations) => {
           const made = [...from];
           for (const operation of operations) {
-            const part = this.applied(made[operation.location], operation);
+            const part = this.applied(made[operation.slot], operation);
             if (part instanceof Disabled) throw refusedInitially(operation);
-            made[operation.location] = this.#stored(part, operation, "initial state");
+            made[operation.slot] = this.#stored(part, operation, "initial state");
           }
           return made;
         }),
@@ -216,8 +218,8 @@ export class Stepper {
   }
 
   /** The variable that has a part at a location. */
-  kindAt(location: number): PartKind {
-    return this.#kindAt[location];
+  kindAt(slot: number): StateVariable {
+    return this.#kindAt[slot];
   }
 
   /** Equal for equal states, and for no others. */
@@ -317,7 +319,7 @@ export class Stepper {
   // --- telling ---------------------------------------------------------------------------------------
 
   stateOf(parts: Parts): ItfState {
-    return stateToItf(this.model, (location) => parts[location]);
+    return stateToItf(this.model, (slot) => parts[slot]);
   }
 
   /** The part that an operation makes of one, both as values; or Disabled. */
@@ -334,10 +336,10 @@ export class Stepper {
     const made = [...parts];
     let refused = false;
     for (const operation of operations) {
-      const { location } = operation;
-      const part = this.applied(made[location], operation);
+      const { slot } = operation;
+      const part = this.applied(made[slot], operation);
       if (!(part instanceof Disabled))
-        made[location] =
+        made[slot] =
           this.#isPlain && this.model.givenSteps.length === 0
             ? part
             : this.#stored(part, operation, `action ${action}`);
@@ -354,16 +356,15 @@ export class Stepper {
     for (const link of this.ignoringLinks) {
       const dropped = droppedFrom(link, partsOf(parts));
       if (dropped === null) continue;
-      made[link.location] = this.#canonical(dropped.left);
+      made[link.slot] = this.#canonical(dropped.left);
       ignored.push(...dropped.messages.map((message) => messageToItf(link.network, message)));
     }
     return { parts: made, ignored };
   }
 
   /** A part as an operation made it, canonical. `by`: whose operation it is. */
-  #stored(part: unknown, { kind, location, code }: Operation, by: string): unknown {
-    const from = (): string =>
-      code === "record" ? kind.eventNames.result : `${by}: ${kind.describe(location)}`;
+  #stored(part: unknown, { kind, slot, code }: Operation, by: string): unknown {
+    const from = (): string => (code === "record" ? kind.eventNames.result : `${by}: ${kind.describe(slot)}`);
     return storing(from, null, () => this.#canonical(part));
   }
 
@@ -380,5 +381,5 @@ export class Stepper {
 }
 
 function partsOf(parts: Parts): PartAt {
-  return (location) => parts[location];
+  return (slot) => parts[slot];
 }

@@ -42,16 +42,16 @@ export function withRelevance(trace: readonly TraceStep[], reads: readonly ReadV
 /** The messages of a step: sent, received by the action, or taken out of a network unread. */
 export function messagesOf(made: Successor): StepMessages {
   const { action } = made.instance;
-  const moved = transported(made.instance, made.argument, (location) => made.from[location]);
+  const moved = transported(made.instance, made.argument, (slot) => made.from[slot]);
   if (moved !== null) return movedBy(action.transport!, moved);
   const sent: TraceMessage[] = [];
   const taken: TraceMessage[] = [];
   const links = new Map<number, unknown>();
-  for (const { location, kind, code, operand } of made.operations) {
+  for (const { slot, kind, code, operand } of made.operations) {
     if (code !== "remove" && !SENDING.has(code)) continue;
-    const part = links.has(location) ? links.get(location) : made.from[location];
+    const part = links.has(slot) ? links.get(slot) : made.from[slot];
     const after = applied(kind, part, code, operand);
-    links.set(location, after);
+    links.set(slot, after);
     if (code === "remove") taken.push(messageToItf(kind, operand));
     else if (code !== "sendIfNew" || after !== part) sent.push(messageToItf(kind, operand));
   }

@@ -2,13 +2,13 @@
 import { Record } from "immutable";
 import { expect, test } from "vitest";
 import { PartStore } from "../../src/engine/parts/part-store.ts";
-import { NameTable } from "../../src/engine/symmetry/permutation.ts";
+import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { value } from "../../src/spec/values/value.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
 
 function storeOf(model: Model): PartStore {
-  const parts = new PartStore(model, new NameTable(model.idSets, false), memoryFor(model));
+  const parts = new PartStore(model, new ScalarsetMembers(model.idSets, false), memoryFor(model));
   parts.reset();
   return parts;
 }

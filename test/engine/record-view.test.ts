@@ -14,7 +14,7 @@ import {
 } from "immutable";
 import { describe, expect, test } from "vitest";
 import { ObservedSource, partsOf, Recorder } from "../../src/engine/evaluation/observe.ts";
-import { takeBrokenRule } from "../../src/spec/errors.ts";
+import { takeSpecError } from "../../src/spec/errors.ts";
 import { value } from "../../src/spec/values/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
@@ -133,7 +133,7 @@ test.each<[string, (me: Server) => unknown]>([
   expect(() => use(source.read(0) as Server)).toThrow(
     'sets the field log of a Viewed to undefined; did a function forget return? remove("log") gives it its default value',
   );
-  takeBrokenRule();
+  takeSpecError();
 });
 
 test("an action that depends on whether set() gives the same object is named", () => {

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEYOND, DecisionTree, NotDeterministicError } from "../../src/engine/evaluation/decision-tree.ts";
-import { RUN, RunTree } from "../../src/engine/evaluation/evaluation-tree.ts";
+import { EvaluationTree, RUN } from "../../src/engine/evaluation/evaluation-tree.ts";
 import { CONTROL_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
 
 const LOCATIONS = 4;
@@ -19,7 +19,7 @@ function memoryOf(words: number, edgeWords: number): SharedMemory {
 
 interface Worker {
   readonly tree: DecisionTree;
-  readonly runs: RunTree;
+  readonly runs: EvaluationTree;
 }
 
 /** What two workers have. */
@@ -27,7 +27,7 @@ function workersOf(words = 2 ** 20, edgeWords = 2 ** 18): [Worker, Worker] {
   const memory = memoryOf(words, edgeWords);
   const worker = (): Worker => {
     const tree = new DecisionTree(memory, INSTANCES);
-    return { tree, runs: new RunTree(tree, 1) };
+    return { tree, runs: new EvaluationTree(tree, 1) };
   };
   const workers: [Worker, Worker] = [worker(), worker()];
   workers[0].tree.reset();

@@ -28,8 +28,8 @@ afterEach(() => {
 
 describe("a search that says the same as the spec's functions", () => {
   test("has had its states looked at: all, if they are few", () => {
-    const { distinct, lookedAgain } = explore(counting(), { keepGoing: true });
-    expect([distinct, lookedAgain]).toEqual([10, 10]);
+    const { distinct, crossChecked } = explore(counting(), { keepGoing: true });
+    expect([distinct, crossChecked]).toEqual([10, 10]);
   });
 
   test("also if they would be many under other names, which the initial state does not allow", () => {
@@ -49,9 +49,9 @@ describe("a search that says the same as the spec's functions", () => {
       explore(counting({ nodes: 8, limit: 9 }), { properties: [], symmetry: true }),
     );
     expect(first!.distinct).toBe(24_310);
-    expect(first!.lookedAgain).toBeGreaterThan(100);
-    expect(first!.lookedAgain).toBeLessThan(3000);
-    expect(second!.lookedAgain).toBe(first!.lookedAgain);
+    expect(first!.crossChecked).toBeGreaterThan(100);
+    expect(first!.crossChecked).toBeLessThan(3000);
+    expect(second!.crossChecked).toBe(first!.crossChecked);
   });
 });
 

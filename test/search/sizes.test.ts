@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { PartStore } from "../../src/engine/parts/part-store.ts";
 import { STOP } from "../../src/engine/properties/findings.ts";
 import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
-import { NameTable } from "../../src/engine/symmetry/permutation.ts";
+import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
 import type { Addressed, Model, ModelValue } from "../../src/index.ts";
 import { Model as EmptyModel } from "../../src/spec/model/model.ts";
 import { expectAgreement } from "../support/agreement.ts";
@@ -70,7 +70,7 @@ describe("a table that is full stops the search", () => {
 test("every worker that finds the memory of values used up says so, also past the largest number of its end", () => {
   const model = counting(1);
   const memory = memoryFor(model);
-  const parts = new PartStore(model, new NameTable([], false), memory);
+  const parts = new PartStore(model, new ScalarsetMembers([], false), memory);
   parts.reset();
   headerOf(memory, "parts")[0] = 2 ** 31 - 1;
   for (const value of [5, 6]) expect(() => parts.intern(0, value)).toThrow("no room for more values");

@@ -134,7 +134,7 @@ describe("invariants", () => {
       shapes((m, get) =>
         m.invariant(
           "NotClearedAgain",
-          (s) => get(s) !== null || s.get({ kind: m.kinds[1]!, initialValue: 0 }) < 2,
+          (s) => get(s) !== null || s.get({ kind: m.variables[1]!, initialValue: 0 }) < 2,
         ),
       ),
     );

@@ -87,7 +87,7 @@ describe("a search with split variables", () => {
       // All Sets of one to three of the nine messages, but for the first message alone.
       expect(whole.distinct).toBe(8 + 36 + 84);
       expect(found(exploreSplit(model, options))).toEqual(found(whole));
-      const plan = planFor([model.kinds[0]!.initial([])], model.idSets);
+      const plan = planFor([model.variables[0]!.initial([])], model.idSets);
       expect(finenessOf(plan)).toBeGreaterThan(1);
     });
   });
@@ -109,8 +109,8 @@ describe("a search with split variables", () => {
       for (let n = 0; n < 30; n++) m.cell(`sent${n}`, Set());
     });
     const plan = { by: "member", isMap: false, buckets: [[]], names: [1, 2, 3, 4, 5, 6, 7] } as const;
-    const plans = Object.fromEntries(model.kinds.map(({ ordinal }) => [ordinal, plan]));
-    expect(splitModel(model, plans).kinds.length).toBe(30 + 30 + 49);
+    const plans = Object.fromEntries(model.variables.map(({ ordinal }) => [ordinal, plan]));
+    expect(splitModel(model, plans).variables.length).toBe(30 + 30 + 49);
   });
 
   test("leaves an action whole that would have too many instances for the buckets", () => {

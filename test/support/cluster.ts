@@ -7,7 +7,7 @@ import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
 import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
-import { takeBrokenRule } from "../../src/spec/errors.ts";
+import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { DEFAULTS, type Explored, reusedMemory } from "./engine.ts";
 
@@ -90,7 +90,7 @@ export async function exploreOnCluster(
 
 async function exploreOnce(model: Model, given: Partial<SearchOptions>, tasks: Tasks): Promise<Explored> {
   const options = { ...DEFAULTS, ...given, audit: false as const, workers: 1 };
-  takeBrokenRule();
+  takeSpecError();
   const head = new Coordinator(model, options, reusedMemory(model, 5));
   const cluster = new ClusterHere(() => new Expander(model, options, reusedMemory(model, 6)), tasks);
   const { outcomes, violations } = await searchOn(cluster, {

@@ -11,14 +11,14 @@ import { fileURLToPath } from "node:url";
 import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
-import type { Kept } from "../../src/search/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../src/search/result.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../src/search/worker.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
-import { takeBrokenRule } from "../../src/spec/errors.ts";
+import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
 import type { Violation } from "../../src/walk/trace.ts";
@@ -58,7 +58,7 @@ const NODE_WORDS_MAX = 16;
 function smallMemory(isOnDisk: boolean): SharedMemory {
   return reserveMemory(SMALL_BYTES, 1, {
     statsPerWorker: 0,
-    partKinds: KINDS_MAX,
+    stateVariables: KINDS_MAX,
     tableWords: 1,
     rootWords: 0,
     nodeWords: NODE_WORDS_MAX,
@@ -94,7 +94,7 @@ export function explore(
   options: Partial<SearchOptions> = {},
   memory = reusedMemory(model),
   storage: Storage | null = null,
-  kept: (() => Kept) | null = null,
+  kept: (() => Checkpoint) | null = null,
 ): Explored {
   try {
     return exploreOnce(model, options, memory, storage, kept);
@@ -110,11 +110,11 @@ function exploreOnce(
   options: Partial<SearchOptions>,
   memory: SharedMemory,
   storage: Storage | null,
-  kept: (() => Kept) | null,
+  kept: (() => Checkpoint) | null,
 ): Explored {
   let outcomes: Outcomes | null = null;
   const violations: Violation[] = [];
-  takeBrokenRule();
+  takeSpecError();
   new WorkerProgram(
     model,
     {

@@ -10,11 +10,16 @@
 import { runAction } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor, productOf } from "../../src/engine/evaluation/instances.ts";
 import { ObservedSource } from "../../src/engine/evaluation/observe.ts";
-import { AssertionFailure, takeBrokenRule } from "../../src/spec/errors.ts";
+import { AssertionFailure, takeSpecError } from "../../src/spec/errors.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { type Operation, State } from "../../src/spec/state/state.ts";
-import { type Channel, Disabled, type Mailbox, type PartKind } from "../../src/spec/state/state-variable.ts";
+import {
+  type Channel,
+  Disabled,
+  type Mailbox,
+  type StateVariable,
+} from "../../src/spec/state/state-variable.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 
@@ -106,14 +111,14 @@ export class Oracle {
   readonly #true = new Map<string, number>();
   readonly #throws = new Map<string, First>();
   readonly #excluded = new Map<string, number>();
-  readonly #kindAt: PartKind[] = [];
+  readonly #kindAt: StateVariable[] = [];
 
   /** Explores all states down to `depthMax`. */
   constructor(model: Model, options: { readonly depthMax: number | null; readonly statesMax: number }) {
     this.model = model;
     this.stepper = new Stepper(model);
     this.properties = model.properties.filter(({ kind }) => !isTemporal(kind));
-    for (const kind of model.kinds) for (let n = 0; n < kind.locationCount; n++) this.#kindAt.push(kind);
+    for (const kind of model.variables) for (let n = 0; n < kind.slotCount; n++) this.#kindAt.push(kind);
     this.initial = this.stepper.initialStates().map((parts) => [...parts]);
     let level: Node[] = [];
     const enter = (key: string, parts: Parts, depth: number, faults: number, into: Node[]): void => {
@@ -187,22 +192,22 @@ export class Oracle {
     const to = [...parts];
     const refusedBy: string[] = [];
     let isPossible = true;
-    for (const { location, kind, code, operand } of operations) {
-      const part = kind.apply(to[location], code, operand);
-      if (!(part instanceof Disabled)) to[location] = this.canonical(part);
+    for (const { slot, kind, code, operand } of operations) {
+      const part = kind.apply(to[slot], code, operand);
+      if (!(part instanceof Disabled)) to[slot] = this.canonical(part);
       else if (part.budget === null) isPossible = false;
       else refusedBy.push(part.budget.name);
     }
     // What a receiver ignores is on no link.
     for (const { network, by, test } of this.model.ignores)
-      for (let at = 0; at < network.locationCount; at++) {
-        const receiver = to[by.firstLocation + (at % by.locationCount)];
-        const link = to[network.firstLocation + at] as Mailbox | Channel;
+      for (let at = 0; at < network.slotCount; at++) {
+        const receiver = to[by.firstSlot + (at % by.slotCount)];
+        const link = to[network.firstSlot + at] as Mailbox | Channel;
         const left =
           network.role === "mailbox"
             ? (link as Mailbox).filterNot((_, message) => test(receiver, message))
             : (link as Channel).filterNot((message) => test(receiver, message));
-        to[network.firstLocation + at] = this.canonical(left);
+        to[network.firstSlot + at] = this.canonical(left);
       }
     return { to, refusedBy, isPossible };
   }
@@ -310,7 +315,7 @@ export class Oracle {
         const set = kind.owners[n]!;
         offset = offset * set.size + to[set.ordinal]![position]!;
       });
-      encoded[kind.firstLocation + offset] = this.#renamings(parts[location])[at]!;
+      encoded[kind.firstSlot + offset] = this.#renamings(parts[location])[at]!;
     });
     return encoded.join("\u0100");
   }
@@ -498,11 +503,11 @@ function verdictOf(
 }
 
 function answerOf(test: () => boolean): boolean | "throws" {
-  takeBrokenRule();
+  takeSpecError();
   try {
     return test();
   } catch {
-    const broken = takeBrokenRule();
+    const broken = takeSpecError();
     if (broken !== null) throw broken;
     return "throws";
   }

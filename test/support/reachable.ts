@@ -1,6 +1,6 @@
 /** Which values servers have at the same time in some reachable state of a spec, whichever servers they are. */
 
-import { RememberedSteps } from "../../src/cli/diff/memoized-steps.ts";
+import { MemoizedSteps } from "../../src/cli/diff/memoized-steps.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 
@@ -10,14 +10,14 @@ export function reachableTexts<Server>(
   textOf: (server: Server) => string,
 ): string[] {
   const model = spec.instantiate(spec.resolve(parameters));
-  const { firstLocation, locationCount } = model.kinds.find(({ name }) => name === "server")!;
+  const { firstSlot, slotCount } = model.variables.find(({ name }) => name === "server")!;
   const stepper = new Stepper(model);
-  const steps = new RememberedSteps(stepper);
+  const steps = new MemoizedSteps(stepper);
   const told = new Set<string>();
   const seen = new Set<string>();
   const left = stepper.initialStates().map((parts) => steps.numbersOf(parts));
   for (let state = left.pop(); state !== undefined; state = left.pop()) {
-    const servers = steps.partsOf(state).slice(firstLocation, firstLocation + locationCount) as Server[];
+    const servers = steps.partsOf(state).slice(firstSlot, firstSlot + slotCount) as Server[];
     told.add(servers.map(textOf).sort().join("; "));
     for (const { numbers } of steps.expand(state).successors) {
       const key = numbers.join();

@@ -4,9 +4,9 @@ import { Engine } from "../../src/engine/engine.ts";
 import type { SharedMemory } from "../../src/engine/store/memory.ts";
 import { Savepoint } from "../../src/engine/store/savepoint.ts";
 import {
-  type Kept,
-  outlineOf,
+  type Checkpoint,
   type StoredSearch,
+  schemaOf,
   storedSearch,
   storedWords,
 } from "../../src/search/checkpoint/checkpoint.ts";
@@ -25,8 +25,8 @@ export function keeping(statesInMemory: number, resume = false): CheckpointOptio
 }
 
 /** What another process would read from a file. */
-function keptIn(model: Model, options: Options, memory: SharedMemory): () => Kept {
-  const outline = outlineOf(new Engine(model, memory, { ...DEFAULTS, ...options }, 0));
+function keptIn(model: Model, options: Options, memory: SharedMemory): () => Checkpoint {
+  const outline = schemaOf(new Engine(model, memory, { ...DEFAULTS, ...options }, 0));
   const savepoint = new Savepoint(memory);
   const saved = savepoint.of(savepoint.read()!);
   const search = JSON.parse(JSON.stringify(storedSearch(outline, saved))) as StoredSearch;
@@ -53,7 +53,7 @@ export function resumed(
   explore(model, { ...options, ...limit, checkpoint: IN_MEMORY }, first);
   const { search, fill } = keptIn(model, options, first)();
   const checkpoint = { ...IN_MEMORY, resume: true };
-  const kept = (): Kept => ({ search: changed(search), fill });
+  const kept = (): Checkpoint => ({ search: changed(search), fill });
   return explore(model, { ...options, checkpoint }, reusedMemory(model, 2), null, kept);
 }
 

@@ -8,8 +8,8 @@ import { errorOf, modelOf, resultOf } from "./support.ts";
 const { raw } = String;
 
 test("a value for a reserved word has a warning", () => {
-  const { dialect } = modelOf(counters(raw`Next == Up /\ y' = x`, "CONSTANTS STATE = STATE ACTION = 3"));
-  expect(dialect!.unused.map(({ message }) => message)).toEqual([
+  const { frontEnd } = modelOf(counters(raw`Next == Up /\ y' = x`, "CONSTANTS STATE = STATE ACTION = 3"));
+  expect(frontEnd!.unused.map(({ message }) => message)).toEqual([
     "The value for ACTION has no effect: no module declares that name",
   ]);
 });

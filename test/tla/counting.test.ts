@@ -15,8 +15,8 @@ test.each(Object.entries(MODELS))("as in TLC: %s", (name, one) => {
 test.each(Object.keys(MODELS).filter((name) => /late$|messages|^keys/.test(name)))(
   "variables are cut in: %s",
   (name) => {
-    expect(modelOf(MODELS[name]!, false).locationCount).toBe(2);
-    expect(modelOf(MODELS[name]!).locationCount).toBeGreaterThan(3);
+    expect(modelOf(MODELS[name]!, false).slotCount).toBe(2);
+    expect(modelOf(MODELS[name]!).slotCount).toBeGreaterThan(3);
   },
 );
 
@@ -78,7 +78,7 @@ Take(n) == taken' = taken \cup {n} Next == ${next}`,
   test("rotations alone are not applied, but they are with an exchange", () => {
     const withAlike = (others: string): Model =>
       modelOf(picking(raw`\E n \in Node : Take(n)`, `{a :> b @@ b :> c @@ c :> a${others}}`));
-    expect(withAlike("").dialect!.partialSymmetry).not.toBeNull();
+    expect(withAlike("").frontEnd!.partialSymmetry).not.toBeNull();
     expect(resultOf(withAlike(""))).toBe("25 generated, 8 distinct");
     expect(resultOf(withAlike(", a :> b @@ b :> a"))).toBe("13 generated, 4 distinct");
   });

@@ -65,7 +65,7 @@ test.each<[string, Attributes, string]>([
 
 test("a property is checked, and deadlocks if their box is checked", () => {
   const checksDeadlock = (value: string) =>
-    modelOf({ modelCorrectnessCheckDeadlock: value }).dialect!.checksDeadlock;
+    modelOf({ modelCorrectnessCheckDeadlock: value }).frontEnd!.checksDeadlock;
   expect([checksDeadlock("true"), checksDeadlock("false")]).toEqual([true, false]);
   expect(resultOf(modelOf({ modelCorrectnessProperties: ["1[](next < 1)"] }))).toBe("violated after 1 steps");
 });

@@ -25,14 +25,14 @@ test("a state predicate under PROPERTY is reported for the initial states, with 
     "INIT Init NEXT Next PROPERTY Zero Low",
   );
   expect(explore(model).properties.map(({ isInitial }) => isInitial)).toEqual([true, undefined]);
-  expect(model.dialect!.unused.map(({ name }) => name)).toEqual(["Zero"]);
+  expect(model.frontEnd!.unused.map(({ name }) => name)).toEqual(["Zero"]);
 });
 
 test.each([
   ["Inv == 1 < 2", "Inv mentions no variable"],
   ["Limit == 2\nINSTANCE Door WITH a <- x, b <- x\nInv == x < Limit", "Limit is defined twice"],
 ])("%j has a warning", (text, message) => {
-  const { unused } = modelOf(`${TOGGLE}\n${text}`, CHECK).dialect!;
+  const { unused } = modelOf(`${TOGGLE}\n${text}`, CHECK).frontEnd!;
   expect(unused.map((remark) => remark.message.split(",")[0])).toEqual([message]);
 });
 
@@ -79,7 +79,7 @@ test.each([
 ])("a symmetry set %s has the warnings %j", (set, messages) => {
   const text = `${TOGGLE}\nINSTANCE TLC\nCONSTANTS S, T\nAlike == Permutations(S) \\cup Permutations(T)`;
   const { unused } = modelOf(text, `INIT Init NEXT Next SYMMETRY Alike CONSTANTS S = ${set} T = {c, d}`)
-    .dialect!;
+    .frontEnd!;
   expect(unused.map(({ message }) => message.split(",")[0])).toEqual(messages);
 });
 
@@ -94,7 +94,7 @@ test.each([
   ["[](x < 2) /\\ WF_x(Next)", undefined],
 ])("the property %s: %s", (formula, reason) => {
   const text = `${TOGGLE}\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nP == ${formula}`;
-  const [remark] = modelOf(text, "SPECIFICATION Spec PROPERTY P").dialect!.unused;
+  const [remark] = modelOf(text, "SPECIFICATION Spec PROPERTY P").frontEnd!.unused;
   expect(remark?.message.replace(/^PROPERTY P (.*), so.*/, "$1")).toBe(reason);
 });
 

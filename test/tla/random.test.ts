@@ -121,7 +121,7 @@ describe("in a search", () => {
   });
 
   test("a draw in a property is refused, and SYMMETRY is not applied", () => {
-    const { properties, dialect, idSets } = modelOf(
+    const { properties, frontEnd, idSets } = modelOf(
       drawing(
         raw`CONSTANTS a, b Both == Permutations({a, b}) Next == x' = RandomElement({a, b}) /\ y' = y Steps == [][Next]_x`,
         "CONSTANTS a = a b = b SYMMETRY Both PROPERTY Steps",
@@ -130,7 +130,7 @@ describe("in a search", () => {
     expect(properties[0]!.refusal!.message).toMatch(
       /^RandomElement within a PROPERTY or fairness is not supported/,
     );
-    expect(dialect!.unused.map(({ message }) => message)).toEqual([
+    expect(frontEnd!.unused.map(({ message }) => message)).toEqual([
       expect.stringMatching(/^SYMMETRY Both is not applied/),
     ]);
     expect(idSets).toEqual([]);
@@ -140,7 +140,7 @@ describe("in a search", () => {
     const one = drawing(
       raw`INSTANCE Apalache Unused == Gen(1) Next == x' = Die(2) /\ y' \in {Guess({1}), Guess({2, 3})}`,
     );
-    expect(modelOf(one, 7).dialect!.uncovered).toEqual([
+    expect(modelOf(one, 7).frontEnd!.uncovered).toEqual([
       "RandomElement (M.tla:6) gives only what was drawn with --seed 7",
       "Guess (M.tla:7, and 1 more) gives only one member, as in TLC",
     ]);

@@ -13,7 +13,7 @@ import {
   withCommonLabels,
 } from "../../src/cli/diff/behaviours.ts";
 import { inclusionOf } from "../../src/cli/diff/inclusion.ts";
-import { RememberedSteps } from "../../src/cli/diff/memoized-steps.ts";
+import { MemoizedSteps } from "../../src/cli/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
@@ -54,7 +54,7 @@ describe("remembered steps", () => {
     fc.assert(
       fc.property(table, (from) => {
         const stepper = stepperOf(from);
-        const remembered = new RememberedSteps(stepper);
+        const remembered = new MemoizedSteps(stepper);
         const seen = new Map<string, Parts>();
         const queue: Parts[] = stepper.initialStates();
         for (const parts of queue) {
@@ -88,7 +88,7 @@ describe("remembered steps", () => {
     const model = new Model();
     const cell = model.cell("items", List<number>());
     model.action("Push", {}, (s) => (s.get(cell).size < 2 ? s.set(cell, s.get(cell).push(1)) : undefined));
-    const remembered = new RememberedSteps(new Stepper(model.seal()));
+    const remembered = new MemoizedSteps(new Stepper(model.seal()));
     expect(remembered.numbersOf([List([1])])).toEqual(remembered.numbersOf([List([1])]));
     expect(remembered.numbersOf([List([1])])).not.toEqual(remembered.numbersOf([List([2])]));
   });

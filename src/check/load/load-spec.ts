@@ -1,6 +1,6 @@
 /** From a spec file to its Spec and Model: bundles, imports and checks it. Errors say in one line what is wrong. */
 
-import { withoutChance, withoutChanceNow } from "../../guard/patches/nondeterminism.ts";
+import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { whileTold } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
@@ -55,7 +55,7 @@ export async function loadDefaultExport(path: string): Promise<unknown> {
 }
 
 async function importSpec(file: string, bundled: Bundle): Promise<Spec> {
-  const module = await importModule(file, bundled, (load) => withoutChance(bundled, load));
+  const module = await importModule(file, bundled, (load) => withoutNondeterminism(bundled, load));
   if (!("default" in module))
     throw new UserError(
       EXIT.spec,
@@ -115,7 +115,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
     },
     instantiate(values) {
       try {
-        return whileTold("model()", () => withoutChanceNow(bundled, () => spec.instantiate(values)));
+        return whileTold("model()", () => withoutNondeterminismNow(bundled, () => spec.instantiate(values)));
       } catch (error) {
         // The command asks for a fault that the model cannot have.
         if (error instanceof ParameterError) throw new UserError(exitCodeOfError(error), error.message);

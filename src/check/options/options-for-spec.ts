@@ -58,10 +58,10 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
   const isUnapplied =
-    model.dialect?.partialSymmetry || model.dialect?.unused.some(({ name }) => name === "SYMMETRY");
+    model.frontEnd?.partialSymmetry || model.frontEnd?.unused.some(({ name }) => name === "SYMMETRY");
   if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !isUnapplied)
     throw wrongOption(
-      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.dialect === null ? "scalarset" : "SYMMETRY"}`,
+      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.frontEnd === null ? "scalarset" : "SYMMETRY"}`,
     );
   const temporal = model.properties.filter(
     ({ name, kind, role }) =>
@@ -71,8 +71,8 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
     );
-  const seed = model.dialect?.seed ?? null;
-  const drawsNothing = model.dialect === null ? "" : `: ${spec.name} draws nothing at random`;
+  const seed = model.frontEnd?.seed ?? null;
+  const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} draws nothing at random`;
   // `dscheck tlc` takes a seed for any spec, and its checkpoint has that seed.
   const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
   if (
@@ -84,52 +84,52 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
     );
-  if (seed === null && model.dialect !== null && options.parameters.some(({ name }) => name === SEED))
+  if (seed === null && model.frontEnd !== null && options.parameters.some(({ name }) => name === SEED))
     throw wrongOption(`${SEED} has no effect${drawsNothing}`);
-  checkDialect(spec, model, options);
+  checkFrontEnd(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
 }
 
 /** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
-function checkDialect(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
+function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, caller);
-  const { dialect } = model;
-  if (search.trustsView === true && dialect?.view == null)
+  const { frontEnd } = model;
+  if (search.trustsView === true && frontEnd?.view == null)
     throw wrongOption(
       `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
     );
-  if (search.split === false && dialect !== null)
+  if (search.split === false && frontEnd !== null)
     throw wrongOption(`${label("split")} has no effect on a spec in TLA+; remove it`);
-  if (search.trustsSymmetry && dialect?.partialSymmetry)
+  if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
       `a SYMMETRY that has only some permutations of its sets cannot be applied; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
-      dialect.partialSymmetry,
+      frontEnd.partialSymmetry,
     );
-  if (search.trustsSymmetry && (dialect === null || model.idSets.every((set) => set.ordered)))
+  if (search.trustsSymmetry && (frontEnd === null || model.idSets.every((set) => set.ordered)))
     throw wrongOption(
       `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
     );
-  if ((seed !== null || search.walks) && dialect?.modeAskedAt)
+  if ((seed !== null || search.walks) && frontEnd?.modeAskedAt)
     throw new UnsupportedError(
       `TLCGet("config").mode is not supported with ${search.walks ? "-simulate" : label("simulate")}; remove one`,
-      dialect.modeAskedAt,
+      frontEnd.modeAskedAt,
     );
-  if ((search.walks || search.dump) && dialect?.hasBehaviour === false)
+  if ((search.walks || search.dump) && frontEnd?.hasBehaviour === false)
     throw wrongOption(
       `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} has no behaviour; remove it`,
     );
-  const order = dialect?.run.order;
+  const order = frontEnd?.run.order;
   if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)
     throw new UnsupportedError(
       `${order.name} depends on the order of the search, which a checkpoint does not keep; leave out ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
       order.location,
     );
-  const view = searchedView(dialect, search.trustsView);
+  const view = searchedView(frontEnd, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)
     throw wrongOption(
-      `${label("disk")}: ${view.name === dialect?.view?.name ? "VIEW " : ""}${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
+      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
     );
-  if (expect?.outcome === "deadlock" && dialect?.checksDeadlock === false)
+  if (expect?.outcome === "deadlock" && frontEnd?.checksDeadlock === false)
     throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
   for (const { name, refusal } of model.checkedProperties(search.properties))
     if (refusal !== undefined)

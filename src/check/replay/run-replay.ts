@@ -31,7 +31,7 @@ import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec, sourcePlace, specPath } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
-import { declaredBy, dialectInfo, meaningsOf } from "../model-info.ts";
+import { declaredBy, frontEndInfo, meaningsOf } from "../model-info.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import {
   type Caller,
@@ -115,7 +115,7 @@ export async function runReplay(
     const replayed = takeSteps(new Stepper(model), followed);
     const run = {
       ...runInfo(loaded, model, parameters, commandFor(followed, options)),
-      ...dialectInfo(loaded.file, model, parameters, { ...options, files }),
+      ...frontEndInfo(loaded.file, model, parameters, { ...options, files }),
     };
     return assembled(run, loaded, model, replayed, followed, overridden);
   } finally {
@@ -381,8 +381,12 @@ function runInfo(
     parameters,
     command,
     declared: placed(declaredBy(model), loaded.bundle),
-    networks: model.kinds.filter((kind) => kind.network !== null).map((kind) => kind.name),
-    budgets: model.kinds.filter((kind) => kind.role === "budget").map((kind) => kind.name),
+    networks: model.variables
+      .filter((variable) => variable.network !== null)
+      .map((variable) => variable.name),
+    budgets: model.variables
+      .filter((variable) => variable.role === "budget")
+      .map((variable) => variable.name),
     meanings: meaningsOf(model),
     limits: { states: null, depth: null, seconds: null, memoryBytes: 0 },
     selected: null,

@@ -35,7 +35,7 @@ export class Coordinator {
   /** Returns the first level. */
   begin(partitions: number): { readonly blocks: readonly Found[]; readonly progressed: Progressed } {
     const tables = this.#tables;
-    const { engine, brokenRules } = tables;
+    const { engine, specErrors } = tables;
     const { memory, findings, space } = engine;
     const { control } = memory;
     control[CONTROL.depth] = -1;
@@ -45,7 +45,7 @@ export class Coordinator {
         "the spec has no initial state; what m.initial() is given must return at least one",
       );
     const inside = states.filter((ids) => findings.checkInitial(ids));
-    if (brokenRules.first !== null) throw brokenRules.first.error;
+    if (specErrors.first !== null) throw specErrors.first.error;
     refuseAllOutside(engine, inside.length);
     const representatives = inside.map((ids) => space.canonicalizer.representative(ids, memory.arena));
     this.#store(representatives);
@@ -145,7 +145,7 @@ export class Coordinator {
   outcomes(progressed: Progressed, stop: number): Outcomes {
     this.#know(progressed);
     this.#tables.engine.memory.control[CONTROL.stoppedBy] = stop;
-    const told = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, lookedAgain: null };
+    const told = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
     return { ...this.#resultData.outcomes(told), specWarnings: [], whyNever: {} };
   }
 }

@@ -66,7 +66,7 @@ export class Expander {
    * the number of partitions that successors are divided into.
    */
   *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
-    const { engine, brokenRules } = this.#tables;
+    const { engine, specErrors } = this.#tables;
     const { control, stats } = engine.memory;
     this.#begin(level);
     stats.fill(0);
@@ -77,7 +77,7 @@ export class Expander {
         yield* this.#tables.stored(this.#tables.engine.memory.control[CONTROL.levelEnd], partitions);
       }
     engine.checkIgnoredSteps();
-    if (brokenRules.first !== null) throw brokenRules.first.error;
+    if (specErrors.first !== null) throw specErrors.first.error;
     return {
       stats: [...stats],
       boundsHit: control[CONTROL.boundsHit],

@@ -4,7 +4,7 @@
  */
 
 import { Engine } from "../../engine/engine.ts";
-import { BrokenRules } from "../../engine/evaluation/spec-errors.ts";
+import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
 import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -29,7 +29,7 @@ export interface Found {
 export function reserveTables(model: Model, bytesMax: number): SharedMemory {
   return reserve(bytesMax, 1, {
     statsPerWorker: 2 * model.actions.length,
-    partKinds: PartStore.kindCount(model),
+    stateVariables: PartStore.kindCount(model),
     tableWords: Engine.tableWords(model),
     rootWords: Engine.rootWords(model),
     nodeWords: 0,
@@ -40,7 +40,7 @@ export function reserveTables(model: Model, bytesMax: number): SharedMemory {
 
 export class LevelTables {
   readonly engine: Engine;
-  readonly brokenRules: BrokenRules;
+  readonly specErrors: SpecErrors;
   readonly writer: BlockWriter;
   readonly #hashes: PartHashes;
   /** Ids of parts by their content. */
@@ -49,12 +49,12 @@ export class LevelTables {
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
     this.engine = new Engine(model, memory, { ...options, workers: 1 }, 0);
     const { parts } = this.engine;
-    this.brokenRules = new BrokenRules(memory.control);
-    this.engine.noteBrokenRules(this.brokenRules);
-    this.writer = new BlockWriter(parts.kindAt, model.kinds.length, (kind, part) =>
+    this.specErrors = new SpecErrors(memory.control);
+    this.engine.noteSpecErrors(this.specErrors);
+    this.writer = new BlockWriter(parts.kindAt, model.variables.length, (kind, part) =>
       parts.bytesOf(kind, part),
     );
-    this.#hashes = new PartHashes(parts, model.locationCount);
+    this.#hashes = new PartHashes(parts, model.slotCount);
     this.engine.begin(SLOTS_FIRST);
     this.engine.refresh();
   }
@@ -68,7 +68,7 @@ export class LevelTables {
       let id = this.#known.get(key);
       if (id === undefined) {
         id = store.intern(part.kind, store.codec.decode(part.bytes));
-        store.makeRoomIfCrowded();
+        store.resizeIfNeeded();
         if (this.#known.size < KNOWN_MAX) this.#known.set(key, id);
       }
       return id;

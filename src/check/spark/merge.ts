@@ -11,7 +11,7 @@ const SLOTS_FIRST = 2 ** 10;
 export class Merge {
   readonly #ids = new Map<string, number>();
   readonly #parts: PartContent[] = [];
-  #locationCount = 0;
+  #slotCount = 0;
   /** The parts of one state after another, each state once. */
   #states = new Int32Array(1024);
   #count = 0;
@@ -21,13 +21,13 @@ export class Merge {
 
   /** Adds states that were found. */
   add(block: Uint8Array): void {
-    const { parts, places, stateCount, locationCount } = new StateBlock(block);
+    const { parts, places, stateCount, slotCount } = new StateBlock(block);
     const ids = parts.map((part) => this.#intern(part));
-    this.#locationCount = locationCount;
+    this.#slotCount = slotCount;
     this.#reserve(this.#count + stateCount);
     for (let n = 0; n < stateCount; n++) {
-      const at = this.#count * locationCount;
-      for (let k = 0; k < locationCount; k++) this.#states[at + k] = ids[places[n * locationCount + k]];
+      const at = this.#count * slotCount;
+      for (let k = 0; k < slotCount; k++) this.#states[at + k] = ids[places[n * slotCount + k]];
       const slot = this.#find(this.#states, at);
       if (this.#slots[slot] === 0) this.#slots[slot] = ++this.#count;
     }
@@ -45,7 +45,7 @@ export class Merge {
 
   #reserve(count: number): void {
     // There must be room for one more state: the one that is looked up is written after those that are kept.
-    const words = (count + 1) * this.#locationCount;
+    const words = (count + 1) * this.#slotCount;
     if (words > this.#states.length) {
       const states = new Int32Array(2 ** Math.ceil(Math.log2(words)));
       states.set(this.#states);
@@ -53,13 +53,12 @@ export class Merge {
     }
     if (count * 2 <= this.#slots.length) return;
     this.#slots = new Int32Array(2 ** Math.ceil(Math.log2(count * 3)));
-    for (let n = 0; n < this.#count; n++)
-      this.#slots[this.#find(this.#states, n * this.#locationCount)] = n + 1;
+    for (let n = 0; n < this.#count; n++) this.#slots[this.#find(this.#states, n * this.#slotCount)] = n + 1;
   }
 
   /** Returns the slot of the state that begins at `start`, or the empty slot where it belongs. */
   #find(words: Int32Array, start: number): number {
-    const length = this.#locationCount;
+    const length = this.#slotCount;
     const states = this.#states;
     const mask = this.#slots.length - 1;
     let hash = 0;
@@ -77,13 +76,13 @@ export class Merge {
   remove(block: Uint8Array): void {
     if (this.#count === 0) return;
     if (this.#isKnown.length === 0) this.#isKnown = new Uint8Array(this.#count);
-    const { parts, places, stateCount, locationCount } = new StateBlock(block);
+    const { parts, places, stateCount, slotCount } = new StateBlock(block);
     const ids = parts.map((part) => this.#ids.get(keyOf(part)) ?? -1);
-    const state = new Int32Array(locationCount);
+    const state = new Int32Array(slotCount);
     for (let n = 0; n < stateCount; n++) {
       let isFound = true;
-      for (let k = 0; k < locationCount && isFound; k++) {
-        state[k] = ids[places[n * locationCount + k]];
+      for (let k = 0; k < slotCount && isFound; k++) {
+        state[k] = ids[places[n * slotCount + k]];
         isFound = state[k] >= 0;
       }
       if (!isFound) continue;
@@ -94,7 +93,7 @@ export class Merge {
 
   /** Yields the states that are new, in blocks of at most so many. */
   *finish(blockStates: number): Iterable<{ readonly block: Uint8Array; readonly stateCount: number }> {
-    const length = this.#locationCount;
+    const length = this.#slotCount;
     const placeOf = new Int32Array(this.#parts.length);
     let parts: number[] = [];
     let places = new Int32Array(0);

@@ -79,14 +79,14 @@ function grown(words: Int32Array, length: number): Int32Array<ArrayBuffer> {
 export function encodeBlock(
   parts: readonly PartContent[],
   places: Int32Array,
-  locationCount: number,
+  slotCount: number,
 ): Uint8Array {
   const contentBytes = parts.reduce((sum, { bytes }) => sum + bytes.length, 0);
   const placesAt = 4 * (HEADER_WORDS + 2 * parts.length + Math.ceil(contentBytes / 4));
   const width = widthFor(parts.length);
   const block = new Uint8Array(placesAt + places.length * width);
   const view = new DataView(block.buffer);
-  for (const [n, word] of [places.length / locationCount, parts.length, locationCount].entries())
+  for (const [n, word] of [places.length / slotCount, parts.length, slotCount].entries())
     view.setUint32(4 * n, word, true);
   const contentsAt = 4 * (HEADER_WORDS + 2 * parts.length);
   let end = 0;
@@ -112,7 +112,7 @@ export function encodeBlock(
 /** Reads a block. */
 export class StateBlock {
   readonly stateCount: number;
-  readonly locationCount: number;
+  readonly slotCount: number;
   readonly parts: readonly PartContent[];
   /** The positions of the parts of one state after another. */
   readonly places: Int32Array;
@@ -122,7 +122,7 @@ export class StateBlock {
     const word = (at: number): number => view.getUint32(4 * at, true);
     const partCount = word(1);
     this.stateCount = word(0);
-    this.locationCount = word(2);
+    this.slotCount = word(2);
     const contentsAt = 4 * (HEADER_WORDS + 2 * partCount);
     let start = 0;
     this.parts = Array.from({ length: partCount }, (_, n) => {
@@ -131,7 +131,7 @@ export class StateBlock {
       start = end;
       return { kind: word(HEADER_WORDS + n), bytes };
     });
-    const places = new Int32Array(this.stateCount * this.locationCount);
+    const places = new Int32Array(this.stateCount * this.slotCount);
     const width = widthFor(partCount);
     let at = contentsAt + 4 * Math.ceil(start / 4);
     if (at + places.length * width !== block.length) throw new Error("a block of states was cut short");

@@ -38,7 +38,9 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states without symmetry with these parameters; lower them, or give --max-depth`,
       );
     const { dotGraph } = await import("./dot.ts");
-    const networks = model.kinds.filter((kind) => kind.network !== null).map((kind) => kind.name);
+    const networks = model.variables
+      .filter((variable) => variable.network !== null)
+      .map((variable) => variable.name);
     const run = {
       spec: loaded.spec.name,
       file: loaded.file,

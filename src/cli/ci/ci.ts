@@ -123,7 +123,7 @@ function expectUserError(error: unknown): null {
 }
 
 /** Stores a result in the cache. If a file was saved while the search went on, the result belongs to no key. */
-async function remember(
+async function memoize(
   found: ReportInput,
   check: CiCheck,
   key: Key | null,
@@ -239,7 +239,7 @@ async function runKept(
   const kept = (await options.checkpoints?.begin(check, options.resources)) ?? null;
   const found = await runCheck(check, options, kept);
   // The result is stored before the search is removed: whatever ends this process, one of the two is there.
-  if (found !== null) await remember(found, check, key, options.cache);
+  if (found !== null) await memoize(found, check, key, options.cache);
   return {
     found,
     statesBefore: kept?.statesBefore ?? 0,

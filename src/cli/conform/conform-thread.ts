@@ -167,7 +167,7 @@ class Judge {
   /** Returns the limits that may be the reason why no run explains the log without a violation. */
   #limits({ isCut, frontier, stoppedBy }: Ending): string[] {
     const spent = [...this.#steps.budgetsRead].filter(
-      ({ firstLocation, limit }) => limit > 0 && (frontier[0].parts[firstLocation] as number) <= 0,
+      ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,
     );
     const unseen = `runs with more than ${plural(subject.info.unseen.max, "unseen step")} between two lines were not tried; see --unseen`;
     return [

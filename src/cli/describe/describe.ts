@@ -10,7 +10,7 @@ import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { Binding, SourceLocation } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 
 interface Place {
@@ -44,7 +44,7 @@ export interface Description {
   }[];
   readonly variables: readonly {
     readonly name: string;
-    readonly role: PartKind["role"];
+    readonly role: StateVariable["role"];
     readonly owners: readonly string[];
     readonly network: string | null;
     readonly persistent: readonly string[];
@@ -92,7 +92,7 @@ export async function describe(spec: string, raw: RawOptions): Promise<Descripti
     const values = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(values);
     const described = description(loaded, values, model);
-    return model.dialect === null ? described : inOwnTerms(described, model);
+    return model.frontEnd === null ? described : inOwnTerms(described, model);
   } finally {
     loaded.dispose();
   }
@@ -156,8 +156,8 @@ function description(
       members: membersOf(set).map(nameOfId),
       interchangeable: !set.ordered,
     })),
-    variables: model.kinds
-      .filter((kind) => kind.role !== "budget")
+    variables: model.variables
+      .filter((variable) => variable.role !== "budget")
       .map(({ name, role, printedFor, network, persistent, feature }) => ({
         name,
         role,
@@ -167,8 +167,8 @@ function description(
         feature,
       })),
     bounds: [
-      ...model.kinds
-        .filter((kind) => kind.role === "budget")
+      ...model.variables
+        .filter((variable) => variable.role === "budget")
         .map(({ name, limit, fault }) => ({
           name,
           limit,

@@ -11,7 +11,7 @@
  */
 
 import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
-import { type Numbers, RememberedSteps } from "./memoized-steps.ts";
+import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
 
 export const BEFORE = 0;
 export const ENDED = 1;
@@ -52,7 +52,7 @@ export interface TransitionSystem {
 export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: number): TransitionSystem {
   const labels = new Labels();
   const steps = new StepList();
-  const remembered = new RememberedSteps(stepper);
+  const memoized = new MemoizedSteps(stepper);
   const idOf = new Map<string, number>();
   // States that are not expanded yet, by id minus FIRST; null once they are.
   const waiting: (Numbers | null)[] = [];
@@ -67,7 +67,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     return id;
   };
   stepper.initialStates().forEach((parts, choice) => {
-    steps.add(labels.idOf(observer.initial(parts)), enter(remembered.numbersOf(parts)), choice);
+    steps.add(labels.idOf(observer.initial(parts)), enter(memoized.numbersOf(parts)), choice);
   });
   steps.endState();
   steps.endState();
@@ -76,9 +76,9 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   for (; next < waiting.length && waiting.length <= statesMax; next++) {
     const state = waiting[next]!;
     waiting[next] = null;
-    const parts = remembered.partsOf(state);
+    const parts = memoized.partsOf(state);
     const isInside = stepper.isInside(parts);
-    const { successors, cut } = isInside ? remembered.expand(state) : { successors: [], cut: true };
+    const { successors, cut } = isInside ? memoized.expand(state) : { successors: [], cut: true };
     successors.forEach((successor, choice) => {
       steps.add(labels.idOf(observer.step(parts, successor)), enter(successor.numbers), choice);
     });

@@ -28,7 +28,7 @@ export interface NumberedSuccessor extends Successor {
 }
 
 /** An instance does this in all states in which it reads the same values. */
-interface Remembered {
+interface Memoized {
   readonly outcomes: readonly (RunOutcome & { readonly text: string })[];
   /** Whether a bound refused something. */
   readonly isCut: boolean;
@@ -37,20 +37,20 @@ interface Remembered {
 const NOT_POSSIBLE = -1;
 const BUDGET_SPENT = -2;
 
-export class RememberedSteps {
+export class MemoizedSteps {
   readonly #stepper: Stepper;
   /** Values by number, and their numbers by canonical encoding. */
   readonly #values: unknown[] = [];
   readonly #numbers = new Map<string, number>();
   /** By instance. */
-  readonly #trees: readonly ReadTree<Remembered>[];
+  readonly #trees: readonly ReadTree<Memoized>[];
   /** By the numbers of a link and its receiver: the link without ignored messages, and those messages. */
   readonly #left = new Map<string, { readonly number: number; readonly ignored: readonly TraceMessage[] }>();
   readonly #applied = new WeakMap<Operation, Map<number, number>>();
 
   constructor(stepper: Stepper) {
     this.#stepper = stepper;
-    this.#trees = stepper.instances.map(() => new ReadTree<Remembered>());
+    this.#trees = stepper.instances.map(() => new ReadTree<Memoized>());
   }
 
   numbersOf(parts: Parts): Numbers {
@@ -86,20 +86,20 @@ export class RememberedSteps {
     return { successors, cut };
   }
 
-  #outcomesOf(instance: Instance, numbers: Numbers): Remembered {
+  #outcomesOf(instance: Instance, numbers: Numbers): Memoized {
     const tree = this.#trees[instance.ordinal];
     let node = tree.root;
     while (node !== null && node.at !== -1) {
-      const { at, few, many } = node as TreeNode<Remembered>;
+      const { at, few, many } = node as TreeNode<Memoized>;
       const id = numbers[at];
       node = (id < FEW ? few[id] : many.get(id)) ?? null;
     }
-    if (node !== null) return (node as TreeLeaf<Remembered>).result;
+    if (node !== null) return (node as TreeLeaf<Memoized>).result;
     const recorder = new Recorder();
     const made = this.#run(instance, numbers, recorder);
     const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
     if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
-    const reads = recorder.reads.map(({ location }) => location);
+    const reads = recorder.reads.map(({ slot }) => slot);
     try {
       tree.add(reads, (at) => numbers[at], made);
     } catch (error) {
@@ -111,11 +111,11 @@ export class RememberedSteps {
     return made;
   }
 
-  #run(instance: Instance, numbers: Numbers, recorder: Recorder): Remembered {
-    const outcomes: Remembered["outcomes"][number][] = [];
+  #run(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
+    const outcomes: Memoized["outcomes"][number][] = [];
     let isCut = false;
-    const partAt = (location: number): unknown => this.#values[numbers[location]];
-    if (instance.action.receive !== null) recorder.note(0, instance.location, null);
+    const partAt = (slot: number): unknown => this.#values[numbers[slot]];
+    if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
       const run = runAction(instance, message, partAt, recorder);
       isCut ||= run.boundsHit.length > 0;
@@ -132,10 +132,10 @@ export class RememberedSteps {
     const made = [...numbers];
     let isSpent = false;
     for (const operation of operations) {
-      const number = this.#applyOne(operation, made[operation.location]);
+      const number = this.#applyOne(operation, made[operation.slot]);
       if (number === NOT_POSSIBLE) return NOT_POSSIBLE;
       if (number === BUDGET_SPENT) isSpent = true;
-      else made[operation.location] = number;
+      else made[operation.slot] = number;
     }
     return isSpent ? BUDGET_SPENT : made;
   }
@@ -144,17 +144,17 @@ export class RememberedSteps {
   #dropIgnored(numbers: number[]): readonly TraceMessage[] {
     const all: TraceMessage[] = [];
     for (const link of this.#stepper.ignoringLinks) {
-      const key = `${link.network.ordinal} ${numbers[link.location]} ${numbers[link.receiver]}`;
+      const key = `${link.network.ordinal} ${numbers[link.slot]} ${numbers[link.receiver]}`;
       let known = this.#left.get(key);
       if (known === undefined) {
-        const dropped = droppedFrom(link, (location) => this.#values[numbers[location]]);
+        const dropped = droppedFrom(link, (slot) => this.#values[numbers[slot]]);
         known = {
-          number: dropped === null ? numbers[link.location] : this.#numberOf(dropped.left),
+          number: dropped === null ? numbers[link.slot] : this.#numberOf(dropped.left),
           ignored: (dropped?.messages ?? []).map((message) => messageToItf(link.network, message)),
         };
         this.#left.set(key, known);
       }
-      numbers[link.location] = known.number;
+      numbers[link.slot] = known.number;
       all.push(...known.ignored);
     }
     return all;

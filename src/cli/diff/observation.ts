@@ -17,7 +17,7 @@ import { toItf } from "../../engine/itf.ts";
 import { format, partPath, recordFields } from "../../report/itf.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { nameOfId } from "../../spec/values/ids.ts";
 import type { Parts, Successor } from "../../walk/stepper.ts";
 import type { Itf, TraceMessage } from "../../walk/trace.ts";
@@ -147,7 +147,8 @@ export class ModelObserver implements Observer {
     this.#so = so;
     this.#namesNetworks = namesNetworks;
     this.#variables = so.variables.map(
-      ({ name, path }) => new ObservedVariable(model.kinds.find((kind) => kind.name === name)!, path),
+      ({ name, path }) =>
+        new ObservedVariable(model.variables.find((variable) => variable.name === name)!, path),
     );
     this.#isWholeStepHidden = so.sent.length === 0 && so.received.length === 0;
   }
@@ -211,22 +212,22 @@ export class ModelObserver implements Observer {
 class ObservedVariable {
   readonly item: string;
   isSeen: boolean;
-  readonly #kind: PartKind;
+  readonly #kind: StateVariable;
   readonly #path: readonly string[];
   readonly #names: readonly string[];
   readonly #texts = new WeakMap<object, string>();
 
-  constructor(kind: PartKind, path: readonly string[]) {
-    this.#kind = kind;
+  constructor(variable: StateVariable, path: readonly string[]) {
+    this.#kind = variable;
     this.#path = path;
-    this.item = `variable:${[kind.name, ...path].join(".")}`;
+    this.item = `variable:${[variable.name, ...path].join(".")}`;
     this.isSeen = path.length === 0;
-    this.#names = Array.from({ length: kind.locationCount }, (_, at) => {
-      const owners = kind.ownerIds(kind.firstLocation + at).map(nameOfId);
+    this.#names = Array.from({ length: variable.slotCount }, (_, at) => {
+      const owners = variable.ownerIds(variable.firstSlot + at).map(nameOfId);
       const part =
         owners.length === 0
-          ? kind.name
-          : partPath(kind.name, owners.length === 1 ? owners[0] : { "#tup": owners });
+          ? variable.name
+          : partPath(variable.name, owners.length === 1 ? owners[0] : { "#tup": owners });
       return [part, ...path].join(".");
     });
   }
@@ -239,9 +240,9 @@ class ObservedVariable {
   changes(before: Parts, after: Parts): string[] {
     const changed: string[] = [];
     this.#names.forEach((name, at) => {
-      const location = this.#kind.firstLocation + at;
+      const slot = this.#kind.firstSlot + at;
       // A part that has not changed is the same object.
-      if (before[location] === after[location]) return;
+      if (before[slot] === after[slot]) return;
       const text = this.#textAt(after, at);
       if (text !== this.#textAt(before, at)) changed.push(`${name} = ${text}`);
     });
@@ -249,7 +250,7 @@ class ObservedVariable {
   }
 
   #textAt(parts: Parts, at: number): string {
-    const part = parts[this.#kind.firstLocation + at];
+    const part = parts[this.#kind.firstSlot + at];
     if (typeof part !== "object" || part === null) return this.#textOf(part);
     let text = this.#texts.get(part);
     if (text === undefined) {

@@ -17,7 +17,7 @@ import type { Asked } from "../../explore/session.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { State, StateView } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 
@@ -33,7 +33,7 @@ export function namesOf(
   const name = (text: string, meaning: Meaning): void => {
     if (!names.has(text)) names.set(text, meaning);
   };
-  for (const kind of model.kinds) name(kind.name, ({ state }) => partsOf(kind, state));
+  for (const variable of model.variables) name(variable.name, ({ state }) => partsOf(variable, state));
   for (const set of model.idSets) for (const id of membersOf(set)) name(nameOfId(id), () => id);
   name("s", ({ state }) => stateFor(state));
   name("p", () => parameters);
@@ -50,9 +50,9 @@ export function namesOf(
 }
 
 /** By the value of a variable with owners: the variable. */
-const kinds = new WeakMap<object, PartKind>();
+const kinds = new WeakMap<object, StateVariable>();
 
-function partsOf(kind: PartKind, state: StateView): unknown {
+function partsOf(kind: StateVariable, state: StateView): unknown {
   switch (kind.role) {
     case "cell":
     case "history":
@@ -73,7 +73,7 @@ function partsOf(kind: PartKind, state: StateView): unknown {
 }
 
 /** Returns a Map by the owners that are not in `given`. */
-function byOwner(kind: PartKind, state: StateView, given: readonly Id[]): object {
+function byOwner(kind: StateVariable, state: StateView, given: readonly Id[]): object {
   const entries = membersOf(kind.owners[given.length]).map((id): [Id, unknown] => {
     const owners = [...given, id];
     if (owners.length < kind.owners.length) return [id, byOwner(kind, state, owners)];
@@ -85,7 +85,7 @@ function byOwner(kind: PartKind, state: StateView, given: readonly Id[]): object
   return withOwners(ImmutableMap(entries), entries);
 }
 
-function messagesOn(kind: PartKind, state: StateView): object {
+function messagesOn(kind: StateVariable, state: StateView): object {
   const network = { kind } as Network<{ to: Id; from?: Id }>;
   const entries = membersOf(kind.owners[1]).map((to): [Id, List<unknown>] => [
     to,
@@ -132,7 +132,7 @@ const CHANGING = [
  * cell returns its argument.
  */
 function stateFor(state: StateView): object {
-  const kindOf = (method: string, variable: unknown): PartKind => {
+  const kindOf = (method: string, variable: unknown): StateVariable => {
     const kind = typeof variable === "object" && variable !== null ? kinds.get(variable) : undefined;
     if (kind !== undefined) return kind;
     throw new Error(`s.${method}() takes a variable of the spec first, by its name`);

@@ -71,9 +71,11 @@ function use(loaded: LoadedModel, path: Path): Opened {
   model?.dispose();
   model = loaded;
   const { run, spec } = loaded;
-  const { dialect } = loaded.model;
+  const { frontEnd } = loaded.model;
   expressions =
-    dialect === null ? new Expressions(namesOf(loaded.model, run.parameters)) : tlaExpressions(dialect, run);
+    frontEnd === null
+      ? new Expressions(namesOf(loaded.model, run.parameters))
+      : tlaExpressions(frontEnd, run);
   return {
     run,
     set: Object.entries(run.parameters)
@@ -116,7 +118,7 @@ export interface Evaluated {
 export async function evaluate(path: Path, text: string): Promise<Evaluated> {
   const question = await expressions!.compile(text);
   const shown = (answer: unknown): Itf =>
-    model!.model.dialect === null ? toItf(printable(answer)) : (answer as Itf);
+    model!.model.frontEnd === null ? toItf(printable(answer)) : (answer as Itf);
   const value = asked(() => model!.session.ask(path, (state) => shown(inCall(question)(state))));
   return { value, names: expressions!.names };
 }

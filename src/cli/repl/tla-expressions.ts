@@ -2,11 +2,11 @@
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { messageOf } from "../../spec/errors.ts";
-import type { Dialect } from "../../spec/model/front-end.ts";
+import type { FrontEnd } from "../../spec/model/front-end.ts";
 import type { Expressions } from "./expressions.ts";
 
 export function tlaExpressions(
-  dialect: Dialect,
+  frontEnd: FrontEnd,
   { declared, parameters }: Pick<RunInfo, "declared" | "parameters">,
 ): Pick<Expressions, "names" | "compile"> {
   return {
@@ -15,7 +15,7 @@ export function tlaExpressions(
       ...Object.keys(parameters),
     ],
     compile: async (text) => {
-      const evaluate = asUser(() => dialect.expression(text));
+      const evaluate = asUser(() => frontEnd.expression(text));
       return ({ state }) => asUser(() => evaluate(state));
     },
   };

@@ -26,7 +26,7 @@ export const BEYOND = 2 ** 30;
  * Words that the trees keep about themselves: the number of words used, how often everything was forgotten, and whether
  * the trees need more room.
  */
-const HEADER = { top: 0, version: 1, isCrowded: 2 } as const;
+const HEADER = { top: 0, version: 1, needsResizing: 2 } as const;
 
 /** Words of a node: its content, the node behind its first edge, and the number on the edge that leads to it. */
 const NODE_WORDS = 3;
@@ -79,15 +79,15 @@ export class DecisionTree {
 
   /** Makes room for more edges, or forgets everything. Serial. */
   makeRoom(): void {
-    if (!this.isCrowded) return;
-    this.#header[HEADER.isCrowded] = 0;
+    if (!this.needsResizing) return;
+    this.#header[HEADER.needsResizing] = 0;
     this.#edges.makeRoom();
     if (this.#isFull) this.reset();
   }
 
   /** Whether the workers should meet to make room. */
-  get isCrowded(): boolean {
-    return this.#header[HEADER.isCrowded] === 1 || this.#edges.isCrowded;
+  get needsResizing(): boolean {
+    return this.#header[HEADER.needsResizing] === 1 || this.#edges.needsResizing;
   }
 
   /** Changes when everything is forgotten. */
@@ -142,7 +142,7 @@ export class DecisionTree {
    * there. Returns the end that the path has, which may be from another worker, or 0 if there is no room. Throws a
    * NotDeterministicError if something else was read in a state that agrees on all earlier reads.
    */
-  remember(root: number, reads: readonly number[], foundBy: (read: number) => number, end: number): number {
+  memoize(root: number, reads: readonly number[], foundBy: (read: number) => number, end: number): number {
     let node = root;
     for (const read of reads) {
       if (node === 0) return 0;
@@ -173,7 +173,7 @@ export class DecisionTree {
     if (this.#next + count > this.#end) {
       const header = this.#header;
       const size = Math.max(CHUNK, count);
-      if (this.#isFull) header[HEADER.isCrowded] = 1;
+      if (this.#isFull) header[HEADER.needsResizing] = 1;
       if (header[HEADER.top] + size > this.words.length) return this.#refuse();
       this.#next = Atomics.add(header, HEADER.top, size);
       this.#end = this.#next + size;
@@ -188,7 +188,7 @@ export class DecisionTree {
   #refuse(): number {
     this.#next = this.#end = 0;
     this.#header[HEADER.top] = this.words.length;
-    this.#header[HEADER.isCrowded] = 1;
+    this.#header[HEADER.needsResizing] = 1;
     return 0;
   }
 }

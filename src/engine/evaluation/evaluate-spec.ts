@@ -17,8 +17,8 @@ import {
   messageOf,
   RuleError,
   SpecError,
-  takeBrokenRule,
   takeFailedAssertion,
+  takeSpecError,
   UnsupportedError,
   withoutHooks,
 } from "../../spec/errors.ts";
@@ -30,7 +30,7 @@ import type {
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
-import { Disabled, type OperationCode, type PartKind } from "../../spec/state/state-variable.ts";
+import { Disabled, type OperationCode, type StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
@@ -112,7 +112,7 @@ function call<T>(
   sources: readonly ObservedSource[],
   run: () => T,
 ): T | Thrown {
-  takeBrokenRule();
+  takeSpecError();
   takeOrderRead();
   takeFailedAssertion();
   let made: T | Thrown;
@@ -131,7 +131,7 @@ function call<T>(
   // A false assertion counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
   for (const source of sources) source.close();
-  const broken = takeBrokenRule();
+  const broken = takeSpecError();
   if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
   if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
   return made;
@@ -224,7 +224,7 @@ export function storing<T>(
     return store();
   } catch (error) {
     if (!(error instanceof RuleError)) throw error;
-    takeBrokenRule();
+    takeSpecError();
     throw new RuleError(`${from()} ${error.message}`, culprit, place);
   }
 }
@@ -233,8 +233,8 @@ export function storing<T>(
  * Returns the rule that a spec broke while it was loaded, or null. It is returned once, even if a `try` in the spec
  * caught it.
  */
-export function ruleBrokenWhileLoading(): RuleError | null {
-  return takeBrokenRule();
+export function specErrorWhileLoading(): RuleError | null {
+  return takeSpecError();
 }
 
 // --- actions -------------------------------------------------------------------------------------------------
@@ -326,9 +326,9 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
 function areSame(some: readonly Operation[], others: readonly Operation[]): boolean {
   return (
     some.length === others.length &&
-    some.every(({ location, code, operand }, at) => {
+    some.every(({ slot, code, operand }, at) => {
       const other = others[at];
-      return location === other.location && code === other.code && is(operand, other.operand);
+      return slot === other.slot && code === other.code && is(operand, other.operand);
     })
   );
 }
@@ -351,8 +351,7 @@ function perform(
     attempt(copies) {
       calls?.clear();
       if (copies === null) return performOnce(instance, message, parts, recorder, calls);
-      const received =
-        instance.action.receive === null ? message : copies.message(message, instance.location);
+      const received = instance.action.receive === null ? message : copies.message(message, instance.slot);
       return performOnce(instance, received, copies.parts(parts, false), recorder, calls);
     },
     agree: (one, other) =>
@@ -449,11 +448,11 @@ function computedBindings(
 }
 
 /** Returns the state that an action is given. A message that it receives has left the network. */
-function stateFor({ action, location }: Instance, message: unknown, source: ObservedSource): State {
+function stateFor({ action, slot }: Instance, message: unknown, source: ObservedSource): State {
   const { receive } = action;
   if (receive === null || receive.keep) return new State(source);
   source.received = { network: receive.network, message: message as Addressed };
-  return State.after(source, { location, kind: receive.network, code: "remove", operand: message });
+  return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
 }
 
 /** Returns the states that an action or initializer returned. A generator runs to its end here. */
@@ -489,7 +488,7 @@ export function supposing<T>(run: () => T): T | null {
   } catch {
     return null;
   } finally {
-    takeBrokenRule();
+    takeSpecError();
   }
 }
 
@@ -503,9 +502,9 @@ export function supposedRange<T>(action: string, partAt: PartAt, range: (state: 
 // --- initial states ------------------------------------------------------------------------------------------
 
 /** Returns the part at a location before `m.initial` changes it. */
-export function initialPart(kind: PartKind, location: number): unknown {
-  const made = evaluateValue("initial", kind.name, [], () =>
-    call("initial", kind.name, [], () => kind.initial(kind.ownerIds(location))),
+export function initialPart(variable: StateVariable, slot: number): unknown {
+  const made = evaluateValue("initial", variable.name, [], () =>
+    call("initial", variable.name, [], () => variable.initial(variable.ownerIds(slot))),
   );
   return made instanceof Thrown ? throwInitial(made.error) : made;
 }
@@ -548,8 +547,8 @@ function throwInitial(error: Error): never {
  * Returns the error for an operation that is refused in an initial state. In an action a refused operation is no error:
  * the successor does not exist.
  */
-export function refusedInitially({ kind, location, code }: Operation): RuleError {
-  return new RuleError(`initial state: ${kind.describe(location)} refuses ${code}`);
+export function refusedInitially({ kind, slot, code }: Operation): RuleError {
+  return new RuleError(`initial state: ${kind.describe(slot)} refuses ${code}`);
 }
 
 // --- questions -----------------------------------------------------------------------------------------------
@@ -605,7 +604,7 @@ export function look<T>(parts: PartSource, question: (state: StateView) => T): T
   } finally {
     source.close();
     // If the user's question breaks a rule, that says nothing about the spec.
-    takeBrokenRule();
+    takeSpecError();
   }
 }
 
@@ -625,11 +624,11 @@ function describe(given: unknown): string {
   return typeof given === "object" ? "an object" : `a ${typeof given}`;
 }
 
-/** Whether a node ignores a message from now on, by one of the rules. `location`: of the node's variable. */
+/** Whether a node ignores a message from now on, by one of the rules. `slot`: of the node's variable. */
 export function ignores(
   rules: readonly IgnoreDefinition[],
   message: unknown,
-  location: number,
+  slot: number,
   parts: PartSource,
   recorder: Recorder | null = null,
 ): boolean {
@@ -638,7 +637,7 @@ export function ignores(
     const source = new ObservedSource(copies?.parts(parts, false) ?? parts, recorder, false);
     const given = copies === null ? message : copyOf(message);
     return call("ignore", name, [source], () => {
-      const receiver = source.read(location);
+      const receiver = source.read(slot);
       return rules.some(({ test }) => asAnswer(test(receiver, given)));
     });
   });
@@ -663,19 +662,25 @@ export function finalThrew(name: string, error: Error): EvaluationError {
 // --- operations ----------------------------------------------------------------------------------------------
 
 /** Applies an operation to a part, both as values. Returns the new part, or Disabled. */
-export function applied(kind: PartKind, part: unknown, code: OperationCode, operand: unknown): unknown {
-  if (code !== "record") return kind.apply(part, code, operand);
-  const role = kind.role === "history" ? "history" : "change";
-  const made = evaluateValue(role, kind.name, [], (copies) => {
+export function applied(
+  variable: StateVariable,
+  part: unknown,
+  code: OperationCode,
+  operand: unknown,
+): unknown {
+  if (code !== "record") return variable.apply(part, code, operand);
+  const role = variable.role === "history" ? "history" : "change";
+  const made = evaluateValue(role, variable.name, [], (copies) => {
     const [old, event] = copies === null ? [part, operand] : [copyOf(part), copyOf(operand)];
-    return call(role, kind.name, [], () => kind.apply(old, code, event));
+    return call(role, variable.name, [], () => variable.apply(old, code, event));
   });
-  const what = kind.role === "history" ? `history ${kind.name}: append` : `change of ${kind.name}`;
-  if (made === undefined && !kind.holdsUndefined)
+  const what =
+    variable.role === "history" ? `history ${variable.name}: append` : `change of ${variable.name}`;
+  if (made === undefined && !variable.holdsUndefined)
     throw new RuleError(
-      `${kind.role === "history" ? what : `${what}: its function`} returns nothing; did you forget return?`,
-      kind.name,
-      kind.placeOfRecorder(operand),
+      `${variable.role === "history" ? what : `${what}: its function`} returns nothing; did you forget return?`,
+      variable.name,
+      variable.placeOfRecorder(operand),
     );
   if (!(made instanceof Thrown)) return made;
   const threw = made.error instanceof AssertionFailure ? "failed an assertion" : "threw";

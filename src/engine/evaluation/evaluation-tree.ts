@@ -14,7 +14,7 @@ import type { DecisionTree } from "./decision-tree.ts";
  */
 export const RUN = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
 
-export class RunTree {
+export class EvaluationTree {
   /**
    * The array to which the last position from `find`, `add` or `keepApart` belongs: shared memory, or a record that is
    * not remembered.
@@ -22,7 +22,7 @@ export class RunTree {
   record: Int32Array;
   readonly #tree: DecisionTree;
   readonly #firstRoot: number;
-  #unremembered = new Int32Array(1024);
+  #unmemoized = new Int32Array(1024);
 
   /** `firstRoot`: the root of the tree of instance 0. */
   constructor(tree: DecisionTree, firstRoot: number) {
@@ -36,8 +36,8 @@ export class RunTree {
     return this.#tree.version;
   }
 
-  get isCrowded(): boolean {
-    return this.#tree.isCrowded;
+  get needsResizing(): boolean {
+    return this.#tree.needsResizing;
   }
 
   /**
@@ -76,16 +76,16 @@ export class RunTree {
     let root = this.#firstRoot + instance;
     if (message >= 0) root = tree.grow(root, message);
     const reads = mapped(record.slice(RUN.reads, RUN.reads + record[RUN.readCount]), (at) => at + 1);
-    tree.remember(root, reads, (read) => idAt(read - 1), -run);
+    tree.memoize(root, reads, (read) => idAt(read - 1), -run);
     this.record = tree.words;
     return run;
   }
 
   /** Keeps a record that is not remembered until the next call, and returns its position. */
   keepApart(record: readonly number[]): number {
-    if (record.length > this.#unremembered.length) this.#unremembered = new Int32Array(2 * record.length);
-    this.#unremembered.set(record);
-    this.record = this.#unremembered;
+    if (record.length > this.#unmemoized.length) this.#unmemoized = new Int32Array(2 * record.length);
+    this.#unmemoized.set(record);
+    this.record = this.#unmemoized;
     return 0;
   }
 }

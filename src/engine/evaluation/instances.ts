@@ -15,7 +15,7 @@ export interface Instance {
   /** Values of the static bindings by name; for a delivery the owners of the mailbox or channel. */
   readonly bound: Readonly<Record<string, unknown>>;
   /** Location of the mailbox or channel of a delivery, or of the bucket for whose members it runs; else -1. */
-  readonly location: number;
+  readonly slot: number;
   /** The kind and the owners of that bucket. */
   readonly bucket?: List<unknown>;
   /** Its ordinal in the model as it is declared, where an action has no instances for buckets. */
@@ -35,11 +35,14 @@ export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   let declared = 0;
   for (const action of actions)
     for (const bound of productOf(action.bindings)) {
-      const location = action.receive?.network.locate(Object.values(bound) as never) ?? -1;
-      const places = action.members?.buckets.flatMap((kind) =>
-        kind.locations.map((at) => ({ location: at, bucket: List([kind.ordinal, ...kind.ownerIds(at)]) })),
+      const slot = action.receive?.network.locate(Object.values(bound) as never) ?? -1;
+      const places = action.members?.buckets.flatMap((variable) =>
+        variable.slots.map((at) => ({
+          slot: at,
+          bucket: List([variable.ordinal, ...variable.ownerIds(at)]),
+        })),
       );
-      for (const place of places ?? [{ location }])
+      for (const place of places ?? [{ slot }])
         instances.push({ action, ordinal: instances.length, bound, declared, ...place });
       declared++;
     }
@@ -50,10 +53,10 @@ export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
  * Returns the messages that an instance may receive in a state; it runs once for each. If its action receives none, the
  * result is one null, so that it runs once.
  */
-export function messagesFor({ action, location }: Instance, partAt: PartAt): unknown[] {
+export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown[] {
   if (action.receive === null) return [null];
   const { network, type, delivered } = action.receive;
-  const queue = partAt(location);
+  const queue = partAt(slot);
   let messages: unknown[];
   if (network.role === "channel") messages = (queue as Channel).take(1).toArray();
   else

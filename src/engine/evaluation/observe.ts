@@ -9,7 +9,7 @@
 import { Record as ImmutableRecord, isRecord } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
 import type { Call, Operation, Source } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Bound } from "../../spec/state/variables.ts";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
@@ -24,7 +24,7 @@ export const SHAPE = "\u0000shape";
 /** One read: a location, in the state before (0) or after (1) a step; a field, or null for the whole part. */
 export interface Read {
   readonly side: 0 | 1;
-  readonly location: number;
+  readonly slot: number;
   readonly field: string | null;
 }
 
@@ -32,55 +32,55 @@ export interface Read {
 export class Recorder {
   readonly reads: Read[] = [];
   /** Fields that the function read of a value object that does not have them. */
-  readonly missed: { readonly location: number; readonly field: string }[] = [];
+  readonly missed: { readonly slot: number; readonly field: string }[] = [];
   /** Networks whose messages the function asked for, ignored ones included. */
-  readonly listed: PartKind[] = [];
+  readonly listed: StateVariable[] = [];
   /** The fields that were read, by side and location. */
   readonly #seen = new Map<number, (string | null)[]>();
 
-  note(side: 0 | 1, location: number, field: string | null): void {
-    const fields = this.#seen.get(2 * location + side);
-    if (fields === undefined) this.#seen.set(2 * location + side, [field]);
+  note(side: 0 | 1, slot: number, field: string | null): void {
+    const fields = this.#seen.get(2 * slot + side);
+    if (fields === undefined) this.#seen.set(2 * slot + side, [field]);
     else if (fields.includes(field)) return;
     else fields.push(field);
-    this.reads.push({ side, location, field });
+    this.reads.push({ side, slot, field });
   }
 
-  has({ side, location, field }: Read): boolean {
-    return this.#seen.get(2 * location + side)?.includes(field) === true;
+  has({ side, slot, field }: Read): boolean {
+    return this.#seen.get(2 * slot + side)?.includes(field) === true;
   }
 }
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 
 /** A state as a function of the spec sees it: the value of the part at each location. */
-export type PartAt = (location: number) => unknown;
+export type PartAt = (slot: number) => unknown;
 
 /** The parts of a state, for a function whose reads are observed. */
 export interface ObservedParts {
-  readonly value: (location: number) => unknown;
+  readonly value: (slot: number) => unknown;
   /** The type of a part that is a record, or null; without it no record is observed by fields. */
-  readonly recordType?: (location: number) => RecordType | null;
+  readonly recordType?: (slot: number) => RecordType | null;
   /** A field of such a part, without looking at the others. */
-  readonly field?: (location: number, field: string) => unknown;
+  readonly field?: (slot: number, field: string) => unknown;
   /** Called with each view of a part that the function is given. */
-  readonly noteView?: (view: object, location: number) => void;
+  readonly noteView?: (view: object, slot: number) => void;
   /** Set where variables are split: their parts begin at `firstPart`. `view` returns undefined for other variables. */
   readonly split?: {
-    readonly view: (location: number, source: ObservedSource) => unknown;
+    readonly view: (slot: number, source: ObservedSource) => unknown;
     readonly firstPart: number;
   };
 }
 
 /** Parts that exist as values. */
-export function partsOf(value: (location: number) => unknown): ObservedParts {
+export function partsOf(value: (slot: number) => unknown): ObservedParts {
   return {
     value,
-    recordType: (location) => {
-      const part = value(location);
+    recordType: (slot) => {
+      const part = value(slot);
       return isRecord(part) ? recordTypeOf(part as never) : null;
     },
-    field: (location, field) => fieldOf(value(location), field),
+    field: (slot, field) => fieldOf(value(slot), field),
   };
 }
 
@@ -89,7 +89,7 @@ export class ObservedSource implements Source, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
   discarded: readonly Call[] | null = null;
-  onRead: ((location: number) => void) | null = null;
+  onRead: ((slot: number) => void) | null = null;
   readonly calls: Map<Operation, Call> | null;
   received: Source["received"] = null;
   looksForReceived = false;
@@ -103,7 +103,7 @@ export class ObservedSource implements Source, FieldReader {
 
   /** Without a recorder the function is given the parts as they are. Properties may read histories. */
   constructor(
-    parts: ObservedParts | ((location: number) => unknown),
+    parts: ObservedParts | ((slot: number) => unknown),
     recorder: Recorder | null,
     isProperty: boolean,
     side: 0 | 1 = 0,
@@ -116,16 +116,16 @@ export class ObservedSource implements Source, FieldReader {
     this.#side = side;
   }
 
-  read(location: number): unknown {
+  read(slot: number): unknown {
     this.assertOpen();
     const parts = this.#parts;
-    if (this.#recorder === null) return parts.split?.view(location, this) ?? parts.value(location);
+    if (this.#recorder === null) return parts.split?.view(slot, this) ?? parts.value(slot);
     if (parts.recordType === undefined) {
-      this.#recorder.note(this.#side, location, null);
-      return parts.value(location);
+      this.#recorder.note(this.#side, slot, null);
+      return parts.value(slot);
     }
-    if (!this.#views.has(location)) this.#views.set(location, this.#viewAt(location));
-    return this.#views.get(location);
+    if (!this.#views.has(slot)) this.#views.set(slot, this.#viewAt(slot));
+    return this.#views.get(slot);
   }
 
   /** Whether the function is given views of split variables. */
@@ -134,33 +134,33 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   /** Notes a read that such a view makes. */
-  note(location: number, field: string | null): void {
+  note(slot: number, field: string | null): void {
     this.assertOpen();
-    this.#recorder?.note(this.#side, location, field);
+    this.#recorder?.note(this.#side, slot, field);
   }
 
-  #viewAt(location: number): unknown {
-    const view = this.#parts.split?.view(location, this);
+  #viewAt(slot: number): unknown {
+    const view = this.#parts.split?.view(slot, this);
     if (view !== undefined) return view;
     const recorder = this.#recorder!;
-    recorder.note(this.#side, location, SHAPE);
-    const type = this.#parts.recordType!(location);
+    recorder.note(this.#side, slot, SHAPE);
+    const type = this.#parts.recordType!(slot);
     if (type !== null) {
-      this.#unread.add(location);
-      return this.#handedOut(new RecordView(this, location, type).record, location);
+      this.#unread.add(slot);
+      return this.#handedOut(new RecordView(this, slot, type).record, slot);
     }
-    const part = this.#parts.value(location);
-    if (isValueObject(part)) return this.#handedOut(this.#fieldsOf(part, location), location);
-    recorder.note(this.#side, location, null);
+    const part = this.#parts.value(slot);
+    if (isValueObject(part)) return this.#handedOut(this.#fieldsOf(part, slot), slot);
+    recorder.note(this.#side, slot, null);
     return part;
   }
 
-  noteListed(network: PartKind): void {
+  noteListed(network: StateVariable): void {
     if (this.#recorder?.listed.includes(network) === false) this.#recorder.listed.push(network);
   }
 
-  #handedOut(view: object, location: number): object {
-    this.#parts.noteView?.(view, location);
+  #handedOut(view: object, slot: number): object {
+    this.#parts.noteView?.(view, slot);
     return view;
   }
 
@@ -176,7 +176,7 @@ export class ObservedSource implements Source, FieldReader {
     // A record that was handed out without a read of its fields may have been compared with another: that reads all of
     // it.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
-    for (const location of this.#unread) if (location < end) this.#recorder?.note(this.#side, location, null);
+    for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
     this.#open = false;
   }
 
@@ -185,48 +185,48 @@ export class ObservedSource implements Source, FieldReader {
     this.#open = false;
   }
 
-  readField(location: number, field: string): unknown {
+  readField(slot: number, field: string): unknown {
     this.assertOpen();
-    this.#unread.delete(location);
-    this.#recorder!.note(this.#side, location, field);
-    return this.#parts.field!(location, field);
+    this.#unread.delete(slot);
+    this.#recorder!.note(this.#side, slot, field);
+    return this.#parts.field!(slot, field);
   }
 
-  readRecord(location: number): AnyRecord {
+  readRecord(slot: number): AnyRecord {
     this.assertOpen();
-    this.#unread.delete(location);
-    this.#recorder!.note(this.#side, location, null);
-    return this.peekRecord(location);
+    this.#unread.delete(slot);
+    this.#recorder!.note(this.#side, slot, null);
+    return this.peekRecord(slot);
   }
 
-  peekRecord(location: number): AnyRecord {
-    return this.#parts.value(location) as AnyRecord;
+  peekRecord(slot: number): AnyRecord {
+    return this.#parts.value(slot) as AnyRecord;
   }
 
   /**
    * Returns the fields that a value has changed of the record at a location; null if it was not made from that record.
    * The other fields need not have been read, so they must be taken from the state at hand.
    */
-  changesOf(value: unknown, location: number): ReadonlyMap<string, unknown> | null {
+  changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
     const view = viewOf(value);
-    if (view === undefined || view.reader !== this || view.location !== location) return null;
-    this.#unread.delete(location);
+    if (view === undefined || view.reader !== this || view.slot !== slot) return null;
+    this.#unread.delete(slot);
     return view.changed;
   }
 
   /** Returns a value object that notes which of its fields are read. */
-  #fieldsOf(part: object, location: number): object {
+  #fieldsOf(part: object, slot: number): object {
     const recorder = this.#recorder!;
     const side = this.#side;
-    this.#unread.add(location);
+    this.#unread.add(slot);
     const readWhole = (): void => {
-      this.#unread.delete(location);
-      recorder.note(side, location, null);
+      this.#unread.delete(slot);
+      recorder.note(side, slot, null);
     };
     return new Proxy(part, {
       get: (target, key) => {
-        if (typeof key === "string" && Object.hasOwn(target, key)) return this.readField(location, key);
-        if (typeof key === "string" && !(key in target)) recorder.missed.push({ location, field: key });
+        if (typeof key === "string" && Object.hasOwn(target, key)) return this.readField(slot, key);
+        if (typeof key === "string" && !(key in target)) recorder.missed.push({ slot, field: key });
         readWhole();
         const member = Reflect.get(target, key, target) as unknown;
         return typeof member === "function" ? member.bind(target) : member;

@@ -33,7 +33,7 @@ class PlainSource implements Source {
    * Set for the second state of a step property: whether the step leaves a part as it is. This is no read, as the answers are
    * remembered under the locations that change.
    */
-  isKept: ((location: number) => boolean) | undefined;
+  isKept: ((slot: number) => boolean) | undefined;
   #reads: number[] = [];
 
   constructor(parts: PartStore, first: number, step: number) {
@@ -45,18 +45,18 @@ class PlainSource implements Source {
 
   /** `before`: the state from which a step leads to this one. */
   stateOf(ids: Int32Array, reads: number[], before?: Int32Array): State {
-    this.isKept = before && ((location) => ids[location] === before[location]);
+    this.isKept = before && ((slot) => ids[slot] === before[slot]);
     this.#ids = ids;
     this.#reads = reads;
     return stateOver(this);
   }
 
-  read(location: number): unknown {
-    if (this.#notedIn[location] !== this.#reads) {
-      this.#notedIn[location] = this.#reads;
-      this.#reads.push(this.#first + this.#step * location);
+  read(slot: number): unknown {
+    if (this.#notedIn[slot] !== this.#reads) {
+      this.#notedIn[slot] = this.#reads;
+      this.#reads.push(this.#first + this.#step * slot);
     }
-    return this.#parts.value(this.#parts.kindAt[location], this.#ids[location]);
+    return this.#parts.value(this.#parts.kindAt[slot], this.#ids[slot]);
   }
 
   hitBound(): void {}
@@ -64,7 +64,7 @@ class PlainSource implements Source {
   assertOpen(): void {}
 }
 
-export class PlainRuns {
+export class PlainEvaluations {
   /** False if every run is to be audited. */
   isOn = true;
   readonly #parts: PartStore;
@@ -75,8 +75,8 @@ export class PlainRuns {
   #ids: Map<unknown, number>[] = [];
   #keptSize = 0;
 
-  static of(model: Model, parts: PartStore): PlainRuns | null {
-    return model.dialect === null ? null : new PlainRuns(parts);
+  static of(model: Model, parts: PartStore): PlainEvaluations | null {
+    return model.frontEnd === null ? null : new PlainEvaluations(parts);
   }
 
   constructor(parts: PartStore) {
@@ -118,7 +118,7 @@ export class PlainRuns {
         const made = ids.slice();
         const steps = this.#stepsTo(state);
         for (let n = 0; n < steps.length; n += 2) made[steps[n]] = -1 - steps[n + 1];
-        this.#parts.makeRoomIfCrowded();
+        this.#parts.resizeIfNeeded();
         return made;
       }),
     );
@@ -126,12 +126,12 @@ export class PlainRuns {
 
   #stepsTo(state: State): number[] {
     const steps: number[] = [];
-    for (const { location, kind, code, operand } of State.operationsOf(state))
+    for (const { slot, kind, code, operand } of State.operationsOf(state))
       steps.push(
-        location,
+        slot,
         code === "assign"
           ? -1 - this.#idOf(kind.ordinal, operand)
-          : this.#parts.internOperation(location, code, operand),
+          : this.#parts.internOperation(slot, code, operand),
       );
     return steps;
   }
@@ -154,7 +154,5 @@ function statesIn(outcome: Outcome): Iterable<State> {
 
 /** Returns the reads of a usual run as a plain run has them: of whole parts, each once. */
 export function wholeReads(reads: readonly Read[]): Read[] {
-  return [
-    ...new Map(reads.map((read) => [2 * read.location + read.side, { ...read, field: null }])).values(),
-  ];
+  return [...new Map(reads.map((read) => [2 * read.slot + read.side, { ...read, field: null }])).values()];
 }

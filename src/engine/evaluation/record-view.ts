@@ -21,11 +21,11 @@ type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 
 /** The source of what a view is asked for. */
 export interface FieldReader {
-  readField(location: number, field: string): unknown;
+  readField(slot: number, field: string): unknown;
   /** Returns the whole record at a location, and notes a read of all of it. */
-  readRecord(location: number): AnyRecord;
+  readRecord(slot: number): AnyRecord;
   /** Returns the same record for printing, which is no read. */
-  peekRecord(location: number): AnyRecord;
+  peekRecord(slot: number): AnyRecord;
 }
 
 const NO_CHANGES: ReadonlyMap<string, unknown> = new Map();
@@ -66,7 +66,7 @@ export function viewOf(value: unknown): RecordView | undefined {
 
 export class RecordView implements ProxyHandler<object> {
   readonly reader: FieldReader;
-  readonly location: number;
+  readonly slot: number;
   readonly type: RecordType;
   /** Fields that were changed, with their values. */
   readonly changed: ReadonlyMap<string, unknown>;
@@ -77,14 +77,14 @@ export class RecordView implements ProxyHandler<object> {
 
   constructor(
     reader: FieldReader,
-    location: number,
+    slot: number,
     type: RecordType,
     changed: ReadonlyMap<string, unknown> = NO_CHANGES,
     parent?: object,
   ) {
     this.parent = parent;
     this.reader = reader;
-    this.location = location;
+    this.slot = slot;
     this.type = type;
     this.changed = changed;
     this.record = new Proxy(new (targetOf(type))(this), this);
@@ -121,7 +121,7 @@ export class RecordView implements ProxyHandler<object> {
 
   /** Returns the record for printing, which is no read. */
   peek(): AnyRecord {
-    return this.#withChanges(this.reader.peekRecord(this.location));
+    return this.#withChanges(this.reader.peekRecord(this.slot));
   }
 
   /** Returns a method that need not read all of the record; undefined for other names. */
@@ -201,7 +201,7 @@ export class RecordView implements ProxyHandler<object> {
   }
 
   #field(field: string): unknown {
-    return this.changed.has(field) ? this.changed.get(field) : this.reader.readField(this.location, field);
+    return this.changed.has(field) ? this.changed.get(field) : this.reader.readField(this.slot, field);
   }
 
   #withFields(fields: readonly (readonly [string, unknown])[]): object {
@@ -211,7 +211,7 @@ export class RecordView implements ProxyHandler<object> {
     // value.
     for (const [field, value] of fields)
       if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
-    return new RecordView(this.reader, this.location, this.type, changed, this.record).record;
+    return new RecordView(this.reader, this.slot, this.type, changed, this.record).record;
   }
 
   #changedByPath(method: string, path: readonly unknown[], given: readonly unknown[]): unknown {
@@ -228,7 +228,7 @@ export class RecordView implements ProxyHandler<object> {
   }
 
   #whole(): AnyRecord {
-    return this.#withChanges(this.reader.readRecord(this.location));
+    return this.#withChanges(this.reader.readRecord(this.slot));
   }
 
   #withChanges(record: AnyRecord): AnyRecord {

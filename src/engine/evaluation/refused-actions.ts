@@ -27,12 +27,17 @@ export class RefusedActions {
   }
 
   /** `names`: of the bounds and budgets, in the order of their bits. */
-  constructor({ actions, bounds, kinds }: Model, names: readonly string[], tables: Int32Array, at: number) {
+  constructor(
+    { actions, bounds, variables }: Model,
+    names: readonly string[],
+    tables: Int32Array,
+    at: number,
+  ) {
     this.#tables = tables;
     this.#at = at;
     this.#length = WORDS * actions.length;
     this.#limits = names.map((name) => {
-      const budget = kinds.find((kind) => kind.role === "budget" && kind.name === name);
+      const budget = variables.find((variable) => variable.role === "budget" && variable.name === name);
       return {
         name,
         limit: (budget ?? bounds.find((bound) => bound.name === name)!).limit,
@@ -42,7 +47,7 @@ export class RefusedActions {
   }
 
   /** Words that a process needs to resume the search, two for each action. */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     return [{ name: "action was refused by", at: this.#at, length: this.#length }];
   }
 

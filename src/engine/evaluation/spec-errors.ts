@@ -7,13 +7,13 @@ import type { RuleError } from "../../spec/errors.ts";
 import { CONTROL } from "../store/memory.ts";
 
 /** A broken rule, and its place in the order in which rules are reported. */
-export interface BrokenRule {
+export interface PendingSpecError {
   readonly place: number;
   readonly error: RuleError;
 }
 
-export class BrokenRules {
-  first: BrokenRule | null = null;
+export class SpecErrors {
+  first: PendingSpecError | null = null;
   readonly #control: Int32Array;
 
   constructor(control: Int32Array) {

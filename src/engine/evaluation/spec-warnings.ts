@@ -12,7 +12,7 @@ import { isNear, isProbe } from "../../spec/did-you-mean.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { placeOfWord } from "../../spec/source-facts.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { ask, initialPart, supposing } from "./evaluate-spec.ts";
@@ -38,20 +38,22 @@ export interface SpecWarning {
  */
 export function specWarningsIn(
   model: Model,
-  valuesOf: (kind: PartKind) => readonly unknown[] | null,
-  isRead: (kind: PartKind) => boolean,
+  valuesOf: (variable: StateVariable) => readonly unknown[] | null,
+  isRead: (variable: StateVariable) => boolean,
   missesMessage: (action: ActionDefinition) => boolean,
 ): SpecWarning[] {
-  const valuesIn = new Map(model.kinds.map((kind) => [kind, kind.role === "budget" ? null : valuesOf(kind)]));
-  const specWarnings = model.kinds.flatMap((kind) => {
-    const values = valuesIn.get(kind)!;
+  const valuesIn = new Map(
+    model.variables.map((variable) => [variable, variable.role === "budget" ? null : valuesOf(variable)]),
+  );
+  const specWarnings = model.variables.flatMap((variable) => {
+    const values = valuesIn.get(variable)!;
     if (values === null) return [];
-    if (kind.network === null) return fieldSlips(kind, values);
-    return [...fieldSlips(kind, values), ...messageSlips(model, kind, values, isRead(kind))];
+    if (variable.network === null) return fieldSlips(variable, values);
+    return [...fieldSlips(variable, values), ...messageSlips(model, variable, values, isRead(variable))];
   });
   return [
     ...specWarnings,
-    ...missedFields(model, (kind) => valuesIn.get(kind)!),
+    ...missedFields(model, (variable) => valuesIn.get(variable)!),
     ...model.actions.filter(missesMessage).map(mailboxSlip),
   ];
 }
@@ -65,25 +67,28 @@ function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning
  * Fields that a property reads of value objects, and that none of them ever has. To find them, each property is
  * evaluated once more on the initial values of the variables.
  */
-function missedFields(model: Model, valuesOf: (kind: PartKind) => readonly unknown[] | null): SpecWarning[] {
-  const starts = model.kinds.filter(({ role }) => role === "cell" || role === "perNode");
-  if (!starts.some((kind) => valuesOf(kind)?.some(isValueObject))) return [];
-  const kindAt = (location: number): PartKind =>
-    model.kinds.find(({ firstLocation, locationCount }) => location < firstLocation + locationCount)!;
-  const parts = partsOf((location) => initialPart(kindAt(location), location));
+function missedFields(
+  model: Model,
+  valuesOf: (variable: StateVariable) => readonly unknown[] | null,
+): SpecWarning[] {
+  const starts = model.variables.filter(({ role }) => role === "cell" || role === "perNode");
+  if (!starts.some((variable) => valuesOf(variable)?.some(isValueObject))) return [];
+  const kindAt = (slot: number): StateVariable =>
+    model.variables.find(({ firstSlot, slotCount }) => slot < firstSlot + slotCount)!;
+  const parts = partsOf((slot) => initialPart(kindAt(slot), slot));
   return model.properties.flatMap((of) => {
     const [bound] = productOf(of.bindings);
     const recorder = new Recorder();
     if (bound === undefined) return [];
     supposing(() => ask({ kind: of.kind, of }, bound, parts, parts, recorder));
     const missed = recorder.missed.find(
-      ({ location, field }) =>
+      ({ slot, field }) =>
         !isProbe(field) &&
         !(field in Object.prototype) &&
-        valuesOf(kindAt(location))?.every((value) => !isValueObject(value) || !(field in value)),
+        valuesOf(kindAt(slot))?.every((value) => !isValueObject(value) || !(field in value)),
     );
     if (missed === undefined) return [];
-    const { name } = kindAt(missed.location);
+    const { name } = kindAt(missed.slot);
     const message = `${of.name} reads the field ${missed.field} of ${name}, which none of its values ever has`;
     return [
       {
@@ -105,9 +110,9 @@ interface Shape {
   readonly told: ReadonlyMap<string, Set<unknown>>;
 }
 
-function fieldSlips(kind: PartKind, values: readonly unknown[]): SpecWarning[] {
+function fieldSlips(variable: StateVariable, values: readonly unknown[]): SpecWarning[] {
   const shapesAt = new Map<string, Map<string, Shape>>();
-  for (const value of values) noteShapes(kind.name, value, shapesAt);
+  for (const value of values) noteShapes(variable.name, value, shapesAt);
   const specWarnings: SpecWarning[] = [];
   for (const place of [...shapesAt.keys()].sort()) {
     const byFields = shapesAt.get(place)!;
@@ -116,10 +121,10 @@ function fieldSlips(kind: PartKind, values: readonly unknown[]): SpecWarning[] {
       for (const other of shapes.slice(at + 1)) {
         const warning = slipBetween(one, other);
         if (warning === null) continue;
-        const location = placeOfWord(warning.word, kind.place) ?? kind.place;
+        const location = placeOfWord(warning.word, variable.place) ?? variable.place;
         specWarnings.push({
           kind: "field",
-          name: kind.name,
+          name: variable.name,
           message: `${place}: ${warning.message}`,
           location,
         });
@@ -178,17 +183,17 @@ function slipBetween(one: Shape, other: Shape): { readonly message: string; read
 
 function messageSlips(
   model: Model,
-  kind: PartKind,
+  variable: StateVariable,
   messages: readonly unknown[],
   isRead: boolean,
 ): SpecWarning[] {
   const receivers = model.actions.filter(
-    ({ receive, transport }) => receive?.network === kind && transport === null,
+    ({ receive, transport }) => receive?.network === variable && transport === null,
   );
   if (receivers.length === 0) {
-    const message = `Nobody receives messages on ${kind.name}, though some are sent`;
+    const message = `Nobody receives messages on ${variable.name}, though some are sent`;
     const isLost = messages.length > 0 && !isRead;
-    return isLost ? [{ kind: "unreceived", name: kind.name, message, location: kind.place }] : [];
+    return isLost ? [{ kind: "unreceived", name: variable.name, message, location: variable.place }] : [];
   }
   const received = receivers.map(({ receive }) => receive!.type);
   const sent = new Set(messages.map((message) => typeOf(message)));
@@ -198,7 +203,7 @@ function messageSlips(
       ({ name, receive, location }): SpecWarning => ({
         kind: "unsent",
         name,
-        message: `Action ${name} is never enabled: no message of type ${receive!.type} is ever sent on ${kind.name}`,
+        message: `Action ${name} is never enabled: no message of type ${receive!.type} is ever sent on ${variable.name}`,
         location,
       }),
     );
@@ -208,13 +213,14 @@ function messageSlips(
     const near = received.find((one) => type !== null && !sent.has(one) && isNear(one!, type));
     specWarnings.push({
       kind: "unreceived",
-      name: kind.name,
+      name: variable.name,
       message:
         type === null
-          ? `A message without a type is sent on ${kind.name}, where every m.receive() names one: nobody receives it`
-          : `Nobody receives messages of type ${type}, which are sent on ${kind.name}${near === undefined ? "" : `; did you mean ${near}?`}`,
+          ? `A message without a type is sent on ${variable.name}, where every m.receive() names one: nobody receives it`
+          : `Nobody receives messages of type ${type}, which are sent on ${variable.name}${near === undefined ? "" : `; did you mean ${near}?`}`,
       location:
-        (type === null ? null : placeOfWord(`type: ${JSON.stringify(type)}`, kind.place)) ?? kind.place,
+        (type === null ? null : placeOfWord(`type: ${JSON.stringify(type)}`, variable.place)) ??
+        variable.place,
     });
   }
   return specWarnings;

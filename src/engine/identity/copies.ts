@@ -75,9 +75,9 @@ export class Copies {
   readonly #earlier = new Map<number, (part: unknown) => unknown>();
 
   /** Returns a copy of a message that is received from the link at a location. The link will hold that copy too. */
-  message(message: unknown, location: number): unknown {
+  message(message: unknown, slot: number): unknown {
     const copy = copyOf(message);
-    this.#earlier.set(location, (link) => (isList(link) ? List([copy]) : ImmutableMap([[copy, 1]])));
+    this.#earlier.set(slot, (link) => (isList(link) ? List([copy]) : ImmutableMap([[copy, 1]])));
     return copy;
   }
 
@@ -88,23 +88,23 @@ export class Copies {
   parts(given: PartAt | ObservedParts, byFields: boolean): ObservedParts {
     const parts = typeof given !== "function" ? given : byFields ? partsOf(given) : { value: given };
     const copies = new Map<number, unknown>();
-    const noteView = (view: unknown, location: number): void => void this.#locations.set(view, location);
-    const value = (location: number): unknown => {
-      if (copies.has(location)) return copies.get(location);
-      const part = parts.value(location);
-      const earlier = isCompound(part) ? this.#earlier.get(location)?.(part) : undefined;
+    const noteView = (view: unknown, slot: number): void => void this.#locations.set(view, slot);
+    const value = (slot: number): unknown => {
+      if (copies.has(slot)) return copies.get(slot);
+      const part = parts.value(slot);
+      const earlier = isCompound(part) ? this.#earlier.get(slot)?.(part) : undefined;
       const copy = allowingMistakenKeys(() => copyOf(part, earlier));
-      copies.set(location, copy);
+      copies.set(slot, copy);
       if (isCompound(copy) && !isUncertain(copy)) {
-        this.#earlier.set(location, () => copy);
+        this.#earlier.set(slot, () => copy);
         // The library has one empty Set and one empty Map for all places.
-        if (!isCollection(copy) || copy.count() > 0) noteView(copy, location);
+        if (!isCollection(copy) || copy.count() > 0) noteView(copy, slot);
       }
       return copy;
     };
     const { recordType } = parts;
     if (recordType === undefined) return { value };
-    return { value, recordType, noteView, field: (location, field) => fieldOf(value(location), field) };
+    return { value, recordType, noteView, field: (slot, field) => fieldOf(value(slot), field) };
   }
 
   /** Whether two values are known to be one: they come from one place, or one is an update of the other. */
@@ -113,13 +113,13 @@ export class Copies {
   }
 
   #isUpdateOf(value: object, original: object): boolean {
-    const location = this.#locations.get(original);
+    const slot = this.#locations.get(original);
     for (
       let at: object | undefined = value;
       at !== undefined;
       at = viewOf(at)?.parent ?? this.#updated.get(at)
     )
-      if (at === original || (location !== undefined && this.#locations.get(at) === location)) return true;
+      if (at === original || (slot !== undefined && this.#locations.get(at) === slot)) return true;
     return false;
   }
 

@@ -11,11 +11,11 @@ export function haveSameOutcomes(one: Made, other: Made): boolean {
   if (one.outcomes.length !== other.outcomes.length) return false;
   return one.outcomes.every(({ operations, fault }, at) => {
     const theirs = other.outcomes[at];
-    const locations = new Set([...operations, ...theirs.operations].map(({ location }) => location));
+    const slots = new Set([...operations, ...theirs.operations].map(({ slot }) => slot));
     return (
       fault === theirs.fault &&
-      [...locations].every((location) =>
-        haveSameEffect(effectAt(operations, location), effectAt(theirs.operations, location), location, [
+      [...slots].every((slot) =>
+        haveSameEffect(effectAt(operations, slot), effectAt(theirs.operations, slot), slot, [
           one.source,
           other.source,
         ]),
@@ -30,8 +30,8 @@ interface Effect {
   readonly later: readonly Operation[];
 }
 
-function effectAt(operations: readonly Operation[], location: number): Effect {
-  const here = operations.filter((operation) => operation.location === location);
+function effectAt(operations: readonly Operation[], slot: number): Effect {
+  const here = operations.filter((operation) => operation.slot === slot);
   const at = here.findLastIndex(({ code }) => code === "assign");
   return { assigned: here[at], later: here.slice(at + 1) };
 }
@@ -39,7 +39,7 @@ function effectAt(operations: readonly Operation[], location: number): Effect {
 function haveSameEffect(
   one: Effect,
   other: Effect,
-  location: number,
+  slot: number,
   sources: readonly [ObservedSource, ObservedSource],
 ): boolean {
   const areEqual = ({ code, operand }: Operation, at: number): boolean =>
@@ -47,7 +47,7 @@ function haveSameEffect(
   if (one.later.length !== other.later.length || !one.later.every(areEqual)) return false;
   if (one.assigned === undefined && other.assigned === undefined) return true;
   const [ours, theirs] = [one, other].map(({ assigned }, at) =>
-    assigned === undefined ? sources[at].read(location) : assigned.operand,
+    assigned === undefined ? sources[at].read(slot) : assigned.operand,
   );
   return haveSameContent(ours, theirs);
 }

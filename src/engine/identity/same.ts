@@ -71,7 +71,7 @@ function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean 
   const [ofA, ofB] = [viewOf(a), viewOf(b)];
   const type = ofA?.type ?? recordTypeOf(a as never);
   if (type !== (ofB?.type ?? recordTypeOf(b as never))) return false;
-  const haveOneBase = ofA !== undefined && ofA.reader === ofB?.reader && ofA.location === ofB.location;
+  const haveOneBase = ofA !== undefined && ofA.reader === ofB?.reader && ofA.slot === ofB.slot;
   return type.fields.every(
     (field) =>
       (haveOneBase && !ofA.changed.has(field) && !ofB.changed.has(field)) ||

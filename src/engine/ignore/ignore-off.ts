@@ -9,7 +9,7 @@ import { RuleError } from "../../spec/errors.ts";
 import { type ActionDefinition, isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
 import type { Read } from "../evaluation/observe.ts";
 
@@ -23,7 +23,7 @@ export class IgnoreOffWanted extends RuleError {
 }
 
 /** Returns the networks from which ignored messages are dropped. */
-export function reducedNetworks({ ignores }: Model): PartKind[] {
+export function reducedNetworks({ ignores }: Model): StateVariable[] {
   return [...new Set(ignores.map(({ network }) => network))];
 }
 
@@ -39,7 +39,7 @@ export function offForQuestion(
   model: Model,
   question: Question,
   reads: readonly Read[],
-  listed: readonly PartKind[],
+  listed: readonly StateVariable[],
 ): IgnoreOff[] {
   const reader = nameOf(question);
   const networks = listed.filter(({ ignoring }) => ignoring?.isApplied === true);
@@ -57,7 +57,7 @@ export function offForAction(model: Model, { name }: ActionDefinition, reads: re
 function offForBudgets(model: Model, reader: string, reads: readonly Read[]): IgnoreOff[] {
   for (const network of reducedNetworks(model))
     for (const budget of network.faultBudgets)
-      if (reads.some(({ location }) => location === budget.firstLocation))
+      if (reads.some(({ slot }) => slot === budget.firstSlot))
         return off([network], `${reader} reads the budget ${budget.name}, which faults of the network spend`);
   return [];
 }
@@ -71,13 +71,13 @@ export function offForObserved(model: Model, variables: readonly string[]): Igno
 }
 
 /** Whether an action takes or repeats messages of a network, so that it has further steps if ignored ones are there. */
-export function handlesMessages(action: ActionDefinition, network: PartKind): boolean {
+export function handlesMessages(action: ActionDefinition, network: StateVariable): boolean {
   if (action.isStandardFault === true) return network.role === "channel";
   return action.receive?.network === network || action.transport?.network === network;
 }
 
 /** For a step property that fails if nothing that it reads changes, and an action whose step may change ignored messages alone. */
-export function offForStep(network: PartKind, property: string, action: string): IgnoreOff[] {
+export function offForStep(network: StateVariable, property: string, action: string): IgnoreOff[] {
   return off(
     [network],
     `step property ${property} may fail on a step of ${action} that only concerns ignored messages`,
@@ -85,11 +85,11 @@ export function offForStep(network: PartKind, property: string, action: string):
 }
 
 /** A state without successors may have some with a message that stays in the network. */
-export function offForDeadlock(network: PartKind): IgnoreOff[] {
+export function offForDeadlock(network: StateVariable): IgnoreOff[] {
   return off([network], "a deadlock may depend on an ignored message that no action takes");
 }
 
-function off(networks: readonly PartKind[], because: string): IgnoreOff[] {
+function off(networks: readonly StateVariable[], because: string): IgnoreOff[] {
   return networks.map(({ name }) => ({ network: name, because }));
 }
 

@@ -5,7 +5,7 @@
 
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import type { BrokenRules } from "../evaluation/spec-errors.ts";
+import type { SpecErrors } from "../evaluation/spec-errors.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Checks } from "../properties/checks.ts";
 import type { Run, Transitions } from "../transitions/transitions.ts";
@@ -36,12 +36,12 @@ interface Watched {
 
 export class IgnoreWatch {
   readonly #engine: Watched;
-  readonly #brokenRules: BrokenRules;
+  readonly #specErrors: SpecErrors;
 
   /** `selected`: the names of the properties that are checked; null for all. */
-  constructor(engine: Watched, brokenRules: BrokenRules, selected: readonly string[] | null) {
+  constructor(engine: Watched, specErrors: SpecErrors, selected: readonly string[] | null) {
     this.#engine = engine;
-    this.#brokenRules = brokenRules;
+    this.#specErrors = specErrors;
     const { model, checks, transitions } = engine;
     this.#want(offForTemporal(model, selected), PLACE - 1);
     checks.onReads = ({ question }, reads, listed) =>
@@ -59,11 +59,11 @@ export class IgnoreWatch {
       const networks: number[] = [];
       let spends = false;
       for (let n = 0; n < steps.length; n += 2) {
-        const location = steps[n];
-        const kind = parts.kindAt[location];
-        if (ignored.receiverAt[location] >= 0) networks.push(kind);
-        else if (model.kinds[kind].role === "budget")
-          spends ||= steps[n + 1] !== parts.internOperation(location, "spend", 0);
+        const slot = steps[n];
+        const kind = parts.kindAt[slot];
+        if (ignored.receiverAt[slot] >= 0) networks.push(kind);
+        else if (model.variables[kind].role === "budget")
+          spends ||= steps[n + 1] !== parts.internOperation(slot, "spend", 0);
       }
       if (!spends) for (const network of networks) parts.keepNote([CHANGES_LINKS, network, action]);
     }
@@ -92,6 +92,6 @@ export class IgnoreWatch {
   }
 
   #want(wanted: readonly IgnoreOff[], place = PLACE): void {
-    if (wanted.length > 0) this.#brokenRules.note(place, new IgnoreOffWanted(wanted));
+    if (wanted.length > 0) this.#specErrors.note(place, new IgnoreOffWanted(wanted));
   }
 }

@@ -13,7 +13,7 @@ import { isMap } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
 import type { IgnoreDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Channel, Mailbox, PartKind } from "../../spec/state/state-variable.ts";
+import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import { ignores } from "../evaluation/evaluate-spec.ts";
 import { type PartAt, type Read, Recorder } from "../evaluation/observe.ts";
@@ -29,8 +29,8 @@ const WHOLE = 31;
 
 /** The claims of the spec about one network. `by`: the variable of the receivers that decides. */
 interface Rule {
-  readonly network: PartKind;
-  readonly by: PartKind;
+  readonly network: StateVariable;
+  readonly by: StateVariable;
   readonly definitions: readonly IgnoreDefinition[];
   readonly root: number;
   /** The word of the shared tables that has the positions of all fields ever read, as bits. */
@@ -79,11 +79,11 @@ export class IgnoredMessages {
     this.#parts = parts;
     this.#tree = trees.tree;
     this.#memory = memory;
-    this.receiverAt = new Int32Array(model.locationCount).fill(-1);
-    const linksAt = Array.from({ length: model.locationCount }, (): number[] => []);
+    this.receiverAt = new Int32Array(model.slotCount).fill(-1);
+    const linksAt = Array.from({ length: model.slotCount }, (): number[] => []);
     this.linksAt = linksAt;
-    const byNetwork = new Map<PartKind, Rule>();
-    for (const { location, network, receiver, rules } of ignoringLinks(model)) {
+    const byNetwork = new Map<StateVariable, Rule>();
+    for (const { slot, network, receiver, rules } of ignoringLinks(model)) {
       let rule = byNetwork.get(network);
       if (rule === undefined) {
         const ordinal = byNetwork.size;
@@ -98,15 +98,15 @@ export class IgnoredMessages {
         };
         byNetwork.set(network, rule);
       }
-      this.receiverAt[location] = receiver;
-      this.#ruleAt[location] = rule;
-      linksAt[location].push(location);
-      linksAt[receiver].push(location);
+      this.receiverAt[slot] = receiver;
+      this.#ruleAt[slot] = rule;
+      linksAt[slot].push(slot);
+      linksAt[receiver].push(slot);
     }
   }
 
   /** Words that a process needs to resume the search, one for each network. */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     const places = new Set(this.#ruleAt.flatMap((rule) => (rule === undefined ? [] : [rule.readsAt])));
     if (places.size === 0) return [];
     return [{ name: "ignoring reads fields", at: Math.min(...places), length: places.size }];
@@ -140,7 +140,7 @@ export class IgnoredMessages {
     // This is always the number of a view: the id of a part could equal that of another receiver's view.
     const seen = (stamp & (1 << WHOLE)) !== 0 ? null : positions;
     const view = this.#parts.internView(by.ordinal, receiver, seen);
-    const operation = this.#parts.internOperationWords(network.firstLocation, IGNORE, view);
+    const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, view);
     rule.operations[receiver] = operation + 1;
     return operation;
   }
@@ -203,7 +203,7 @@ export class IgnoredMessages {
     for (const what of [...reads, ...beyond].map(whatOf))
       seen |= 1 << (what === 1 ? WHOLE : Math.min(what - 2, WHOLE));
     Atomics.or(this.#memory.tables, rule.readsAt, seen);
-    this.#remember(rule, message, receiver, path, answer ? ANSWER.ignored : ANSWER.kept);
+    this.#memoize(rule, message, receiver, path, answer ? ANSWER.ignored : ANSWER.kept);
     return answer;
   }
 
@@ -215,18 +215,16 @@ export class IgnoredMessages {
   ): boolean {
     const parts = this.#parts;
     const ids = new Int32Array(parts.kindAt.length);
-    ids[by.firstLocation] = receiver;
+    ids[by.firstSlot] = receiver;
     const given = parts.message(network.ordinal, message);
-    return ignores(definitions, given, by.firstLocation, parts.observed(ids), recorder);
+    return ignores(definitions, given, by.firstSlot, parts.observed(ids), recorder);
   }
 
   /** Asks the question again, on values that were built in another order, for the audit. */
   askAgain(link: number, message: number, receiver: number): boolean {
     const { by, network, definitions } = this.#ruleAt[link]!;
     const given = this.#parts.messageReversed(network.ordinal, message);
-    return ignores(definitions, given, by.firstLocation, () =>
-      this.#parts.valueReversed(by.ordinal, receiver),
-    );
+    return ignores(definitions, given, by.firstSlot, () => this.#parts.valueReversed(by.ordinal, receiver));
   }
 
   /** Asks about another message and receiver, for the audit, and notes the reads in `recorder`. */
@@ -234,12 +232,12 @@ export class IgnoredMessages {
     return this.#answerOf(this.#ruleAt[link]!, message, receiver, recorder);
   }
 
-  #remember(rule: Rule, message: number, receiver: number, path: readonly number[], end: number): void {
+  #memoize(rule: Rule, message: number, receiver: number, path: readonly number[], end: number): void {
     const root = this.#tree.grow(rule.root, message);
     if (root === 0) return;
     const found = (what: number): number => this.#found(rule, what, receiver);
     try {
-      const said = this.#tree.remember(root, path, found, end);
+      const said = this.#tree.memoize(root, path, found, end);
       if (said !== 0 && said !== end) this.#refuse(rule);
     } catch (error) {
       if (error instanceof NotDeterministicError) this.#refuse(rule);
@@ -256,8 +254,8 @@ export class IgnoredMessages {
 
 /** A link whose messages may be ignored. */
 export interface IgnoringLink {
-  readonly location: number;
-  readonly network: PartKind;
+  readonly slot: number;
+  readonly network: StateVariable;
   /** Location of the receiver's variable. */
   readonly receiver: number;
   readonly rules: readonly IgnoreDefinition[];
@@ -266,10 +264,10 @@ export interface IgnoringLink {
 export function ignoringLinks(model: Model): IgnoringLink[] {
   return [...new Set(model.ignores.map(({ network }) => network))].flatMap((network) => {
     const rules = model.ignores.filter((definition) => definition.network === network);
-    return Array.from({ length: network.locationCount }, (_, at) => {
-      const location = network.firstLocation + at;
-      const receiver = rules[0].by.firstLocation + network.ownersAt(location)[1];
-      return { location, network, receiver, rules };
+    return Array.from({ length: network.slotCount }, (_, at) => {
+      const slot = network.firstSlot + at;
+      const receiver = rules[0].by.firstSlot + network.ownersAt(slot)[1];
+      return { slot, network, receiver, rules };
     });
   });
 }
@@ -284,8 +282,8 @@ export interface Dropped {
 }
 
 /** Returns the ignored messages on a link of a state that is given as values; null if there are none. */
-export function droppedFrom({ location, receiver, rules }: IgnoringLink, partAt: PartAt): Dropped | null {
-  const link = partAt(location) as Mailbox | Channel;
+export function droppedFrom({ slot, receiver, rules }: IgnoringLink, partAt: PartAt): Dropped | null {
+  const link = partAt(slot) as Mailbox | Channel;
   const isIgnored = (message: unknown): boolean => ignores(rules, message, receiver, partAt);
   if (isMap(link)) {
     const gone = link.filter((_, message) => isIgnored(message));

@@ -63,12 +63,12 @@ export interface OpenBatch extends Batch {
 
 /** All arrays have room for states of any layout, which have a word for each location at most, so they are never replaced. */
 export function createBatch(
-  locationCount: number,
+  slotCount: number,
   nameCount: number,
   actionCount: number,
   capacityMin: number,
 ): OpenBatch {
-  const wordsMax = locationCount + 2;
+  const wordsMax = slotCount + 2;
   const first = Math.min(FIRST_CAPACITY, Math.floor(FIRST_WORDS / wordsMax));
   const capacity = Math.max(capacityMin, 2 * BATCH_SIZE, first);
   const parentsMax = BATCH_SIZE + BLOCK_SIZE;
@@ -94,9 +94,9 @@ export function createBatch(
     fresh: fixedWords(capacity),
     enabled: fixedWords(actionCount),
     generated: fixedWords(actionCount),
-    wordOf: fixedWords(locationCount),
-    shiftOf: fixedWords(locationCount),
-    maskOf: fixedWords(locationCount),
+    wordOf: fixedWords(slotCount),
+    shiftOf: fixedWords(slotCount),
+    maskOf: fixedWords(slotCount),
   };
 }
 

@@ -28,13 +28,13 @@ export function createBlock(
   canonicalizer: Canonicalizer,
   arena: Int32Array,
 ): Block {
-  const locationCount = batch.wordOf.length;
+  const slotCount = batch.wordOf.length;
   const { nameCount, namelessUpTo } = canonicalizer;
   const slotWords = SLOT_SUMS + nameCount;
   const own = {
     rootPairs: table.roots.pairs,
     innerPairs: table.inner.pairs,
-    ids: fixedWords(BLOCK_SIZE * locationCount),
+    ids: fixedWords(BLOCK_SIZE * slotCount),
     sums: fixedWords(BLOCK_SIZE * nameCount),
     signed: fixedWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
   };
@@ -65,12 +65,12 @@ export function createBlock(
     const { parentValues, wordOf, shiftOf, maskOf } = batch;
     const { ids } = own;
     const { valueCount } = table;
-    const end = size * locationCount;
-    for (let at = 0; at < locationCount; at++) {
+    const end = size * slotCount;
+    for (let at = 0; at < slotCount; at++) {
       const shift = shiftOf[at];
       const mask = maskOf[at];
       let word = first * valueCount + wordOf[at];
-      for (let to = at; to < end; to += locationCount, word += valueCount)
+      for (let to = at; to < end; to += slotCount, word += valueCount)
         ids[to] = (parentValues[word] >> shift) & mask;
     }
   }
@@ -116,9 +116,7 @@ export function createBlock(
 
   return {
     ids: own.ids,
-    idsOf: Array.from({ length: BLOCK_SIZE }, (_, n) =>
-      own.ids.subarray(n * locationCount, (n + 1) * locationCount),
-    ),
+    idsOf: Array.from({ length: BLOCK_SIZE }, (_, n) => own.ids.subarray(n * slotCount, (n + 1) * slotCount)),
     sums: own.sums,
     load(first, size): void {
       decode(first, first + size);

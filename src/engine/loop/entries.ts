@@ -49,7 +49,7 @@ export function createEntries(
   memory: SharedMemory,
 ): Entries {
   const { groups, instances, parts } = transitions;
-  const locationCount = parts.kindAt.length;
+  const slotCount = parts.kindAt.length;
   const stride = 2 * instances.length;
   const { idsOf } = block;
   const own = {
@@ -64,7 +64,7 @@ export function createEntries(
     bases: fixedWords(BLOCK_SIZE + 1),
     entries: fixedWords(BLOCK_SIZE),
     /** Their keys, position after position, and the hashes of these. */
-    keys: fixedWords(BLOCK_SIZE * locationCount),
+    keys: fixedWords(BLOCK_SIZE * slotCount),
     hashes: fixedWords(BLOCK_SIZE),
     /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
     readAhead: fixedWords(1),
@@ -100,7 +100,7 @@ export function createEntries(
       chosen[count] = n;
       bases[count] = Math.imul(first + n, valueCount);
       // Without a branch, which the processor could not predict.
-      const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * locationCount + link]) >>> 31;
+      const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * slotCount + link]) >>> 31;
       count += (~disabled[n] >> bit) & hasMessages;
     }
     return count;
@@ -142,7 +142,7 @@ export function createEntries(
       const row = position * BLOCK_SIZE;
       for (let c = 0; c < count; c++) {
         const n = chosen[c];
-        const part = at < locationCount ? ids[n * locationCount + at] : transitions.idAt(at, idsOf[n]);
+        const part = at < slotCount ? ids[n * slotCount + at] : transitions.idAt(at, idsOf[n]);
         const seen = view === null ? part : view.of(part);
         keys[row + c] = seen;
         hashes[c] = mix(hashes[c], seen);

@@ -45,8 +45,8 @@ export function createLoop(
   capacityMin: number,
 ): Loop {
   const { transitions, ignored, table, canonicalizer } = engine;
-  const { locationCount, actions } = transitions.model;
-  const batch = createBatch(locationCount, canonicalizer.nameCount, actions.length, capacityMin);
+  const { slotCount, actions } = transitions.model;
+  const batch = createBatch(slotCount, canonicalizer.nameCount, actions.length, capacityMin);
   const block = createBlock(batch, table, canonicalizer, memory.arena);
   const entries = createEntries(batch, block, engine, memory);
   const results = createResults(transitions, ignored);

@@ -40,23 +40,23 @@ export function createRepresentatives(
   const { names, kindAt } = transitions.parts;
   const { nameCount, order: renamingCount } = names;
   const { namelessUpTo, renamed } = canonicalizer;
-  const locationCount = kindAt.length;
-  const isRanked = renamingCount * locationCount <= RANKED_PLACES_MAX;
+  const slotCount = kindAt.length;
+  const isRanked = renamingCount * slotCount <= RANKED_PLACES_MAX;
   /** By rank: the renaming. */
   const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
   const own = {
     /** By name: the name after the last one of its set. */
     setEnd: fixedCopy(names.setOf.map((set) => names.starts[set] + names.sizes[set])),
     /** By rank and location: the location whose part the renaming moves there. */
-    sources: fixedWords(permutations.length * locationCount),
+    sources: fixedWords(permutations.length * slotCount),
     /** The successors that wait for their renaming. */
     waiting: fixedWords(batch.capacity),
     /** By position in the list of fresh successors: where its slot among the recent states begins. One more word takes what was read ahead. */
     places: fixedWords(batch.capacity + 1),
-    unpacked: fixedWords(locationCount),
-    representative: fixedWords(locationCount),
+    unpacked: fixedWords(slotCount),
+    representative: fixedWords(slotCount),
     /** A slot holds a generation, and the words of the last state whose hash leads there. Only the present generation counts. */
-    recent: fixedWords(Math.max(RECENT_WORDS, 2 * (locationCount + 3))),
+    recent: fixedWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
   };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
 
@@ -123,7 +123,7 @@ export function createRepresentatives(
       } else if (pass.isOver() || !canonicalize(k)) return false;
     }
     if (waitingCount > 0)
-      for (let to = 0; to < locationCount; to++) if (!renameAll(to, waitingCount)) return false;
+      for (let to = 0; to < slotCount; to++) if (!renameAll(to, waitingCount)) return false;
     batch.freshCount = skipsRecent && nameCount > 0 ? keepFresh(count) : count;
     return true;
   }
@@ -192,10 +192,10 @@ export function createRepresentatives(
 
   function learn(rank: number): void {
     const { sources } = own;
-    const permutation = canonicalizer.withLocations(names.permutationOf(rank));
+    const permutation = canonicalizer.withSlots(names.permutationOf(rank));
     permutations[rank] = permutation;
-    permutation.locations.forEach((to, at) => {
-      sources[rank * locationCount + to] = at;
+    permutation.slots.forEach((to, at) => {
+      sources[rank * slotCount + to] = at;
     });
   }
 
@@ -203,7 +203,7 @@ export function createRepresentatives(
     const { words, values, sums, ranks, wordOf, shiftOf, maskOf } = batch;
     const { unpacked, representative } = own;
     const base = k * table.wordCount;
-    for (let at = 0; at < locationCount; at++)
+    for (let at = 0; at < slotCount; at++)
       unpacked[at] = (words[base + wordOf[at]] >> shiftOf[at]) & maskOf[at];
     ranks[k] = canonicalizer.canonicalize(unpacked, sums, k * nameCount, representative);
     return table.pack(representative, values, k * table.valueCount);
@@ -225,7 +225,7 @@ export function createRepresentatives(
     for (let n = 0; n < count; n++) {
       const k = waiting[n];
       const rank = ranks[k];
-      const at = sources[Math.imul(rank, locationCount) + to];
+      const at = sources[Math.imul(rank, slotCount) + to];
       let part = (words[Math.imul(k, wordCount) + wordOf[at]] >> shiftOf[at]) & maskOf[at];
       if (part > nameless) {
         const under = part < knownParts ? known[part * renamingCount + rank] : 0;

@@ -14,7 +14,7 @@ const KEY_WORDS = 2;
 export interface Results {
   readonly words: Int32Array;
   /** Returns where the values of `Transitions.operate` stand in `words`, until the next call. */
-  readonly of: (operation: number, location: number, part: number) => number;
+  readonly of: (operation: number, slot: number, part: number) => number;
   /** The same for `Transitions.dropIgnored`. */
   readonly ofIgnoring: (link: number, part: number, receiver: number) => number;
   /** Called after a barrier. */

@@ -32,14 +32,14 @@ const DISABLED = -1;
 
 /** Bits for the effects of a state that are not in the batch: an action threw, or a step changes nothing. */
 const MET_ERROR = 1;
-const MET_IDLE = 2;
+const MET_STUTTERING = 2;
 
 /** The loop tells these to the pass that it runs for; see Pass. */
 export interface LoopEvents {
-  readonly skipsIdle?: boolean;
+  readonly skipsStuttering?: boolean;
   readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
   readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
-  readonly onIdle?: (ids: Int32Array) => void;
+  readonly onStuttering?: (ids: Int32Array) => void;
   readonly onError: (slot: number, action: number) => void;
 }
 
@@ -68,7 +68,7 @@ export function createSuccessors(
   const { of: resultOf, ofIgnoring } = results;
   const { groups } = transitions;
   const { nameCount } = transitions.parts.names;
-  const locationCount = batch.wordOf.length;
+  const slotCount = batch.wordOf.length;
   const { linksAt } = ignored;
   const own = {
     effects: transitions.effects,
@@ -89,7 +89,7 @@ export function createSuccessors(
     const { sums: parentSums } = block;
     const { effects, enabledAt } = own;
     const { wordCount, valueCount } = table;
-    const skipsIdle = events.skipsIdle === true;
+    const skipsStuttering = events.skipsStuttering === true;
     for (let n = 0; n < size; n++) {
       const slot = firstSlot + n;
       const from = Math.imul(slot, valueCount);
@@ -125,7 +125,7 @@ export function createSuccessors(
           const base = Math.imul(k, wordCount);
           let concerned = effects[effect + EFFECT_CHECKS];
           // A fault stays in the batch even if it changes nothing, because `tellEnd` asks for faults.
-          let isLeftOut = skipsIdle && flags === action && operations === flips;
+          let isLeftOut = skipsStuttering && flags === action && operations === flips;
           if (!isLeftOut || operations !== deltas) {
             for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
             for (let c = flips; c < operations; c += 2) words[base + effects[c]] ^= effects[c + 1];
@@ -139,7 +139,7 @@ export function createSuccessors(
             if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
             isLeftOut &&= isParent(base, from);
           }
-          if (isLeftOut) met |= MET_IDLE;
+          if (isLeftOut) met |= MET_STUTTERING;
           else {
             parentOf[k] = slot;
             flagsOf[k] = flags;
@@ -154,7 +154,7 @@ export function createSuccessors(
       batch.count = k;
       batch.boundsHit |= short;
       if (met === 0) tellEnd(slot, n, first, short, events);
-      else if (met === MET_IDLE) tellIdle(slot, n, first, short, events);
+      else if (met === MET_STUTTERING) reportStuttering(slot, n, first, short, events);
     }
   }
 
@@ -181,8 +181,8 @@ export function createSuccessors(
     const { effects, bitOfBudget } = own;
     const { ids } = block;
     const { words: resultWords } = results;
-    const location = effects[pending];
-    const at = resultOf(effects[pending + 1], location, ids[n * locationCount + location]);
+    const slot = effects[pending];
+    const at = resultOf(effects[pending + 1], slot, ids[n * slotCount + slot]);
     const result = resultWords[at + OPERATION_RESULT];
     return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
   }
@@ -193,17 +193,17 @@ export function createSuccessors(
     const { words: resultWords } = results;
     let concerned = 0;
     for (let next = first; next < end; next += 2) {
-      const location = effects[next];
+      const slot = effects[next];
       const operation = effects[next + 1];
       // Budgets come first and are all asked, so that which of them are short does not depend on grouping.
-      if (concerned === DISABLED && (isBudget[location] === 0 || transitions.overflow)) break;
+      if (concerned === DISABLED && (isBudget[slot] === 0 || transitions.overflow)) break;
       if (operation === DROP_IGNORED) {
-        concerned |= dropIgnored(location, base, ownSums);
+        concerned |= dropIgnored(slot, base, ownSums);
         continue;
       }
-      const at = resultOf(operation, location, partAt(location, base));
+      const at = resultOf(operation, slot, partAt(slot, base));
       const result = resultWords[at + OPERATION_RESULT];
-      if (result >= 0) concerned |= put(location, at, base, ownSums);
+      if (result >= 0) concerned |= put(slot, at, base, ownSums);
       else if (result === NOT_POSSIBLE) return DISABLED;
       else {
         concerned = DISABLED;
@@ -213,41 +213,41 @@ export function createSuccessors(
     return concerned;
   }
 
-  function partAt(location: number, base: number): number {
+  function partAt(slot: number, base: number): number {
     const { words, wordOf, shiftOf, maskOf } = batch;
-    return (words[base + wordOf[location]] >> shiftOf[location]) & maskOf[location];
+    return (words[base + wordOf[slot]] >> shiftOf[slot]) & maskOf[slot];
   }
 
   /**
    * Writes the result at `at` into a successor, and returns the checks that it concerns. Returns DISABLED, with `overflow`
    * set, if the id of the part does not fit the layout.
    */
-  function put(location: number, at: number, base: number, ownSums: number): number {
+  function put(slot: number, at: number, base: number, ownSums: number): number {
     const { words, sums, wordOf, shiftOf, maskOf } = batch;
     const { words: resultWords } = results;
     const part = resultWords[at + OPERATION_RESULT];
-    const mask = maskOf[location];
-    if (part > mask) return overflow(location);
-    const word = base + wordOf[location];
-    const shift = shiftOf[location];
+    const mask = maskOf[slot];
+    if (part > mask) return overflow(slot);
+    const word = base + wordOf[slot];
+    const shift = shiftOf[slot];
     words[word] = (words[word] & ~(mask << shift)) | (part << shift);
     for (let name = 0; name < nameCount; name++)
       sums[ownSums + name] = (sums[ownSums + name] + resultWords[at + OPERATION_DELTAS + name]) | 0;
     return resultWords[at + OPERATION_CHECKS];
   }
 
-  function overflow(location: number): number {
+  function overflow(slot: number): number {
     transitions.overflow = true;
-    transitions.noteOverflow(location);
+    transitions.noteOverflow(slot);
     return DISABLED;
   }
 
   /** Takes off the links of a location the messages that their receivers ignore. Returns checks as `put` does. */
-  function dropIgnored(location: number, base: number, ownSums: number): number {
+  function dropIgnored(slot: number, base: number, ownSums: number): number {
     const { receiverAt } = own;
     const { words: resultWords } = results;
     let concerned = 0;
-    const links = linksAt[location];
+    const links = linksAt[slot];
     for (let n = 0; n < links.length; n++) {
       const link = links[n];
       const part = partAt(link, base);
@@ -264,13 +264,13 @@ export function createSuccessors(
     if (batch.count === first) events.onEnd(slot, idsOf[n], short);
     else if ((flagsOf[first] & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
       events.onFaultsAlone(idsOf[n], short);
-    else tellIdle(slot, n, first, short, events);
+    else reportStuttering(slot, n, first, short, events);
   }
 
   /** Tells the pass of a state whose steps all lead to the state itself, unless a bound or a budget refused another. */
-  function tellIdle(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
-    if (short === 0 && events.onIdle !== undefined && isIdle(first, slot * table.valueCount))
-      events.onIdle(idsOf[n]);
+  function reportStuttering(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
+    if (short === 0 && events.onStuttering !== undefined && isIdle(first, slot * table.valueCount))
+      events.onStuttering(idsOf[n]);
   }
 
   /** Whether all successors from `first` on are made by faults. */

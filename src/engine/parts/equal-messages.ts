@@ -10,12 +10,12 @@ import {
   type Channel,
   type Mailbox,
   type OperationCode,
-  type PartKind,
   SENDING,
+  type StateVariable,
 } from "../../spec/state/state-variable.ts";
 import { type Codec, compareBytes } from "./codec.ts";
 
-export function mistakenMessage(network: PartKind): RuleError {
+export function mistakenMessage(network: StateVariable): RuleError {
   return new RuleError(
     `${network.name} has two messages that Immutable.js calls equal, although they differ in the type of a record or collection; give messages a field that tells them apart`,
   );
@@ -25,7 +25,7 @@ export function mistakenMessage(network: PartKind): RuleError {
  * Whether an operation with a message compares it with messages on the network: with any, with the first of a queue, or
  * with none.
  */
-export function looksFor(network: PartKind, code: OperationCode): "any" | "first" | "nothing" {
+export function looksFor(network: StateVariable, code: OperationCode): "any" | "first" | "nothing" {
   if (code !== "remove" && !SENDING.has(code)) return "nothing";
   if (network.role === "mailbox") return "any";
   if (code === "remove") return "first";
@@ -35,18 +35,18 @@ export function looksFor(network: PartKind, code: OperationCode): "any" | "first
 /** Throws if an operation on a part would mistake one message for another. Part and message are given as values. */
 export function refuseMistakes(
   codec: Codec,
-  kind: PartKind,
+  variable: StateVariable,
   part: unknown,
   code: OperationCode,
   operand: unknown,
 ): void {
-  const where = looksFor(kind, code);
-  if (where === "nothing" || kind.network === null) return;
+  const where = looksFor(variable, code);
+  if (where === "nothing" || variable.network === null) return;
   const queued: Iterable<unknown> =
-    kind.role === "mailbox" ? (part as Mailbox).keySeq() : (part as Channel).toSeq();
+    variable.role === "mailbox" ? (part as Mailbox).keySeq() : (part as Channel).toSeq();
   const equal = [...queued].filter((message) => is(message, operand));
   if (equal.length === 0) return;
   const isSame = (message: unknown): boolean =>
     compareBytes(codec.encode(message), codec.encode(operand)) === 0;
-  if (!(where === "first" ? isSame(equal[0]) : equal.some(isSame))) throw mistakenMessage(kind);
+  if (!(where === "first" ? isSame(equal[0]) : equal.some(isSame))) throw mistakenMessage(variable);
 }

@@ -17,7 +17,12 @@
 import { hash, Map as ImmutableMap, is, isRecord, List } from "immutable";
 import type { Model } from "../../spec/model/model.ts";
 import type { FifoRules, UnorderedRules } from "../../spec/networks/index.ts";
-import { Disabled, type OperationCode, type PartKind, SENDING } from "../../spec/state/state-variable.ts";
+import {
+  Disabled,
+  type OperationCode,
+  SENDING,
+  type StateVariable,
+} from "../../spec/state/state-variable.ts";
 import { fieldNamesOf } from "../../spec/values/field-names.ts";
 import { findRecordType, type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
@@ -34,7 +39,7 @@ import {
 import { Memo } from "../store/memo.ts";
 import { headerOf, PART_CHUNK, PART_CHUNKS_MAX, type SharedMemory } from "../store/memory.ts";
 import type { Saved } from "../store/savepoint.ts";
-import type { NameTable, Permutation } from "../symmetry/permutation.ts";
+import type { Permutation, ScalarsetMembers } from "../symmetry/permutation.ts";
 import { LINK_MASK, Ranking, VARIABLE_MASK } from "../symmetry/ranking.ts";
 import { atPath, Codec, compareBytes, type Naming, STRING_LENGTH_MAX } from "./codec.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
@@ -124,17 +129,17 @@ const WHOLE = "whole";
 const WHOLE_PART = -1;
 
 /** A part kind as a file has it. `contentAt`: words of a record before its content. */
-export interface LastingKind {
+export interface PersistedKind {
   readonly kind: number;
   readonly form: Form | "note";
   readonly members: number;
   readonly contentAt: number;
 }
 
-/** Lists the parts in a file, in the order of `lasting`, and the names of operations by their numbers. */
-export interface KeptParts {
+/** Lists the parts in a file, in the order of `persisted`, and the names of operations by their numbers. */
+export interface CheckpointParts {
   readonly operations: readonly string[];
-  readonly kinds: readonly (Pick<LastingKind, "kind" | "form" | "members"> & { readonly count: number })[];
+  readonly kinds: readonly (Pick<PersistedKind, "kind" | "form" | "members"> & { readonly count: number })[];
 }
 
 /** Values of each kind that are encoded again when they are taken up from a file. */
@@ -144,7 +149,7 @@ const ENCODED_AGAIN = 1000;
 const CONTENTS_WORDS = 2 ** 16;
 
 /** Words of a part's content; its length is in bytes for a value. */
-function wordsOf(form: LastingKind["form"], length: number): number {
+function wordsOf(form: PersistedKind["form"], length: number): number {
   if (length === UNUSED) return 0;
   return form === "value" ? (length + 3) >>> 2 : length;
 }
@@ -161,7 +166,7 @@ export interface Shape {
 /** A part kind of the engine is a declared one, or holds the members of others. */
 interface KindForm {
   readonly form: Form;
-  readonly declared: PartKind | null;
+  readonly declared: StateVariable | null;
   /** The kind of its members: fields, messages or events; -1 for those that have none. */
   readonly members: number;
   /**
@@ -189,7 +194,7 @@ interface StoredKind extends KindForm {
 
 export class PartStore {
   readonly codec: Codec;
-  readonly names: NameTable;
+  readonly names: ScalarsetMembers;
   /** Kind ordinal of each location. */
   readonly kindAt: Int32Array;
   /** Position of each location among those of its kind. */
@@ -197,7 +202,7 @@ export class PartStore {
   readonly #memory: SharedMemory;
   readonly #header: Int32Array;
   readonly #kinds: StoredKind[] = [];
-  readonly #declared: readonly PartKind[];
+  readonly #declared: readonly StateVariable[];
   readonly #operationKind: number;
   readonly #changesKind: number;
   readonly #notesKind: number;
@@ -217,46 +222,46 @@ export class PartStore {
   /** Immutable's hashes of messages. */
   readonly #hashes = new PartCache<number>(HASHES_MAX);
 
-  constructor(model: Model, names: NameTable, memory: SharedMemory) {
+  constructor(model: Model, names: ScalarsetMembers, memory: SharedMemory) {
     this.codec = new Codec(model.idSets);
     this.names = names;
     this.#memory = memory;
     this.#header = headerOf(memory, "parts");
-    this.#declared = model.kinds;
+    this.#declared = model.variables;
     this.#rowWords = names.nameCount;
     this.#denseOrder = names.nameCount > 0 && names.order <= DENSE_ORDER_MAX ? names.order : 0;
-    this.#eventKind = new Int32Array(model.kinds.length).fill(-1);
-    this.kindAt = new Int32Array(model.locationCount);
-    this.#offsetAt = new Int32Array(model.locationCount);
-    for (const { ordinal, firstLocation, locationCount } of model.kinds)
-      for (let offset = 0; offset < locationCount; offset++) {
-        this.kindAt[firstLocation + offset] = ordinal;
-        this.#offsetAt[firstLocation + offset] = offset;
+    this.#eventKind = new Int32Array(model.variables.length).fill(-1);
+    this.kindAt = new Int32Array(model.slotCount);
+    this.#offsetAt = new Int32Array(model.slotCount);
+    for (const { ordinal, firstSlot, slotCount } of model.variables)
+      for (let offset = 0; offset < slotCount; offset++) {
+        this.kindAt[firstSlot + offset] = ordinal;
+        this.#offsetAt[firstSlot + offset] = offset;
       }
     // The declared kinds come first, under their own ordinals; then those of their members.
     const others: KindForm[] = [];
-    const add = (kind: KindForm): number => model.kinds.length + others.push(kind) - 1;
+    const add = (kind: KindForm): number => model.variables.length + others.push(kind) - 1;
     // Values of fields have one kind for all variables of the same owners. Keys of buckets have their own.
     const valueKinds = new Map<string, number>();
-    const valuesFor = ({ owners, locationCount, isBucket, ordinal: own }: PartKind): number => {
+    const valuesFor = ({ owners, slotCount, isBucket, ordinal: own }: StateVariable): number => {
       const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();
       const known = valueKinds.get(key);
       if (known !== undefined) return known;
-      const made = add({ form: "value", members: -1, declared: null, rowCount: locationCount });
+      const made = add({ form: "value", members: -1, declared: null, rowCount: slotCount });
       valueKinds.set(key, made);
       return made;
     };
-    const declared = model.kinds.map((kind): KindForm => {
-      const { role, rules, locationCount, ordinal } = kind;
-      if (role === "budget") return { form: "value", members: -1, declared: kind, rowCount: locationCount };
+    const declared = model.variables.map((variable): KindForm => {
+      const { role, rules, slotCount, ordinal } = variable;
+      if (role === "budget") return { form: "value", members: -1, declared: variable, rowCount: slotCount };
       if (rules !== null) {
         const form = rules.order === "fifo" ? "ordered" : "unordered";
-        const members = add({ form: "fields", members: valuesFor(kind), declared: null, rowCount: 1 });
-        return { form, members, declared: kind, rowCount: 1 };
+        const members = add({ form: "fields", members: valuesFor(variable), declared: null, rowCount: 1 });
+        return { form, members, declared: variable, rowCount: 1 };
       }
-      if (kind.takesEvents)
+      if (variable.takesEvents)
         this.#eventKind[ordinal] = add({ form: "value", members: -1, declared: null, rowCount: 0 });
-      return { form: "fields", members: valuesFor(kind), declared: kind, rowCount: locationCount };
+      return { form: "fields", members: valuesFor(variable), declared: variable, rowCount: slotCount };
     });
     this.#operationKind = add({ form: "operation", members: -1, declared: null, rowCount: 0 });
     this.#changesKind = add({ form: "changes", members: -1, declared: null, rowCount: 0 });
@@ -281,11 +286,11 @@ export class PartStore {
 
   /** How many part kinds the engine has for a model: for reserving memory. */
   static kindCount(model: Model): number {
-    return 3 * model.kinds.length + 3;
+    return 3 * model.variables.length + 3;
   }
 
   /** The kinds whose parts outlast a process. What has members comes after them. */
-  get lasting(): LastingKind[] {
+  get persisted(): PersistedKind[] {
     const depthOf = ({ members }: StoredKind): number =>
       members < 0 ? 0 : 1 + depthOf(this.#kinds[members]);
     return this.#kinds
@@ -308,7 +313,7 @@ export class PartStore {
   static *contentsIn(
     { arena, partChunks }: SharedMemory,
     { partCounts }: Saved,
-    kinds: readonly LastingKind[],
+    kinds: readonly PersistedKind[],
   ): Generator<Int32Array> {
     let words = new Int32Array(CONTENTS_WORDS);
     let end = 0;
@@ -373,7 +378,7 @@ export class PartStore {
    * Serial, instead of `reset`: stores the parts of another process under the ids that they had there. `next` gives so many
    * words of `contentsIn`, until it is called again. Throws a CapacityError when there is no room.
    */
-  takeUp(kept: KeptParts, next: (count: number) => Int32Array): void {
+  restore(kept: CheckpointParts, next: (count: number) => Int32Array): void {
     this.#beginEmpty();
     const sendOnce = kept.operations.indexOf("sendOnce");
     for (const { kind, form, count } of kept.kinds) {
@@ -396,7 +401,7 @@ export class PartStore {
         if (this.#internContentOf(stored, words, length) !== id || stored.freeIds.length > 0)
           throw new Error(`part ${id} of kind ${kind} is there already`);
         used = id;
-        this.makeRoomIfCrowded();
+        this.resizeIfNeeded();
       }
       if (form === "operation") continue;
       this.#memory.partCounts[kind] = count;
@@ -428,7 +433,7 @@ export class PartStore {
   /** Serial: makes the index and the renamings larger if they are filling up. */
   makeRoom(): void {
     const { partIndex } = this.#memory;
-    if (this.#renames.isCrowded) this.#renames.makeRoom();
+    if (this.#renames.needsResizing) this.#renames.makeRoom();
     const before = this.#header[HEADER.slots];
     const slots = this.#slotsFor(this.#header[HEADER.entries], before);
     if (slots === before) return;
@@ -457,7 +462,7 @@ export class PartStore {
   }
 
   /** Serial, as above, where no worker waits at a barrier: between the initial states. */
-  makeRoomIfCrowded(): void {
+  resizeIfNeeded(): void {
     if (!this.crowded) return;
     this.makeRoom();
     this.refresh();
@@ -474,7 +479,7 @@ export class PartStore {
 
   /** Whether the index or the arena is so full that the workers should meet. */
   get crowded(): boolean {
-    return this.#renames.isCrowded || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
+    return this.#renames.needsResizing || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
   }
 
   /** Whether no more parts can be stored. */
@@ -664,26 +669,26 @@ export class PartStore {
   }
 
   /** The id of an operation at a location. */
-  internOperation(location: number, code: OperationCode | "put" | "drop", operand: unknown): number {
-    const kind = this.kindAt[location];
+  internOperation(slot: number, code: OperationCode | "put" | "drop", operand: unknown): number {
+    const kind = this.kindAt[slot];
     let id = 0;
     if (code === "assign") id = this.intern(kind, operand);
     else if (code === "spend") id = operand as number;
     else if (code === "record") id = this.intern(this.#eventKind[kind], operand);
     else if (code !== "clear") id = this.internMessage(kind, operand);
-    return this.internOperationWords(location, CODES.indexOf(code), id);
+    return this.internOperationWords(slot, CODES.indexOf(code), id);
   }
 
   /** The id of the operation that changes fields of a record such as `part`, whatever the others are. */
-  internChange(location: number, part: number, changed: ReadonlyMap<string, unknown>): number {
-    const stored = this.#kinds[this.kindAt[location]];
+  internChange(slot: number, part: number, changed: ReadonlyMap<string, unknown>): number {
+    const stored = this.#kinds[this.kindAt[slot]];
     const members = this.#kinds[stored.members];
     const shape = this.#shapeAt(stored, part);
     const words: number[] = [];
     for (const [field, value] of changed)
       words.push(shape.positions.get(field)!, this.#internField(members, field, value));
     const id = this.#internWords(this.#kinds[this.#changesKind], sortPairs(words));
-    return this.internOperationWords(location, CHANGE, id);
+    return this.internOperationWords(slot, CHANGE, id);
   }
 
   /** How many messages were ever made for a network. */
@@ -718,8 +723,8 @@ export class PartStore {
   messagesSentOnce(network: number): Set<number> {
     const found = new Set<number>();
     for (let operation = 0; operation < this.countOf(this.#operationKind); operation++) {
-      const { location, code, operand: message } = this.#operationWords(operation);
-      if (code === SEND_ONCE && this.kindAt[location] === network) found.add(message);
+      const { slot, code, operand: message } = this.#operationWords(operation);
+      if (code === SEND_ONCE && this.kindAt[slot] === network) found.add(message);
     }
     return found;
   }
@@ -733,10 +738,10 @@ export class PartStore {
     return this.intern(this.#kinds[network].members, value);
   }
 
-  internOperationWords(location: number, code: number, operand: number): number {
+  internOperationWords(slot: number, code: number, operand: number): number {
     const stored = this.#kinds[this.#operationKind];
     const words = this.#contentWords;
-    words[0] = location;
+    words[0] = slot;
     words[1] = code;
     words[2] = operand;
     return this.#store(stored, hashWords(words, 3), 3, 3, 0, 0, 0);
@@ -1085,27 +1090,27 @@ export class PartStore {
   }
 
   /** The id of the part at a location, or of the value of a field of it. */
-  found(ids: Int32Array, location: number, field: string | null): number {
-    const kind = this.kindAt[location];
-    const id = ids[location];
+  found(ids: Int32Array, slot: number, field: string | null): number {
+    const kind = this.kindAt[slot];
+    const id = ids[slot];
     return field === null ? id : this.member(kind, id, this.positionOf(kind, id, field));
   }
 
   /** A hash of a part at a location, the same under all names: for choosing samples. */
-  hashOfPart(location: number, id: number): number {
-    return this.#namelessHash(this.kindAt[location], id, location);
+  hashOfPart(slot: number, id: number): number {
+    return this.#namelessHash(this.kindAt[slot], id, slot);
   }
 
   /**
    * Adds to `sums` how each name occurs in a part. What is the same under all names is returned: a part that cannot hold any.
    * `salt`: of the place where the part was found.
    */
-  addPattern(kind: number, id: number, location: number, salt: number, sums: Int32Array): number {
+  addPattern(kind: number, id: number, slot: number, salt: number, sums: Int32Array): number {
     const { arena } = this.#memory;
     const stored = this.#kinds[kind];
     if (sums.length === 0 || stored.rowCount === 0 || stored.declared?.role === "budget")
       return avalanche(salt ^ arena[this.#record(kind, id) + RECORD.hashHigh]);
-    const rows = this.rowsOf(kind, id, location);
+    const rows = this.rowsOf(kind, id, slot);
     for (let name = 0; name < sums.length; name++)
       sums[name] = (sums[name] + avalanche(salt ^ arena[rows + name])) | 0;
     return 0;
@@ -1117,15 +1122,15 @@ export class PartStore {
   }
 
   /** Returns the kind and the id of the part at a location, or of the value of a field of it. */
-  foundWithKind(ids: Int32Array, location: number, field: string | null): readonly [number, number] {
-    const kind = this.kindAt[location];
-    return [field === null ? kind : this.#kinds[kind].members, this.found(ids, location, field)];
+  foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
+    const kind = this.kindAt[slot];
+    return [field === null ? kind : this.#kinds[kind].members, this.found(ids, slot, field)];
   }
 
   /** An event that an operation appends to a history, and its kind. */
   appended(operation: number): readonly [number, number] {
-    const { location, operand: event } = this.#operationWords(operation);
-    return [this.#eventKind[this.kindAt[location]], event];
+    const { slot, operand: event } = this.#operationWords(operation);
+    return [this.#eventKind[this.kindAt[slot]], event];
   }
 
   /** A hash of what a step of an outcome does to a part, whatever with: which operation, and which fields it changes. */
@@ -1139,12 +1144,12 @@ export class PartStore {
     );
   }
 
-  #namelessHash(kind: number, id: number, location: number): number {
+  #namelessHash(kind: number, id: number, slot: number): number {
     const { arena } = this.#memory;
     const { nameCount } = this.names;
     if (nameCount === 0 || this.#kinds[kind].rowCount === 0)
       return arena[this.#record(kind, id) + RECORD.hashHigh];
-    const rows = this.rowsOf(kind, id, location);
+    const rows = this.rowsOf(kind, id, slot);
     let hash = 0;
     for (let name = 0; name < nameCount; name++) hash = (hash + arena[rows + name]) | 0;
     return avalanche(hash);
@@ -1154,19 +1159,19 @@ export class PartStore {
 
   /** Returns the location, the code and the operand of an operation. */
   #operationWords(operation: number): {
-    readonly location: number;
+    readonly slot: number;
     readonly code: number;
     readonly operand: number;
   } {
     const { arena } = this.#memory;
     const start = this.#record(this.#operationKind, operation) + RECORD.rows;
-    return { location: arena[start], code: arena[start + 1], operand: arena[start + 2] };
+    return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };
   }
 
   /** For traces: what an operation does, and with which message if it is about one. */
   describeOperation(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
-    const { location, code, operand } = this.#operationWords(operation);
-    const kind = this.kindAt[location];
+    const { slot, code, operand } = this.#operationWords(operation);
+    const kind = this.kindAt[slot];
     const name = CODES[code];
     return { code: name, kind, operand: isOfMessage(name) ? this.message(kind, operand) : operand };
   }
@@ -1177,7 +1182,7 @@ export class PartStore {
    */
   apply(operation: number, part: number, reversed = false): number {
     const words = this.#operationWords(operation);
-    const kind = this.kindAt[words.location];
+    const kind = this.kindAt[words.slot];
     const code = CODES[words.code];
     const { operand } = words;
     if (code === "assign") return operand;
@@ -1271,7 +1276,7 @@ export class PartStore {
       if (code === "remove") {
         if (!held || words[at + 1] === 0) return NOT_POSSIBLE;
         const left = rules.taken(words[at + 1]);
-        if (left === 0 && !rules.remembers) words.splice(at, 2);
+        if (left === 0 && !rules.memoizes) words.splice(at, 2);
         else words[at + 1] = left;
       } else {
         if (held && code === "sendOnce") return NOT_POSSIBLE;
@@ -1371,12 +1376,12 @@ export class PartStore {
     return key < 0 ? field : fieldOfKey(this.rename(this.keyKindOf(kind), key, permutation));
   }
 
-  /** The same operation under other names; `locations`: where the part at each location goes. */
-  renameOperation(operation: number, permutation: Permutation, locations: Int32Array): number {
-    const { location, code, operand } = this.#operationWords(operation);
-    const kind = this.kindAt[location];
+  /** The same operation under other names; `slots`: where the part at each location goes. */
+  renameOperation(operation: number, permutation: Permutation, slots: Int32Array): number {
+    const { slot, code, operand } = this.#operationWords(operation);
+    const kind = this.kindAt[slot];
     const renamed = this.#renamedOperand(kind, CODES[code], operand, permutation);
-    return this.internOperationWords(locations[location], code, renamed);
+    return this.internOperationWords(slots[slot], code, renamed);
   }
 
   #renamedOperand(
@@ -1423,30 +1428,30 @@ export class PartStore {
   }
 
   /**
-   * Where the signatures of all names in a part stand in the arena. `location` is where the part stands: the
+   * Where the signatures of all names in a part stand in the arena. `slot` is where the part stands: the
    * names that own it are told apart from others. A signature does not change when all names are renamed.
    */
-  rowsOf(kind: number, id: number, location: number): number {
+  rowsOf(kind: number, id: number, slot: number): number {
     const stored = this.#kinds[kind];
     const { arena } = this.#memory;
     const record = this.#record(kind, id);
-    const row = stored.rowCount === 1 ? 0 : this.#offsetAt[location];
+    const row = stored.rowCount === 1 ? 0 : this.#offsetAt[slot];
     const ready = record + RECORD.rows + row;
     const rows = record + RECORD.rows + stored.rowCount + row * this.#rowWords;
     // Pairs with the store below.
     if (Atomics.load(arena, ready) === 0) {
-      this.#fillRow(stored, id, location, rows);
+      this.#fillRow(stored, id, slot, rows);
       Atomics.store(arena, ready, 1);
     }
     return rows;
   }
 
-  #fillRow(stored: StoredKind, id: number, location: number, rows: number): void {
+  #fillRow(stored: StoredKind, id: number, slot: number, rows: number): void {
     const { arena } = this.#memory;
     // A budget says the same of all names: nothing, so that the canonicalizer may leave it out.
     if (stored.declared?.role === "budget") return;
     if (stored.form === "value") {
-      this.signValue(stored.ordinal, id, location, null, (name, signature) => {
+      this.signValue(stored.ordinal, id, slot, null, (name, signature) => {
         arena[rows + name] = signature;
       });
       return;
@@ -1456,10 +1461,10 @@ export class PartStore {
     // Summed apart and written once: another worker may be filling, or already reading, the same row.
     const sums = new Int32Array(nameCount);
     const rules = stored.declared?.rules;
-    const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(location)) : null;
+    const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(slot)) : null;
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step) {
-      const from = this.rowsOf(stored.members, words[at], location);
+      const from = this.rowsOf(stored.members, words[at], slot);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < nameCount; name++)
         sums[name] = (sums[name] + avalanche(arena[from + name] ^ weight)) | 0;
@@ -1471,9 +1476,9 @@ export class PartStore {
   }
 
   /** The names that own a location, in role order; -1 for owners that are not permuted. */
-  #ownerNames(location: number): number[] {
-    const declared = this.#declared[this.kindAt[location]];
-    return declared.ownersAt(location).map((position, at) => {
+  #ownerNames(slot: number): number[] {
+    const declared = this.#declared[this.kindAt[slot]];
+    return declared.ownersAt(slot).map((position, at) => {
       const first = this.names.firstName[declared.owners[at].ordinal];
       return first < 0 ? -1 : first + position;
     });
@@ -1486,16 +1491,16 @@ export class PartStore {
   signValue(
     kind: number,
     id: number,
-    location: number,
+    slot: number,
     colours: Int32Array | null,
     put: (name: number, signature: number) => void,
   ): void {
     const { firstName, nameCount } = this.names;
     const value = this.value(kind, id);
-    const owners = this.#ownerNames(location);
-    const declared = this.#declared[this.kindAt[location]];
+    const owners = this.#ownerNames(slot);
+    const declared = this.#declared[this.kindAt[slot]];
     let salt = Math.imul(kind + 1, 0x9e3779b1);
-    declared.ownersAt(location).forEach((position, at) => {
+    declared.ownersAt(slot).forEach((position, at) => {
       if (owners[at] === -1) salt = Math.imul(salt ^ (position + 1), 0x85ebca6b);
       else if (colours !== null) salt = Math.imul(salt ^ (colours[owners[at]] + 1), 0xc2b2ae35);
     });
@@ -1523,12 +1528,12 @@ export class PartStore {
   }
 
   /** Signs names in a part of any form under colours; for the rare refinement of ties. */
-  signColoured(kind: number, id: number, location: number, colours: Int32Array, sums: Int32Array): void {
+  signColoured(kind: number, id: number, slot: number, colours: Int32Array, sums: Int32Array): void {
     const stored = this.#kinds[kind];
     // A part without names speaks of its owner alone, and that is in the signatures that are refined.
-    if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[location]].owners.length < 2) return;
+    if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[slot]].owners.length < 2) return;
     if (stored.form === "value") {
-      this.signValue(kind, id, location, colours, (name, signature) => {
+      this.signValue(kind, id, slot, colours, (name, signature) => {
         sums[name] = (sums[name] + avalanche(signature)) | 0;
       });
       return;
@@ -1537,7 +1542,7 @@ export class PartStore {
     const own = new Int32Array(sums.length);
     for (let at = 0; at < words.length; at += stored.form === "unordered" ? 2 : 1) {
       own.fill(0);
-      this.signColoured(stored.members, words[at], location, colours, own);
+      this.signColoured(stored.members, words[at], slot, colours, own);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < sums.length; name++)
         sums[name] = (sums[name] + avalanche(own[name] ^ weight)) | 0;

@@ -15,12 +15,12 @@ const INSTANCES_MAX = 2 ** 20;
 const READS_MAX = 2 ** 30;
 
 /** Throws a SpecError, one line, for a model that fits into no memory. */
-export function refuseTooLarge({ actions, properties, locationCount }: Model): void {
+export function refuseTooLarge({ actions, properties, slotCount }: Model): void {
   const instances = refuseMany("actions", actions);
   refuseMany("properties", properties);
-  if (instances * locationCount > READS_MAX)
+  if (instances * slotCount > READS_MAX)
     throw new SpecError(
-      `the model is too large: it has ${grouped(instances)} instances of actions and ${grouped(locationCount)} parts of a state (a network has one for each link), and their product may be ${grouped(READS_MAX)} at most. Use fewer nodes`,
+      `the model is too large: it has ${grouped(instances)} instances of actions and ${grouped(slotCount)} parts of a state (a network has one for each link), and their product may be ${grouped(READS_MAX)} at most. Use fewer nodes`,
     );
 }
 

@@ -9,7 +9,7 @@ import { argumentsOf, isValueObject } from "../../spec/values/value.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "../evaluation/observe.ts";
 import { fieldOfKey, KEY_OF_ENTRY, KEY_POSITION, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
 import { type Plans, UNSPLIT } from "../split/plan.ts";
-import { type Entry, Misfit, type PartReader, type Split, type Write } from "../split/split.ts";
+import { type Entry, type PartReader, PlanMismatch, type Split, type Write } from "../split/split.ts";
 import { splittingOf } from "../split/split-model.ts";
 import { SplitWanted } from "../split/split-wanted.ts";
 import { compareBytes } from "./codec.ts";
@@ -39,69 +39,69 @@ export class StateValues {
   observed(ids: Int32Array, isReversed = false): ObservedParts {
     const parts = this.#parts.observed(ids, isReversed);
     if (!this.isSplit) return parts;
-    const view = (location: number, source: ObservedSource): unknown => {
-      const split = this.#splits.get(location);
+    const view = (slot: number, source: ObservedSource): unknown => {
+      const split = this.#splits.get(slot);
       if (split === undefined) return undefined;
       if (!this.#readers.has(source))
         this.#readers.set(source, new StateReader(this.#parts, ids, isReversed, source));
       return split.view(this.#readers.get(source)!);
     };
-    return { ...parts, split: { view, firstPart: this.declared.locationCount } };
+    return { ...parts, split: { view, firstPart: this.declared.slotCount } };
   }
 
   /** Returns a state as whole values, by the locations of the declared model. */
   whole(ids: Int32Array, isReversed = false): PartAt {
     const reader = new StateReader(this.#parts, ids, isReversed, null);
     const joined = new Map<number, unknown>();
-    return (location) => {
-      const split = this.#splits.get(location);
-      if (split === undefined) return reader.part(location);
-      if (!joined.has(location)) {
+    return (slot) => {
+      const split = this.#splits.get(slot);
+      if (split === undefined) return reader.part(slot);
+      if (!joined.has(slot)) {
         const { codec } = this.#parts;
         const value = split.joined(reader);
         // The audit gets a value as a search on whole values would: equal parts are not one object there.
-        joined.set(location, isReversed ? codec.decode(codec.encode(value), true) : value);
+        joined.set(slot, isReversed ? codec.decode(codec.encode(value), true) : value);
       }
-      return joined.get(location);
+      return joined.get(slot);
     };
   }
 
   all(ids: Int32Array): unknown[] {
     const partAt = this.whole(ids);
-    return Array.from({ length: this.declared.locationCount }, (_, location) => partAt(location));
+    return Array.from({ length: this.declared.slotCount }, (_, slot) => partAt(slot));
   }
 
   /** Whether the variable at a location is split, so that the id there says nothing about its value. */
-  isSplitAt(location: number): boolean {
-    return this.#splits.has(location);
+  isSplitAt(slot: number): boolean {
+    return this.#splits.has(slot);
   }
 
   /** Returns the encoding of the value at a location of the declared model. */
-  bytesAt(ids: Int32Array, location: number): Uint8Array {
+  bytesAt(ids: Int32Array, slot: number): Uint8Array {
     const parts = this.#parts;
-    return this.isSplitAt(location)
-      ? parts.codec.encode(this.whole(ids)(location))
-      : parts.bytesOf(parts.kindAt[location], ids[location]);
+    return this.isSplitAt(slot)
+      ? parts.codec.encode(this.whole(ids)(slot))
+      : parts.bytesOf(parts.kindAt[slot], ids[slot]);
   }
 
   /** Puts a value at a location of the declared model into a state. */
-  put(ids: Int32Array, location: number, value: unknown): void {
+  put(ids: Int32Array, slot: number, value: unknown): void {
     const parts = this.#parts;
-    const isSplit = this.isSplitAt(location);
-    ids[location] = parts.intern(parts.kindAt[location], isSplit ? null : value);
+    const isSplit = this.isSplitAt(slot);
+    ids[slot] = parts.intern(parts.kindAt[slot], isSplit ? null : value);
     if (!isSplit) return;
-    for (const write of this.#writes(location, value, null))
-      ids[write.location] = parts.intern(write.kind.ordinal, write.operand);
+    for (const write of this.#writes(slot, value, null))
+      ids[write.slot] = parts.intern(write.kind.ordinal, write.operand);
   }
 
   /** Returns the writes that store a value of a split variable. Throws a SplitWanted if it does not fit the plan. */
-  #writes(location: number, value: unknown, reader: PartReader | null): Write[] {
+  #writes(slot: number, value: unknown, reader: PartReader | null): Write[] {
     const writes: Write[] = [];
     try {
-      this.#splits.get(location)!.write(value, reader, writes);
+      this.#splits.get(slot)!.write(value, reader, writes);
     } catch (error) {
-      if (!(error instanceof Misfit)) throw error;
-      throw new SplitWanted({ ...this.plans, [this.#parts.kindAt[location]]: UNSPLIT });
+      if (!(error instanceof PlanMismatch)) throw error;
+      throw new SplitWanted({ ...this.plans, [this.#parts.kindAt[slot]]: UNSPLIT });
     }
     return writes;
   }
@@ -111,12 +111,12 @@ export class StateValues {
     if (!this.isSplit) return operations;
     const reader = this.#readers.get(source) ?? null;
     return operations.flatMap((one): (Operation | Write)[] =>
-      this.isSplitAt(one.location) ? this.#writes(one.location, one.operand, reader) : [one],
+      this.isSplitAt(one.slot) ? this.#writes(one.slot, one.operand, reader) : [one],
     );
   }
 
   /** Returns the argument of a run without views, which cannot be read when the run is over. */
-  lasting({ computed, members }: ActionDefinition, argument: unknown): unknown {
+  persisted({ computed, members }: ActionDefinition, argument: unknown): unknown {
     if (!this.isSplit || computed.length === 0 || members !== undefined) return argument;
     const { codec } = this.#parts;
     const copy = (value: unknown): unknown => {
@@ -134,7 +134,7 @@ export class StateValues {
    */
   expectDistinctKeys(): void {
     const parts = this.#parts;
-    for (const { ordinal, name, isBucket } of this.#model.kinds) {
+    for (const { ordinal, name, isBucket } of this.#model.variables) {
       if (!isBucket) continue;
       const kind = parts.keyKindOf(ordinal);
       const seen = ImmutableMap<unknown, number>().asMutable();
@@ -173,18 +173,18 @@ class StateReader implements PartReader {
     return this.isReversed ? this.#parts.valueReversed(kind, id) : this.#parts.value(kind, id);
   }
 
-  part(location: number): unknown {
-    if (this.#source !== null) return this.#source.read(location);
-    return this.#value(this.#parts.kindAt[location], this.#ids[location]);
+  part(slot: number): unknown {
+    if (this.#source !== null) return this.#source.read(slot);
+    return this.#value(this.#parts.kindAt[slot], this.#ids[slot]);
   }
 
-  entry(location: number, key: unknown): Entry | null {
+  entry(slot: number, key: unknown): Entry | null {
     const parts = this.#parts;
-    const kind = parts.kindAt[location];
+    const kind = parts.kindAt[slot];
     const id = this.#idOfKey(kind, key);
-    this.#source?.note(location, fieldOfKey(id));
-    const found = parts.member(kind, this.#ids[location], KEY_POSITION + id);
-    return found === 0 ? null : (this.#value(parts.messageKindAt(location), found - 1) as Entry);
+    this.#source?.note(slot, fieldOfKey(id));
+    const found = parts.member(kind, this.#ids[slot], KEY_POSITION + id);
+    return found === 0 ? null : (this.#value(parts.messageKindAt(slot), found - 1) as Entry);
   }
 
   #idOfKey(kind: number, key: unknown): number {
@@ -196,28 +196,28 @@ class StateReader implements PartReader {
     }
   }
 
-  size(location: number): number {
-    this.#source?.note(location, SIZE);
-    return this.#parts.member(this.#parts.kindAt[location], this.#ids[location], SIZE_POSITION);
+  size(slot: number): number {
+    this.#source?.note(slot, SIZE);
+    return this.#parts.member(this.#parts.kindAt[slot], this.#ids[slot], SIZE_POSITION);
   }
 
-  entries(locations: readonly number[]): readonly Entry[] {
-    for (const location of locations) this.#source?.note(location, null);
-    if (this.isReversed) return this.#sorted(locations);
-    const buckets = locations.map((location) => this.#ids[location]).join();
-    const last = lastEntries.get(locations);
+  entries(slots: readonly number[]): readonly Entry[] {
+    for (const slot of slots) this.#source?.note(slot, null);
+    if (this.isReversed) return this.#sorted(slots);
+    const buckets = slots.map((slot) => this.#ids[slot]).join();
+    const last = lastEntries.get(slots);
     if (last?.parts === this.#parts && last.buckets === buckets) return last.entries;
-    const entries = this.#sorted(locations);
-    lastEntries.set(locations, { parts: this.#parts, buckets, entries });
+    const entries = this.#sorted(slots);
+    lastEntries.set(slots, { parts: this.#parts, buckets, entries });
     return entries;
   }
 
-  #sorted(locations: readonly number[]): Entry[] {
+  #sorted(slots: readonly number[]): Entry[] {
     const parts = this.#parts;
-    const all = locations.flatMap((location) => {
-      const kind = parts.kindAt[location];
-      const entries = parts.messageKindAt(location);
-      return parts.messagesIn(kind, this.#ids[location], false).map((entry) => ({
+    const all = slots.flatMap((slot) => {
+      const kind = parts.kindAt[slot];
+      const entries = parts.messageKindAt(slot);
+      return parts.messagesIn(kind, this.#ids[slot], false).map((entry) => ({
         entry: this.#value(entries, entry) as Entry,
         bytes: parts.bytesOf(parts.keyKindOf(kind), parts.member(entries, entry, KEY_OF_ENTRY)),
       }));

@@ -14,24 +14,24 @@ import type { PartViews } from "../parts/part-views.ts";
 import type { Check, CheckInstance, CheckMember, Checks } from "./checks.ts";
 
 /** The values for which some instances of checks, the members, are known to hold. */
-export interface Remembered {
+export interface Memoized {
   /** Whether the members are the same under all names: then they hold in a state if they do in its representative. */
   readonly isClosed: boolean;
   /** The locations that the members read, and the fields that they see at each. */
-  readonly locations: Int32Array;
+  readonly slots: Int32Array;
   readonly views: readonly PartViews[];
   /** The values that they see (of a step: before, then after it) where all of them hold, and nothing is reached. */
   readonly known: KeySet;
 }
 
-/** The members of a group that belong to one check. `remembered` is null where a look-up would save nothing. */
+/** The members of a group that belong to one check. `memoized` is null where a look-up would save nothing. */
 interface GroupedCheck {
   readonly check: Check;
   readonly instances: readonly CheckInstance[];
-  readonly remembered: Remembered | null;
+  readonly memoized: Memoized | null;
 }
 
-export interface CheckGroup extends Remembered {
+export interface CheckGroup extends Memoized {
   readonly checks: readonly GroupedCheck[];
   /** The same checks, as bits. */
   readonly bits: number;
@@ -60,7 +60,7 @@ export class CheckGroups {
   readonly #checks: Checks;
   readonly #isOfSteps: boolean;
   /** By members, locations and fields: while these stay the same, what is known stays true. */
-  #remembered = new Map<string, Remembered>();
+  #memoized = new Map<string, Memoized>();
   #stamp: number | null = null;
   #active = -1;
 
@@ -85,7 +85,7 @@ export class CheckGroups {
     const members = this.#checks.all
       .filter((check) => check.active && kinds.some((kind) => kind === check.kind))
       .flatMap((check) =>
-        check.instances.map((instance) => ({ check, instance, reads: this.#checks.locationsOf(instance) })),
+        check.instances.map((instance) => ({ check, instance, reads: this.#checks.slotsOf(instance) })),
       );
     const byReads = new Map<string, typeof members>();
     for (const member of members) {
@@ -96,37 +96,37 @@ export class CheckGroups {
       else others.push(member);
     }
     joinSmaller([...byReads.values()]);
-    const old = this.#remembered;
-    this.#remembered = new Map();
+    const old = this.#memoized;
+    this.#memoized = new Map();
     this.all = [];
-    const readersAt = Array.from({ length: this.#checks.locationCount }, (): Readers[] => []);
+    const readersAt = Array.from({ length: this.#checks.slotCount }, (): Readers[] => []);
     for (const joined of byReads.values()) {
       if (joined.length === 0) continue;
       const group = this.#groupOf(joined, old);
       this.all.push(group);
       group.views.forEach((view, n) => {
-        addReader(readersAt[group.locations[n]], view, group);
+        addReader(readersAt[group.slots[n]], view, group);
       });
     }
     this.readersAt = readersAt;
   }
 
-  #groupOf(members: readonly Member[], old: ReadonlyMap<string, Remembered>): CheckGroup {
-    const { isClosed, locations, views, known } = this.#rememberedFor(members, old);
+  #groupOf(members: readonly Member[], old: ReadonlyMap<string, Memoized>): CheckGroup {
+    const { isClosed, slots, views, known } = this.#memoizedFor(members, old);
     const checks = [...new Set(members.map(({ check }) => check))].map((check): GroupedCheck => {
       const own = members.filter((member) => member.check === check);
-      const saves = own.length < members.length && locations.length > 1;
+      const saves = own.length < members.length && slots.length > 1;
       return {
         check,
         instances: own.map(({ instance }) => instance),
-        remembered: saves ? this.#rememberedFor(own, old) : null,
+        memoized: saves ? this.#memoizedFor(own, old) : null,
       };
     });
     const { except } = members[0].check;
     const bits = checks.reduce((bits, { check }) => bits | check.bit, 0);
     return {
       isClosed,
-      locations,
+      slots,
       views,
       known,
       checks,
@@ -137,20 +137,20 @@ export class CheckGroups {
     };
   }
 
-  #rememberedFor(members: readonly Member[], old: ReadonlyMap<string, Remembered>): Remembered {
-    const locations = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
+  #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, Memoized>): Memoized {
+    const slots = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
     const checks = [...new Set(members.map(({ check }) => check))];
-    const views = Array.from(locations, (location) => this.#checks.viewOf(checks, location));
+    const views = Array.from(slots, (slot) => this.#checks.viewOf(checks, slot));
     const names = members.map(({ check, instance }) => `${check.ordinal}.${instance.ordinal}`).join();
-    const key = `${views.map(({ positions }, n) => `${locations[n]}:${positions}`).join(";")} ${names}`;
-    const remembered = old.get(key) ?? {
+    const key = `${views.map(({ positions }, n) => `${slots[n]}:${positions}`).join(";")} ${names}`;
+    const memoized = old.get(key) ?? {
       isClosed: this.#checks.isClosed(members),
-      locations,
+      slots,
       views,
-      known: new KeySet(Math.max(1, locations.length * (this.#isOfSteps ? 2 : 1))),
+      known: new KeySet(Math.max(1, slots.length * (this.#isOfSteps ? 2 : 1))),
     };
-    this.#remembered.set(key, remembered);
-    return remembered;
+    this.#memoized.set(key, memoized);
+    return memoized;
   }
 }
 
@@ -171,7 +171,7 @@ function joinSmaller(groups: { readonly check: Check; readonly reads: readonly n
       (other) =>
         other.length > 0 &&
         other[0].reads.length === reads.length + 1 &&
-        reads.every((location) => other[0].reads.includes(location)) &&
+        reads.every((slot) => other[0].reads.includes(slot)) &&
         [...other[0].check.except].join() === [...check.except].join(),
     );
     if (larger !== undefined && reads.length > 0) for (const member of group.splice(0)) larger.push(member);

@@ -15,12 +15,12 @@
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
-import { PlainRuns } from "../evaluation/plain-evaluations.ts";
+import { PlainEvaluations } from "../evaluation/plain-evaluations.ts";
 import { mapped } from "../mapped.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { PartViews } from "../parts/part-views.ts";
@@ -49,14 +49,14 @@ export interface CheckInstance {
   readonly ordinal: number;
   readonly bound: Record<string, unknown>;
   /** Position of its bitmap of locations in the shared tables. */
-  readonly locationsAt: number;
+  readonly slotsAt: number;
   /** Where the decision tree of what has been evaluated begins. */
   readonly root: number;
 }
 
 /** A node of a decision tree reads a part, or a field of it, before or after a step. */
 interface NodeRead {
-  readonly location: number;
+  readonly slot: number;
   readonly kind: number;
   readonly side: 0 | 1;
   /** Of the field among the part's members; -1 for the whole part. */
@@ -103,22 +103,22 @@ export interface CheckRun {
 
 export class Checks {
   readonly all: Check[] = [];
-  readonly plain: PlainRuns | null;
+  readonly plain: PlainEvaluations | null;
   /**
-   * Given every run, for the audit; see Transitions.onRun. The states are the caller's: copy them to keep them.
+   * Given every run, for the audit; see Transitions.onEvaluation. The states are the caller's: copy them to keep them.
    */
-  onRun: ((run: CheckRun) => readonly Read[]) | null = null;
+  onEvaluation: ((run: CheckRun) => readonly Read[]) | null = null;
   /** Given the reads of every observed run, and `listed` of its Recorder. */
-  onReads: ((check: Check, reads: readonly Read[], listed: readonly PartKind[]) => void) | null = null;
-  /** Given what a check did that no spec may do; see Transitions.onBrokenRule. */
-  onBrokenRule: (check: Check, error: RuleError) => void = (_, error) => {
+  onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
+  /** Given what a check did that no spec may do; see Transitions.onSpecError. */
+  onSpecError: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
   };
   readonly #parts: PartStore;
   readonly #values: StateValues;
   readonly #memory: SharedMemory;
   readonly #kindCount: number;
-  readonly #locationWords: number;
+  readonly #slotWords: number;
   /** Where the bits of the irreflexive step properties stand, and after them a word for each check that is one. */
   readonly #irreflexiveAt: number;
   readonly #fieldsAt: number;
@@ -137,8 +137,8 @@ export class Checks {
 
   /** Words of the shared tables that the checks of a model need. */
   static tableWords(model: Model): number {
-    const locationWords = Math.floor(model.locationCount / 32) + 1;
-    return 1 + Checks.count(model) * (1 + model.kinds.length) + Checks.instanceCount(model) * locationWords;
+    const slotWords = Math.floor(model.slotCount / 32) + 1;
+    return 1 + Checks.count(model) * (1 + model.variables.length) + Checks.instanceCount(model) * slotWords;
   }
 
   /** How many checks a model has, at most. */
@@ -164,13 +164,13 @@ export class Checks {
     selected: readonly string[] | null,
   ) {
     this.#parts = parts;
-    this.plain = PlainRuns.of(model, parts);
+    this.plain = PlainEvaluations.of(model, parts);
     this.#values = new StateValues(model, parts);
     this.#tree = trees.tree;
     let root = trees.firstRoot;
     this.#memory = memory;
-    this.#kindCount = model.kinds.length;
-    this.#locationWords = Math.floor(model.locationCount / 32) + 1;
+    this.#kindCount = model.variables.length;
+    this.#slotWords = Math.floor(model.slotCount / 32) + 1;
     this.#irreflexiveAt = tablesAt;
     this.#fieldsAt = tablesAt + 1 + Checks.count(model);
     this.#wholeMasks = new Int32Array(this.#kindCount);
@@ -184,8 +184,8 @@ export class Checks {
       const property = "bindings" in of ? of : null;
       const rows = property === null ? [{}] : productOf(property.bindings);
       const instances = rows.map((bound, row) => {
-        const instance = { ordinal: row, bound, locationsAt: next, root: root++ };
-        next += this.#locationWords;
+        const instance = { ordinal: row, bound, slotsAt: next, root: root++ };
+        next += this.#slotWords;
         return instance;
       });
       const ordinal = this.all.length;
@@ -211,9 +211,9 @@ export class Checks {
   }
 
   /** Returns the words that a process needs to resume the search; by check, and by check and part kind. */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     const instances = this.all.flatMap((check) => check.instances);
-    const places = { at: instances[0]?.locationsAt ?? 0, length: instances.length * this.#locationWords };
+    const places = { at: instances[0]?.slotsAt ?? 0, length: instances.length * this.#slotWords };
     return [
       { name: "check fails where nothing changes", at: this.#irreflexiveAt + 1, length: this.all.length },
       { name: "check reads fields", at: this.#fieldsAt, length: this.all.length * this.#kindCount },
@@ -221,8 +221,8 @@ export class Checks {
     ];
   }
 
-  /** Serial: `lasting` is there, from another process. */
-  takeUp(): void {
+  /** Serial: `persisted` is there, from another process. */
+  restore(): void {
     const { tables } = this.#memory;
     tables[this.#irreflexiveAt] = this.irreflexive.reduce((bits, { bit }) => bits | bit, 0);
   }
@@ -286,17 +286,17 @@ export class Checks {
     return (stamp & NOTING_MAX) === 0 ? stamp : null;
   }
 
-  get locationCount(): number {
+  get slotCount(): number {
     return this.#parts.kindAt.length;
   }
 
   /** The locations that an instance, under any naming, has ever read. */
-  locationsOf({ locationsAt }: CheckInstance): number[] {
+  slotsOf({ slotsAt }: CheckInstance): number[] {
     const { tables } = this.#memory;
-    const locations: number[] = [];
-    for (let at = 0; at < this.locationCount; at++)
-      if ((tables[locationsAt + (at >>> 5)] & (1 << (at & 31))) !== 0) locations.push(at);
-    return locations;
+    const slots: number[] = [];
+    for (let at = 0; at < this.slotCount; at++)
+      if ((tables[slotsAt + (at >>> 5)] & (1 << (at & 31))) !== 0) slots.push(at);
+    return slots;
   }
 
   /** Whether instances are, under all names, the same instances: then they hold in a state if they do in its orbit. */
@@ -310,9 +310,9 @@ export class Checks {
   }
 
   /** Returns what checks see of the part at a location: the fields that any of them has ever read in a part of that kind. */
-  viewOf(checks: readonly Check[], location: number): PartViews {
+  viewOf(checks: readonly Check[], slot: number): PartViews {
     const { tables } = this.#memory;
-    const kind = this.#parts.kindAt[location];
+    const kind = this.#parts.kindAt[slot];
     let read = 0;
     for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind];
     const key = `${kind}:${Math.max(-1, read)}`;
@@ -342,22 +342,22 @@ export class Checks {
   /** Whether an instance ever read one of the changed locations. */
   #concerns(instance: CheckInstance, changed: Int32Array): boolean {
     const { tables } = this.#memory;
-    for (let word = 0; word < this.#locationWords; word++)
-      if ((tables[instance.locationsAt + word] & changed[word]) !== 0) return true;
+    for (let word = 0; word < this.#slotWords; word++)
+      if ((tables[instance.slotsAt + word] & changed[word]) !== 0) return true;
     return false;
   }
 
   #note(check: Check, instance: CheckInstance, reads: readonly NodeRead[]): void {
     const { tables, control } = this.#memory;
-    for (const { location, kind, position } of reads) {
+    for (const { slot, kind, position } of reads) {
       const bit = position < 0 ? WHOLE : Math.min(position, WHOLE);
       const at = this.#fieldsAt + check.ordinal * this.#kindCount + kind;
       if ((tables[at] & (1 << bit)) === 0) {
         control[CONTROL.readsGrew] = 1;
         this.#noting(() => Atomics.or(tables, at, 1 << bit));
       }
-      if ((tables[instance.locationsAt + (location >>> 5)] & (1 << (location & 31))) === 0)
-        this.#noting(() => this.#noteLocation(check, instance, location));
+      if ((tables[instance.slotsAt + (slot >>> 5)] & (1 << (slot & 31))) === 0)
+        this.#noting(() => this.#noteSlot(check, instance, slot));
     }
   }
 
@@ -365,19 +365,19 @@ export class Checks {
    * Notes that an instance reads a location, and the same for all renamings of both: a state is checked as it
    * is and then stored under other names.
    */
-  #noteLocation(check: Check, instance: CheckInstance, location: number): void {
+  #noteSlot(check: Check, instance: CheckInstance, slot: number): void {
     const { tables } = this.#memory;
-    const left = [{ instance, location }];
+    const left = [{ instance, slot }];
     for (let next = left.pop(); next !== undefined; next = left.pop()) {
-      const { instance, location } = next;
-      const bit = 1 << (location & 31);
-      const at = instance.locationsAt + (location >>> 5);
+      const { instance, slot } = next;
+      const bit = 1 << (slot & 31);
+      const at = instance.slotsAt + (slot >>> 5);
       if ((tables[at] & bit) !== 0) continue;
       Atomics.or(tables, at, bit);
       for (const swap of this.#swaps)
         left.push({
           instance: renamedInstance(check, instance, swap),
-          location: swap.locations[location],
+          slot: swap.slots[slot],
         });
     }
   }
@@ -474,8 +474,8 @@ export class Checks {
   }
 
   /** The number of what a read finds in a state or step. */
-  #found({ location, kind, side, position }: NodeRead, before: Int32Array, after: Int32Array): number {
-    const part = side === 0 ? before[location] : after[location];
+  #found({ slot, kind, side, position }: NodeRead, before: Int32Array, after: Int32Array): number {
+    const part = side === 0 ? before[slot] : after[slot];
     return position < 0 ? part : this.#parts.member(kind, part, position);
   }
 
@@ -484,7 +484,7 @@ export class Checks {
       return this.#runAnew(check, instance, before, after);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
-      this.onBrokenRule(check, error);
+      this.onSpecError(check, error);
       return error;
     }
   }
@@ -501,7 +501,7 @@ export class Checks {
     if (plain !== null) return [plain, path];
     const { answer, reads, listed } = this.observe(check, instance.bound, before, after);
     this.onReads?.(check, reads, listed);
-    const beyond = this.onRun?.({ check, instance, before, after, answer, reads }) ?? [];
+    const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     // The reads of a plain run that was given up come first: they decide that it is.
     return [
@@ -523,7 +523,7 @@ export class Checks {
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);
     try {
-      const said = this.#tree.remember(this.#rootOf(check, instance, before, after), path, found, end);
+      const said = this.#tree.memoize(this.#rootOf(check, instance, before, after), path, found, end);
       if (said !== 0 && said !== end) this.#refuse(check);
     } catch (error) {
       if (error instanceof NotDeterministicError) this.#refuse(check);
@@ -543,10 +543,10 @@ export class Checks {
    * A read in a state as the number that a node holds: side, location, and the position of a field. A number that would
    * be too large stands for the whole part, which says more than the field.
    */
-  #whatOf({ location, side, field }: Read, ids: Int32Array): number {
-    const position = this.#parts.positionOf(this.#parts.kindAt[location], ids[location], field);
-    const what = 1 + side + 2 * (location + this.#parts.kindAt.length * (position + 1));
-    return what < BEYOND ? what : 1 + side + 2 * location;
+  #whatOf({ slot, side, field }: Read, ids: Int32Array): number {
+    const position = this.#parts.positionOf(this.#parts.kindAt[slot], ids[slot], field);
+    const what = 1 + side + 2 * (slot + this.#parts.kindAt.length * (position + 1));
+    return what < BEYOND ? what : 1 + side + 2 * slot;
   }
 
   #readOf(what: number): NodeRead {
@@ -557,10 +557,10 @@ export class Checks {
   #decoded(what: number): NodeRead {
     const count = this.#parts.kindAt.length;
     const rest = (what - 1) >>> 1;
-    const location = rest % count;
+    const slot = rest % count;
     const read: NodeRead = {
-      location,
-      kind: this.#parts.kindAt[location],
+      slot,
+      kind: this.#parts.kindAt[slot],
       side: ((what - 1) & 1) as 0 | 1,
       position: Math.floor(rest / count) - 1,
     };
@@ -575,7 +575,7 @@ export class Checks {
     before: Int32Array,
     after: Int32Array,
     isReversed = false,
-  ): { answer: CheckAnswer; reads: readonly Read[]; listed: readonly PartKind[] } {
+  ): { answer: CheckAnswer; reads: readonly Read[]; listed: readonly StateVariable[] } {
     const recorder = new Recorder();
     const [from, to] = [this.#values.observed(before, isReversed), this.#values.observed(after, isReversed)];
     const answer = ask(check.question, bound, from, to, recorder);

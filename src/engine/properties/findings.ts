@@ -49,7 +49,7 @@ export class Findings {
   readonly #slipsAt: number;
 
   static tableWords(model: Model): number {
-    return 4 * Checks.count(model) + model.actions.length + 1 + (model.dialect?.slips.count ?? 0);
+    return 4 * Checks.count(model) + model.actions.length + 1 + (model.frontEnd?.slips.count ?? 0);
   }
 
   constructor(model: Model, checks: Checks, memory: SharedMemory, tablesAt: number) {
@@ -64,14 +64,14 @@ export class Findings {
     this.#temporalAt = this.#deadlockAt + 1;
     this.#slipsAt = this.#temporalAt + 2 * checkCount;
     this.slips = memory.tables.subarray(this.#slipsAt, tablesAt + Findings.tableWords(model));
-    model.dialect?.slips.noteIn(this.slips);
+    model.frontEnd?.slips.noteIn(this.slips);
   }
 
   /**
    * Words that a process needs to resume the search: the depth of each first finding, and verdicts on temporal
    * properties.
    */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     const checks = this.#errorAt - this.#decidedAt;
     return [
       { name: "found by check", at: this.#decidedAt, length: checks },

@@ -4,7 +4,7 @@
  * node receives together.
  */
 import { isCollection, isIndexed, isRecord } from "immutable";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 
@@ -27,10 +27,10 @@ export function isName(value: unknown): value is Name {
 /** The buckets of a collection. */
 export interface Buckets {
   /** Members are in the first kind for whose owners they have ids. The last kind has no owners. */
-  readonly kinds: readonly PartKind[];
-  /** The names of nodes, and a kind without owners for each pair of them: receiver by receiver. These come before `kinds`. */
+  readonly variables: readonly StateVariable[];
+  /** The names of nodes, and a kind without owners for each pair of them: receiver by receiver. These come before `variables`. */
   readonly names: readonly Name[];
-  readonly named: readonly PartKind[];
+  readonly named: readonly StateVariable[];
 }
 
 /** Returns the fields of a record or value object: the receiver, the sender, then the others by name. */
@@ -59,17 +59,17 @@ export function namesIn(key: unknown): readonly [Name, Name] | null {
 
 /** Returns the bucket of a key. */
 export function bucketOf(
-  { kinds, names, named }: Buckets,
+  { variables, names, named }: Buckets,
   key: unknown,
-): { readonly kind: PartKind; readonly location: number } {
+): { readonly kind: StateVariable; readonly slot: number } {
   const [to = -1, from = -1] =
     names.length === 0 ? [] : (namesIn(key) ?? []).map((name) => names.indexOf(name));
   if (to >= 0 && from >= 0) {
     const kind = named[to * names.length + from];
-    return { kind, location: kind.firstLocation };
+    return { kind, slot: kind.firstSlot };
   }
   const ids = idsIn(key);
-  for (const kind of kinds) {
+  for (const kind of variables) {
     const left = [...ids];
     // The receiver is the last owner, as it is of a link.
     const owners: Id[] = [];
@@ -77,7 +77,7 @@ export function bucketOf(
       const at = left.findIndex(({ set }) => set === name);
       if (at >= 0) owners.unshift(...left.splice(at, 1));
     }
-    if (owners.length === kind.owners.length) return { kind, location: kind.locate(owners) };
+    if (owners.length === kind.owners.length) return { kind, slot: kind.locate(owners) };
   }
   throw new Error("a collection has no bucket for members without ids");
 }

@@ -4,7 +4,7 @@ import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts
 import { isValueObject, value as valueObject } from "../../spec/values/value.ts";
 import { fieldOf } from "../evaluation/observe.ts";
 import { type FieldReader, RecordView, viewOf } from "../evaluation/record-view.ts";
-import { Misfit, type PartReader, type Split, type Write } from "./split.ts";
+import { type PartReader, PlanMismatch, type Split, type Write } from "./split.ts";
 
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
 
@@ -52,7 +52,7 @@ export class ByField implements Split {
       for (const [field, made] of view.changed) this.#fields.get(field)!.write(made, reader, writes);
     else if (this.#fits(value))
       for (const [field, split] of this.#fields) split.write(fieldOf(value, field), reader, writes);
-    else throw new Misfit();
+    else throw new PlanMismatch();
   }
 
   #fits(value: unknown): boolean {

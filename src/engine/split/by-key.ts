@@ -1,16 +1,16 @@
 /** A Map with few possible keys, such as the ids of servers, in a part for each key. */
 import { Map as ImmutableMap, is } from "immutable";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
-import { type Entry, isPlainMap, Misfit, type PartReader, type Write } from "./split.ts";
+import { type Entry, isPlainMap, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
 /** The part of a key that the Map does not have. */
 const ABSENT = "\u0000absent";
 
 export interface Slot {
   readonly key: unknown;
-  readonly kind: PartKind;
-  readonly location: number;
+  readonly kind: StateVariable;
+  readonly slot: number;
 }
 
 export class ByKey implements SplitCollection {
@@ -26,7 +26,7 @@ export class ByKey implements SplitCollection {
 
   entry(reader: PartReader, key: unknown): Entry | null {
     const slot = this.#byKey.get(key) ?? this.#slots.find((one) => is(one.key, key));
-    const value = slot === undefined ? ABSENT : reader.part(slot.location);
+    const value = slot === undefined ? ABSENT : reader.part(slot.slot);
     return value === ABSENT ? null : { key, value };
   }
 
@@ -36,7 +36,7 @@ export class ByKey implements SplitCollection {
 
   #entries(reader: PartReader): [unknown, unknown][] {
     return this.#slots
-      .map(({ key, location }): [unknown, unknown] => [key, reader.part(location)])
+      .map(({ key, slot }): [unknown, unknown] => [key, reader.part(slot)])
       .filter(([, value]) => value !== ABSENT);
   }
 
@@ -53,7 +53,7 @@ export class ByKey implements SplitCollection {
     const parts = new Map<Slot, unknown>();
     const put = (key: unknown, entry: Entry | null): void => {
       const slot = this.#byKey.get(key);
-      if (slot === undefined || entry?.value === ABSENT) throw new Misfit();
+      if (slot === undefined || entry?.value === ABSENT) throw new PlanMismatch();
       parts.set(slot, entry === null ? ABSENT : entry.value);
     };
     const changes = changesOf(map, this, reader);
@@ -61,8 +61,7 @@ export class ByKey implements SplitCollection {
     else if (isPlainMap(map)) {
       for (const { key } of this.#slots) put(key, null);
       for (const [key, value] of map) put(key, { key, value });
-    } else throw new Misfit();
-    for (const [{ location, kind }, operand] of parts)
-      writes.push({ location, kind, code: "assign", operand });
+    } else throw new PlanMismatch();
+    for (const [{ slot, kind }, operand] of parts) writes.push({ slot, kind, code: "assign", operand });
   }
 }

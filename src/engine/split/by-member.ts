@@ -1,37 +1,37 @@
 /** A Set or Map with many possible keys, such as messages, in buckets that list the ids of their entries. */
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { value as valueObject } from "../../spec/values/value.ts";
 import { type Buckets, bucketOf } from "./buckets.ts";
 import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
-import { type Entry, isPlainMap, isPlainSet, Misfit, type PartReader, type Write } from "./split.ts";
+import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
   /** The kinds of all buckets. */
-  readonly kinds: readonly PartKind[];
+  readonly variables: readonly StateVariable[];
   readonly #buckets: Buckets;
-  readonly #locations: readonly number[];
+  readonly #slots: readonly number[];
   /** Many runs in one state go through the whole collection. */
   #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
   constructor(isMap: boolean, buckets: Buckets) {
     this.isMap = isMap;
     this.#buckets = buckets;
-    this.kinds = [...buckets.named, ...buckets.kinds];
-    this.#locations = this.kinds.flatMap(({ locations }) => locations);
+    this.variables = [...buckets.named, ...buckets.variables];
+    this.#slots = this.variables.flatMap(({ slots }) => slots);
   }
 
   entry(reader: PartReader, key: unknown): Entry | null {
-    return reader.entry(bucketOf(this.#buckets, key).location, key);
+    return reader.entry(bucketOf(this.#buckets, key).slot, key);
   }
 
   size(reader: PartReader): number {
-    return this.#locations.reduce((sum, location) => sum + reader.size(location), 0);
+    return this.#slots.reduce((sum, slot) => sum + reader.size(slot), 0);
   }
 
   joined(reader: PartReader): unknown {
-    const entries = reader.entries(this.#locations);
+    const entries = reader.entries(this.#slots);
     if (reader.isReversed) return this.#collectionOf(entries.toReversed());
     if (this.#last?.entries !== entries) this.#last = { entries, joined: this.#collectionOf(entries) };
     return this.#last.joined;
@@ -59,15 +59,14 @@ export class ByMember implements SplitCollection {
   }
 
   #writeAll(collection: unknown, writes: Write[]): void {
-    if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection))) throw new Misfit();
+    if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection))) throw new PlanMismatch();
     // A bucket is stored as a mailbox is, with one copy of each entry.
-    const buckets = new Map(this.#locations.map((location) => [location, [] as [Entry, 1][]]));
+    const buckets = new Map(this.#slots.map((slot) => [slot, [] as [Entry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
       buckets
-        .get(bucketOf(this.#buckets, key).location)!
+        .get(bucketOf(this.#buckets, key).slot)!
         .push([valueObject({ key, value: this.isMap ? value : null }), 1]);
-    for (const kind of this.kinds)
-      for (const location of kind.locations)
-        writes.push({ location, kind, code: "assign", operand: buckets.get(location) });
+    for (const kind of this.variables)
+      for (const slot of kind.slots) writes.push({ slot, kind, code: "assign", operand: buckets.get(slot) });
   }
 }

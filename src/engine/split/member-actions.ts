@@ -31,12 +31,12 @@ export function forEachMember(
     collectionOf(action.name, (state) => selecting(() => values(state, bound)), splits),
   );
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
-  const buckets = of.kinds.reduce((count, { locationCount }) => count + locationCount, 0);
+  const buckets = of.variables.reduce((count, { slotCount }) => count + slotCount, 0);
   if (buckets * (1 + others.length) > INSTANCES_MAX) return action;
   return {
     ...action,
     members: {
-      buckets: of.kinds,
+      buckets: of.variables,
       range(state, bound, member, isWhole) {
         const entry = member as Entry;
         if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));

@@ -5,7 +5,7 @@
  */
 import { Map as ImmutableMap } from "immutable";
 import { Model } from "../../spec/model/model.ts";
-import { PartKind } from "../../spec/state/state-variable.ts";
+import { StateVariable } from "../../spec/state/state-variable.ts";
 import { type IdSet, membersOf } from "../../spec/values/ids.ts";
 import { findRecordType } from "../../spec/values/record-types.ts";
 import { Codec, compareBytes } from "../parts/codec.ts";
@@ -37,14 +37,14 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   if (Object.keys(plans).length === 0) return declared;
   const parts = new AddedParts(declared);
   const splits = new Map<number, Split>();
-  for (const kind of declared.kinds) {
-    const plan = plans[kind.ordinal];
+  for (const variable of declared.variables) {
+    const plan = plans[variable.ordinal];
     if (plan !== undefined && plan.by !== "nothing")
-      splits.set(kind.firstLocation, parts.splitOf(kind, kind.name, plan));
+      splits.set(variable.firstSlot, parts.splitOf(variable, variable.name, plan));
   }
   const model = Object.assign(copyOf(declared), {
-    kinds: parts.kinds,
-    locationCount: parts.locationCount,
+    variables: parts.variables,
+    slotCount: parts.slotCount,
     actions: declared.actions.map((action) => forEachMember(action, splits)),
   });
   splittings.set(model, { declared, plans, splits });
@@ -61,39 +61,39 @@ function copyOf(model: Model): Model {
 }
 
 class AddedParts {
-  readonly kinds: PartKind[];
-  locationCount: number;
+  readonly variables: StateVariable[];
+  slotCount: number;
   readonly #sets: readonly IdSet[];
 
-  constructor({ kinds, locationCount, idSets }: Model) {
-    this.kinds = [...kinds];
-    this.locationCount = locationCount;
+  constructor({ variables, slotCount, idSets }: Model) {
+    this.variables = [...variables];
+    this.slotCount = slotCount;
     this.#sets = idSets;
   }
 
   /** Adds the parts of a value in the variable `of`. `name`: the path to that value. */
-  splitOf(of: PartKind, name: string, plan: Plan): Split {
+  splitOf(of: StateVariable, name: string, plan: Plan): Split {
     switch (plan.by) {
       case "nothing":
         return inOnePart(this.#add(of, name, []));
       case "id": {
         const kind = this.#add(of, name, [plan.set]);
-        const slots = membersOf(kind.owners[0]).map((key) => ({ key, kind, location: kind.locate([key]) }));
+        const slots = membersOf(kind.owners[0]).map((key) => ({ key, kind, slot: kind.locate([key]) }));
         return this.#byKey(slots);
       }
       case "key": {
         const slots = plan.keys.map((key) => {
           const kind = this.#add(of, `${name}[${key}]`, []);
-          return { key, kind, location: kind.firstLocation };
+          return { key, kind, slot: kind.firstSlot };
         });
         return this.#byKey(slots);
       }
       case "member": {
-        const kinds = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
-        const hasRoom = this.kinds.length + (plan.names?.length ?? 0) ** 2 <= KINDS_MAX;
+        const variables = plan.buckets.map((owners) => this.#add(of, name, owners.toReversed(), true));
+        const hasRoom = this.variables.length + (plan.names?.length ?? 0) ** 2 <= KINDS_MAX;
         const names = hasRoom ? (plan.names ?? []) : [];
         const named = names.flatMap(() => names.map(() => this.#add(of, name, [], true)));
-        return new ByMember(plan.isMap, { kinds, names, named });
+        return new ByMember(plan.isMap, { variables, names, named });
       }
       case "field": {
         const fields = new Map(
@@ -111,8 +111,8 @@ class AddedParts {
     return new ByKey(slots);
   }
 
-  #add(partOf: PartKind, name: string, owners: readonly number[], isBucket = false): PartKind {
-    const kind = new PartKind(this.kinds.length, this.locationCount, {
+  #add(partOf: StateVariable, name: string, owners: readonly number[], isBucket = false): StateVariable {
+    const variable = new StateVariable(this.variables.length, this.slotCount, {
       name,
       partOf,
       owners: owners.map((ordinal) => this.#sets[ordinal]),
@@ -122,8 +122,8 @@ class AddedParts {
         ? { role: "mailbox", network: "set", initial: () => ImmutableMap() }
         : { role: owners.length === 0 ? "cell" : "perNode", initial: () => null }),
     });
-    this.kinds.push(kind);
-    this.locationCount += kind.locationCount;
-    return kind;
+    this.variables.push(variable);
+    this.slotCount += variable.slotCount;
+    return variable;
   }
 }

@@ -2,7 +2,7 @@
  * A value that the search keeps in several parts. by-key.ts, by-member.ts and by-field.ts each split one kind of value.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isMap, isOrdered, isSet } from "immutable";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 
 /** A member of a Set, whose value is null, or an entry of a Map. */
 export interface Entry {
@@ -14,20 +14,20 @@ export interface Entry {
 export interface PartReader {
   /** Whether collections are to be filled in the opposite order, for the audit. */
   readonly isReversed: boolean;
-  part(location: number): unknown;
+  part(slot: number): unknown;
   /** Returns the entry of a key in a bucket, or null. */
-  entry(location: number, key: unknown): Entry | null;
-  size(location: number): number;
+  entry(slot: number, key: unknown): Entry | null;
+  size(slot: number): number;
   /** Returns all entries of some buckets, in the order of their encodings. Equal buckets may give the same array. */
-  entries(locations: readonly number[]): readonly Entry[];
+  entries(slots: readonly number[]): readonly Entry[];
   /** Throws when the run is over. */
   assertOpen(): void;
 }
 
 /** A change of one part. `put` and `drop` change one entry of a bucket. */
 export interface Write {
-  readonly location: number;
-  readonly kind: PartKind;
+  readonly slot: number;
+  readonly kind: StateVariable;
   readonly code: "assign" | "put" | "drop";
   readonly operand: unknown;
 }
@@ -42,18 +42,18 @@ export interface Split {
 }
 
 /** Returns the split that keeps a value in one part. */
-export function inOnePart(kind: PartKind): Split {
-  const location = kind.firstLocation;
-  const read = (reader: PartReader): unknown => reader.part(location);
+export function inOnePart(kind: StateVariable): Split {
+  const slot = kind.firstSlot;
+  const read = (reader: PartReader): unknown => reader.part(slot);
   return {
     joined: read,
     view: read,
-    write: (operand, _, writes) => void writes.push({ location, kind, code: "assign", operand }),
+    write: (operand, _, writes) => void writes.push({ slot, kind, code: "assign", operand }),
   };
 }
 
 /** Thrown by `write` for a value that cannot be split in this way. */
-export class Misfit extends Error {}
+export class PlanMismatch extends Error {}
 
 export function isPlainMap(value: unknown): value is ImmutableMap<unknown, unknown> {
   return isMap(value) && !isOrdered(value);

@@ -1,24 +1,24 @@
 /** Lists the values that a split variable has in the stored states, for the warnings about a spec. */
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
 
 /** Returns null if there are more than `valuesMax` values. `parts`: the kinds of the variable's parts. */
 export function storedValuesOf(
   { table, values }: { readonly table: StateTable; readonly values: StateValues },
-  variable: PartKind,
-  parts: readonly PartKind[],
+  variable: StateVariable,
+  parts: readonly StateVariable[],
   valuesMax: number,
 ): unknown[] | null {
-  const locations = parts.flatMap((kind) => kind.locations);
+  const slots = parts.flatMap((kind) => kind.slots);
   const ids = new Int32Array(table.wordOf.length);
   const found = new Map<string, Int32Array>();
   for (let state = 0; state < table.roots.idCount; state++) {
     if (!table.has(state)) continue;
     table.load(state, ids);
-    const key = locations.map((location) => ids[location]).join();
+    const key = slots.map((slot) => ids[slot]).join();
     if (!found.has(key)) found.set(key, ids.slice());
     if (found.size > valuesMax) return null;
   }
-  return [...found.values()].map((state) => values.whole(state)(variable.firstLocation));
+  return [...found.values()].map((state) => values.whole(state)(variable.firstSlot));
 }

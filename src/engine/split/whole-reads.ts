@@ -35,13 +35,11 @@ export class WholeReads {
 
   note(of: number, reads: readonly Read[]): void {
     const parts = this.#parts;
-    const read = reads.find(
-      ({ location, field }) => field === null && parts.isBucket(parts.kindAt[location]),
-    );
+    const read = reads.find(({ slot, field }) => field === null && parts.isBucket(parts.kindAt[slot]));
     if (read === undefined) return;
     // Pairs with the same addition in other workers. The words are read when the search is over.
     Atomics.add(this.#words, WORDS * of, 1);
-    this.#words[WORDS * of + 1] = parts.kindAt[read.location];
+    this.#words[WORDS * of + 1] = parts.kindAt[read.slot];
   }
 
   /** Returns the functions with at least so many of these runs. A property and its premise have one name. */
@@ -49,7 +47,7 @@ export class WholeReads {
     const found = new Map<string, WholeReader>();
     this.#names.forEach((name, of) => {
       if (this.#words[WORDS * of] >= runsMin)
-        found.set(name, { name, variable: this.#model.kinds[this.#words[WORDS * of + 1]].name });
+        found.set(name, { name, variable: this.#model.variables[this.#words[WORDS * of + 1]].name });
     });
     return [...found.values()];
   }

@@ -10,7 +10,7 @@
 const BUSY = -1;
 
 /** The header holds: slots in use, entries, whether there should be more room, and how often the table was emptied. */
-const HEADER = { slots: 0, entries: 1, isCrowded: 2, version: 3 } as const;
+const HEADER = { slots: 0, entries: 1, needsResizing: 2, version: 3 } as const;
 
 function hashKeys(first: number, second: number): number {
   let hash = Math.imul(first, 0x9e3779b1) ^ Math.imul(second, 0x85ebca6b);
@@ -50,8 +50,8 @@ export class Memo {
   }
 
   /** Whether the workers should meet to make room. */
-  get isCrowded(): boolean {
-    return this.#header[HEADER.isCrowded] === 1;
+  get needsResizing(): boolean {
+    return this.#header[HEADER.needsResizing] === 1;
   }
 
   /** The position of the entry's first value, or -1. */
@@ -90,7 +90,7 @@ export class Memo {
     const { mask } = this;
     const used = header[HEADER.entries];
     if (used > (mask + 1) * 0.6) {
-      header[HEADER.isCrowded] = 1;
+      header[HEADER.needsResizing] = 1;
       if (used > (mask + 1) * 0.8) return;
     }
     for (let at = hashKeys(first, second) & mask; ; at = (at + 1) & mask) {
@@ -114,7 +114,7 @@ export class Memo {
   makeRoom(): void {
     const { words, stride } = this;
     const header = this.#header;
-    header[HEADER.isCrowded] = 0;
+    header[HEADER.needsResizing] = 0;
     const old = header[HEADER.slots];
     if (header[HEADER.entries] <= old * 0.5) return;
     if (old * 4 * stride > words.length) {

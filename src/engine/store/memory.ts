@@ -75,7 +75,7 @@ export const CONTROL = {
   /** 1 if the audit of ignored messages had to end before it had shown all claims. */
   unshown: 72,
   /** Number of states that the second opinion tested. */
-  lookedAgain: 73,
+  crossChecked: 73,
 } as const;
 
 export const CONTROL_WORDS = 96;
@@ -149,7 +149,7 @@ export interface SharedMemory {
   /** Hashes of runs that were counted; see guard/audit/audit-plan.ts. */
   readonly audited: Int32Array;
   /** For each worker: the number of states of the level that it has put off until after the barrier, and their ids. */
-  readonly putOff: Int32Array;
+  readonly deferred: Int32Array;
 }
 
 const GIB = 2 ** 30;
@@ -159,9 +159,9 @@ export const SCRATCH_WORDS = 2 ** 18;
 /** Slots for the hashes of counted runs. */
 export const AUDITED_SLOTS = 2 ** 20;
 /** Words for the states that one worker puts off: at most a batch and its share of the level. */
-export const PUT_OFF_WORDS = 2048;
+export const DEFERRED_WORDS = 2048;
 /** Words for the states that all workers put off together, if there are not very many workers. */
-const PUT_OFF_MAX = 2 ** 16;
+const DEFERRED_MAX = 2 ** 16;
 export const PART_CHUNK = 1024;
 export const PART_CHUNKS_MAX = 65_536;
 
@@ -182,7 +182,7 @@ export function savepointWords({
 }: Pick<SharedMemory, "statsStride" | "headers" | "partCounts" | "tables" | "files">): number {
   const copied =
     2 * statsStride + CONTROL_WORDS + headers.length + partCounts.length + tables.length + files.length;
-  return HEADER_WORDS + copied + PUT_OFF_MAX;
+  return HEADER_WORDS + copied + DEFERRED_MAX;
 }
 
 function powerOfTwoBelow(bytes: number): number {
@@ -193,7 +193,7 @@ function powerOfTwoBelow(bytes: number): number {
 export interface MemoryNeeds {
   /** Numbers that each worker counts. */
   readonly statsPerWorker: number;
-  readonly partKinds: number;
+  readonly stateVariables: number;
   readonly tableWords: number;
   /** Words of the roots of the decision trees, which are never forgotten. */
   readonly rootWords: number;
@@ -218,7 +218,7 @@ const SHARES = {
 export function reserveMemory(
   bytesMax: number,
   workers: number,
-  { statsPerWorker, partKinds, tableWords, rootWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
+  { statsPerWorker, stateVariables, tableWords, rootWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
 ): SharedMemory {
   const shares = SHARES[fileWords === 0 ? "inMemory" : "onDisk"];
   const part = (share: number, cap: number): number => Math.max(2 ** 22, Math.min(cap, bytesMax * share));
@@ -235,8 +235,8 @@ export function reserveMemory(
     innerIndex: words(powerOfTwoBelow(part(shares.index, 4 * GIB))),
     arena: words(part(shares.parts, 8 * GIB)),
     partIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    partCounts: words(partKinds * 4),
-    partChunks: words(partKinds * PART_CHUNKS_MAX * 4),
+    partCounts: words(stateVariables * 4),
+    partChunks: words(stateVariables * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
     effectIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     // DecisionTree empties the region at 90 %, so the roots get twice their size.
@@ -254,7 +254,7 @@ export function reserveMemory(
   return {
     ...regions,
     audited: words(4 * AUDITED_SLOTS),
-    putOff: words(4 * workers * PUT_OFF_WORDS),
+    deferred: words(4 * workers * DEFERRED_WORDS),
     saved: words(4 * savepointWords(regions)),
   };
 }

@@ -9,14 +9,14 @@
  *
  * A savepoint has no indexes and nothing else that is derived, and nothing that a worker knows by itself.
  */
-import { CONTROL_WORDS, HEADER_WORDS, PUT_OFF_WORDS, type SharedMemory } from "./memory.ts";
+import { CONTROL_WORDS, DEFERRED_WORDS, HEADER_WORDS, type SharedMemory } from "./memory.ts";
 
 /**
  * The words before the copies. `taken` and `rewritten`: counted up before and after the copies are made, and before and
  * after all states are encoded anew, so that an odd number means that it is going on. `isAtStart`: whether the level
- * had only begun. `putOff`: the number of its states that were put off; their ids follow the copies. `isDropped`: see `drop`.
+ * had only begun. `deferred`: the number of its states that were put off; their ids follow the copies. `isDropped`: see `drop`.
  */
-const HEADER = { taken: 0, rewritten: 1, isAtStart: 2, putOff: 3, isDropped: 4 } as const;
+const HEADER = { taken: 0, rewritten: 1, isAtStart: 2, deferred: 3, isDropped: 4 } as const;
 
 /** Some words of the shared tables that a process needs to resume the search, with a name that says what they mean. */
 export interface NamedWords {
@@ -36,7 +36,7 @@ export interface Saved {
   /** The sum over all workers. */
   readonly stats: Float64Array;
   /** States of the level that are not expanded yet, in addition to those from `levelNext` on. */
-  readonly putOff: Int32Array;
+  readonly deferred: Int32Array;
   /** Whether no state of the level had been expanded. */
   readonly isAtStart: boolean;
 }
@@ -58,11 +58,11 @@ export class Savepoint {
   // --- for the workers -------------------------------------------------------------------------------
 
   /** Notes the states that a worker has put off. Called before a barrier. */
-  notePutOff(worker: number, states: readonly number[]): void {
-    const at = worker * PUT_OFF_WORDS;
-    const fits = states.length < PUT_OFF_WORDS;
-    this.#memory.putOff[at] = fits ? states.length : -1;
-    if (fits) this.#memory.putOff.set(states, at + 1);
+  noteDeferred(worker: number, states: readonly number[]): void {
+    const at = worker * DEFERRED_WORDS;
+    const fits = states.length < DEFERRED_WORDS;
+    this.#memory.deferred[at] = fits ? states.length : -1;
+    if (fits) this.#memory.deferred.set(states, at + 1);
   }
 
   /** Takes a savepoint when a level has begun. Serial. */
@@ -75,29 +75,29 @@ export class Savepoint {
    * stays. Serial.
    */
   takeWithin(): void {
-    const { putOff } = this.#memory;
+    const { deferred } = this.#memory;
     const lists: Int32Array[] = [];
     let count = 0;
-    for (let at = 0; at < putOff.length; at += PUT_OFF_WORDS) {
-      if (putOff[at] < 0) return;
-      lists.push(putOff.subarray(at + 1, at + 1 + putOff[at]));
-      count += putOff[at];
+    for (let at = 0; at < deferred.length; at += DEFERRED_WORDS) {
+      if (deferred[at] < 0) return;
+      lists.push(deferred.subarray(at + 1, at + 1 + deferred[at]));
+      count += deferred[at];
     }
     if (this.#copiedEnd + count <= this.#words.length) this.#take(lists);
   }
 
-  #take(putOff: readonly Int32Array[]): void {
+  #take(deferred: readonly Int32Array[]): void {
     this.#write(() => {
       const words = this.#words;
       const { control, headers, partCounts, tables, stats, statsStride } = this.#memory;
       let end = this.#copiedEnd;
-      for (const states of putOff) {
+      for (const states of deferred) {
         words.set(states, end);
         end += states.length;
       }
       words[HEADER.isDropped] = 0;
-      words[HEADER.isAtStart] = putOff.length === 0 ? 1 : 0;
-      words[HEADER.putOff] = end - this.#copiedEnd;
+      words[HEADER.isAtStart] = deferred.length === 0 ? 1 : 0;
+      words[HEADER.deferred] = end - this.#copiedEnd;
       const saved = this.of(words);
       saved.control.set(control.subarray(0, CONTROL_WORDS));
       saved.headers.set(headers);
@@ -153,7 +153,7 @@ export class Savepoint {
   read(): Int32Array | null {
     const { version } = this;
     if (version === 0 || version % 2 === 1) return null;
-    const words = this.#words.slice(0, this.#copiedEnd + this.#words[HEADER.putOff]);
+    const words = this.#words.slice(0, this.#copiedEnd + this.#words[HEADER.deferred]);
     if (words[HEADER.isDropped] === 1) return null;
     return this.version === version && words[HEADER.rewritten] % 2 === 0 ? words : null;
   }
@@ -183,7 +183,7 @@ export class Savepoint {
       partCounts: next(partCounts.length),
       tables: next(tables.length),
       files: next(files.length),
-      putOff: next(words[HEADER.putOff]),
+      deferred: next(words[HEADER.deferred]),
       isAtStart: words[HEADER.isAtStart] === 1,
     };
   }

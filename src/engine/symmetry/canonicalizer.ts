@@ -29,7 +29,7 @@ const SLOT_WORDS = 4;
 
 export interface CachedPermutation extends Permutation {
   /** Where the part at each location goes. */
-  readonly locations: Int32Array;
+  readonly slots: Int32Array;
 }
 
 export class Canonicalizer {
@@ -58,15 +58,15 @@ export class Canonicalizer {
     const { names } = parts;
     this.#model = model;
     this.#parts = parts;
-    this.#coloured = model.dialect && new ColouredSignatures(parts);
+    this.#coloured = model.frontEnd && new ColouredSignatures(parts);
     this.nameCount = names.nameCount;
     this.#starts = [...names.starts];
     this.#sizes = [...names.sizes];
     this.#order = new Int32Array(names.nameCount);
     this.#to = new Int32Array(names.nameCount);
-    this.renamed = model.kinds.map(() => new Int32Array(0));
+    this.renamed = model.variables.map(() => new Int32Array(0));
     this.namelessUpTo = Int32Array.from(parts.kindAt, (kind) => {
-      const { role, rules } = model.kinds[kind];
+      const { role, rules } = model.variables[kind];
       return role === "budget" ? 2 ** 31 - 1 : rules !== null ? EMPTY_LINK : -1;
     });
   }
@@ -75,19 +75,19 @@ export class Canonicalizer {
   sign(ids: Int32Array, arena: Int32Array, sums: Int32Array, at: number): void {
     const { nameCount } = this;
     sums.fill(0, at, at + nameCount);
-    for (let location = 0; location < ids.length; location++) {
-      const id = ids[location];
+    for (let slot = 0; slot < ids.length; slot++) {
+      const id = ids[slot];
       // A part that holds no name, and belongs to none, says the same of all.
-      if (id <= this.namelessUpTo[location]) continue;
-      const rows = this.rowsOf(location, id);
+      if (id <= this.namelessUpTo[slot]) continue;
+      const rows = this.rowsOf(slot, id);
       for (let name = 0; name < nameCount; name++)
         sums[at + name] = (sums[at + name] + arena[rows + name]) | 0;
     }
   }
 
   /** Where the signatures of the names in a part stand in the arena. */
-  rowsOf(location: number, id: number): number {
-    return this.#parts.rowsOf(this.#parts.kindAt[location], id, location);
+  rowsOf(slot: number, id: number): number {
+    return this.#parts.rowsOf(this.#parts.kindAt[slot], id, slot);
   }
 
   /**
@@ -161,7 +161,7 @@ export class Canonicalizer {
   /** The state with all model values renamed. */
   permute(ids: Int32Array, permutation: Permutation): Int32Array {
     const out = new Int32Array(ids.length);
-    this.#permute(ids, this.withLocations(permutation), out);
+    this.#permute(ids, this.withSlots(permutation), out);
     return out;
   }
 
@@ -173,36 +173,36 @@ export class Canonicalizer {
       for (let n = 0; n < this.#sizes[s]; n++) to[order[start + n]] = n;
     }
     const rank = this.#parts.names.rank(to);
-    return this.#permutations.get(rank) ?? this.withLocations({ rank, to: to.slice() });
+    return this.#permutations.get(rank) ?? this.withSlots({ rank, to: to.slice() });
   }
 
   /** Returns a renaming together with the location that it moves each part to. */
-  withLocations(permutation: Permutation): CachedPermutation {
+  withSlots(permutation: Permutation): CachedPermutation {
     const known = this.#permutations.get(permutation.rank);
     if (known !== undefined) return known;
-    if (this.#permutations.size * this.#model.locationCount > PERMUTED_PLACES_MAX) this.#permutations.clear();
+    if (this.#permutations.size * this.#model.slotCount > PERMUTED_PLACES_MAX) this.#permutations.clear();
     // Written out: renamings of other kinds come here, too, and the search is faster when all have one shape.
     const { rank, to } = permutation;
-    const made = { rank, to, locations: this.#locationsUnder(permutation) };
+    const made = { rank, to, slots: this.#slotsUnder(permutation) };
     this.#permutations.set(permutation.rank, made);
     return made;
   }
 
-  #locationsUnder(permutation: Permutation): Int32Array {
-    return this.#parts.names.locationsUnder(this.#model.kinds, permutation);
+  #slotsUnder(permutation: Permutation): Int32Array {
+    return this.#parts.names.slotsUnder(this.#model.variables, permutation);
   }
 
   #permute(ids: Int32Array, permutation: CachedPermutation, out: Int32Array): void {
-    const { locations } = permutation;
+    const { slots } = permutation;
     if (permutation.rank === 0) {
       out.set(ids);
       return;
     }
     const { kindAt } = this.#parts;
     const namelessUpTo = this.namelessUpTo;
-    for (let at = 0; at < locations.length; at++) {
+    for (let at = 0; at < slots.length; at++) {
       const id = ids[at];
-      out[locations[at]] = id <= namelessUpTo[at] ? id : this.rename(kindAt[at], id, permutation);
+      out[slots[at]] = id <= namelessUpTo[at] ? id : this.rename(kindAt[at], id, permutation);
     }
   }
 
@@ -245,7 +245,7 @@ export class Canonicalizer {
     const key = a * this.nameCount + b;
     let swap = this.#swaps[key];
     if (swap === undefined) {
-      swap = this.withLocations(this.#parts.names.swap(a, b));
+      swap = this.withSlots(this.#parts.names.swap(a, b));
       this.#swaps[key] = swap;
     }
     return swap;
@@ -254,12 +254,12 @@ export class Canonicalizer {
   /** Whether swapping two names leaves the state as it is. */
   #interchangeable(ids: Int32Array, a: number, b: number): boolean {
     const swap = a < b ? this.#swap(a, b) : this.#swap(b, a);
-    const { locations } = swap;
+    const { slots } = swap;
     const { kindAt } = this.#parts;
     const { namelessUpTo } = this;
-    for (let at = 0; at < locations.length; at++) {
+    for (let at = 0; at < slots.length; at++) {
       // A swap is its own inverse, so two locations that it exchanges are compared once.
-      const other = locations[at];
+      const other = slots[at];
       if (other < at) continue;
       const id = ids[at];
       if ((id <= namelessUpTo[at] ? id : this.rename(kindAt[at], id, swap)) !== ids[other]) return false;
@@ -296,8 +296,8 @@ export class Canonicalizer {
       {
         sign: (colours, into) => {
           if (this.#coloured !== null) return this.#coloured.add(ids, colours, into);
-          for (let location = 0; location < ids.length; location++)
-            this.#parts.signColoured(kindAt[location], ids[location], location, colours, into);
+          for (let slot = 0; slot < ids.length; slot++)
+            this.#parts.signColoured(kindAt[slot], ids[slot], slot, colours, into);
         },
         isInterchangeable: (a, b) => this.#interchangeable(ids, a, b),
         arranged: (order) => {

@@ -24,12 +24,12 @@ export class ColouredSignatures {
     const colouring = colours.join();
     const starts = this.#starts.get(colouring) ?? new Map<number, number>();
     this.#starts.set(colouring, starts);
-    for (let location = 0; location < ids.length; location++) {
-      const key = ids[location] * ids.length + location;
+    for (let slot = 0; slot < ids.length; slot++) {
+      const key = ids[slot] * ids.length + slot;
       let start = starts.get(key);
       if (start === undefined) {
         const own = new Int32Array(sums.length);
-        this.#parts.signColoured(this.#parts.kindAt[location], ids[location], location, colours, own);
+        this.#parts.signColoured(this.#parts.kindAt[slot], ids[slot], slot, colours, own);
         start = kept.push(...own) - own.length;
         starts.set(key, start);
       }

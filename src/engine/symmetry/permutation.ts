@@ -5,7 +5,7 @@
  * each name to its new position in the same set; its rank is one number below the order of the group.
  */
 import { SpecError } from "../../spec/errors.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Id, type IdSet, indexOfId } from "../../spec/values/ids.ts";
 
 export interface Permutation {
@@ -17,7 +17,7 @@ export interface Permutation {
 /** The largest group whose ranks fit a memo key. */
 const ORDER_MAX = 2 ** 31;
 
-export class NameTable {
+export class ScalarsetMembers {
   /** The permuted scalarsets: more than one member, symmetry on. */
   readonly sets: readonly IdSet[];
   readonly nameCount: number;
@@ -121,17 +121,18 @@ export class NameTable {
   }
 
   /** Returns the new location of the part at each location, under a permutation of names. */
-  locationsUnder(kinds: readonly PartKind[], permutation: Permutation): Int32Array {
-    const locations: number[] = [];
-    for (const kind of kinds)
-      for (let n = 0; n < kind.locationCount; n++) {
+  slotsUnder(variables: readonly StateVariable[], permutation: Permutation): Int32Array {
+    const slots: number[] = [];
+    for (const variable of variables)
+      for (let n = 0; n < variable.slotCount; n++) {
         let offset = 0;
-        kind.ownersAt(kind.firstLocation + n).forEach((position, at) => {
-          const first = this.firstName[kind.owners[at].ordinal];
-          offset = offset * kind.owners[at].size + (first < 0 ? position : permutation.to[first + position]);
+        variable.ownersAt(variable.firstSlot + n).forEach((position, at) => {
+          const first = this.firstName[variable.owners[at].ordinal];
+          offset =
+            offset * variable.owners[at].size + (first < 0 ? position : permutation.to[first + position]);
         });
-        locations.push(kind.firstLocation + offset);
+        slots.push(variable.firstSlot + offset);
       }
-    return Int32Array.from(locations);
+    return Int32Array.from(slots);
   }
 }

@@ -6,7 +6,7 @@
  * then occurs in one arrangement of names, not in 120. Next come all variables, and last the messages. A part adds too
  * little to a signature to overturn what comes before it, unless a state has very many parts.
  */
-import type { NameTable } from "./permutation.ts";
+import type { ScalarsetMembers } from "./permutation.ts";
 
 /** The bits of its hash that a variable, or a link, adds to a signature. */
 export const VARIABLE_MASK = 2 ** 19 - 1;
@@ -17,12 +17,12 @@ const SHIFTS = [0, 21, 23, 25, 27];
 
 /** Ranks the names in one part by those of its fields that hold several names and tell them apart. */
 export class Ranking {
-  readonly #names: NameTable;
+  readonly #names: ScalarsetMembers;
   readonly #owners: readonly number[];
   /** For each such field, the signatures of all names in it. */
   readonly #fields: Int32Array[] = [];
 
-  constructor(names: NameTable, owners: readonly number[]) {
+  constructor(names: ScalarsetMembers, owners: readonly number[]) {
     this.#names = names;
     this.#owners = owners;
   }

@@ -6,21 +6,21 @@ import { RuleError, ValueError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { boundValue } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import type { NameTable, Permutation } from "./permutation.ts";
+import type { Permutation, ScalarsetMembers } from "./permutation.ts";
 
 export class Renaming implements Permutation {
   readonly rank: number;
   readonly to: Int32Array;
   /** The new location of the part at each location. */
-  readonly locations: Int32Array;
+  readonly slots: Int32Array;
   readonly #model: Model;
-  readonly #names: NameTable;
+  readonly #names: ScalarsetMembers;
   #inverse: Renaming | null = null;
 
-  constructor(model: Model, names: NameTable, permutation: Permutation) {
+  constructor(model: Model, names: ScalarsetMembers, permutation: Permutation) {
     this.rank = permutation.rank;
     this.to = permutation.to;
-    this.locations = names.locationsUnder(model.kinds, permutation);
+    this.slots = names.slotsUnder(model.variables, permutation);
     this.#model = model;
     this.#names = names;
   }
@@ -32,7 +32,7 @@ export class Renaming implements Permutation {
 }
 
 /** Returns the exchanges of two names. `nearest`: only of neighbours, which generate all renamings. */
-export function swapsOf(model: Model, names: NameTable, nearest: boolean): Renaming[] {
+export function swapsOf(model: Model, names: ScalarsetMembers, nearest: boolean): Renaming[] {
   const swaps: Renaming[] = [];
   names.sets.forEach((set, s) => {
     const start = names.starts[s];
@@ -45,7 +45,7 @@ export function swapsOf(model: Model, names: NameTable, nearest: boolean): Renam
 }
 
 /** Returns all renamings; the first one changes nothing. */
-export function allRenamingsOf(model: Model, names: NameTable): Renaming[] {
+export function allRenamingsOf(model: Model, names: ScalarsetMembers): Renaming[] {
   let all: number[][] = [[]];
   for (const { size } of names.sets)
     all = all.flatMap((to) => ordersOf(size).map((positions) => [...to, ...positions]));

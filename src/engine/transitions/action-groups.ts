@@ -10,7 +10,7 @@
  * instance is looked up alone. Where whole parts are read, only those instances then stay together that read the same ones.
  */
 import type { Model } from "../../spec/model/model.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
@@ -55,7 +55,7 @@ export interface ActionGroup {
   readonly instances: readonly Instance[];
   /** The link that all of them receive from, or -1: there is nothing to look up while it is empty. */
   readonly link: number;
-  /** The key consists of these locations; location + locationCount for the head of a channel. */
+  /** The key consists of these locations; location + slotCount for the head of a channel. */
   readonly key: Int32Array;
   /** By position in the key: what it holds of a part, or null for all. */
   readonly views: readonly (PartViews | null)[];
@@ -77,7 +77,7 @@ export class ActionGroups {
   readonly #parts: PartStore;
   readonly #instances: readonly Instance[];
   readonly #memory: SharedMemory;
-  readonly #locationCount: number;
+  readonly #slotCount: number;
   /**
    * Notes of an instance: a bitmap of the locations that it has read, by kind and place the fields that it has read there,
    * as bits, and how it is keyed.
@@ -109,9 +109,9 @@ export class ActionGroups {
     this.#parts = parts;
     this.#instances = instances;
     this.#memory = memory;
-    this.#locationCount = model.locationCount;
+    this.#slotCount = model.slotCount;
     this.#noteWords = noteWords(model);
-    this.#ownerAt = Array.from(parts.kindAt, (kind, at) => model.kinds[kind].ownerIds(at).at(-1));
+    this.#ownerAt = Array.from(parts.kindAt, (kind, at) => model.variables[kind].ownerIds(at).at(-1));
     this.#boundTo = instances.map(({ action, bound }) =>
       action.receive === null ? Object.values(bound) : [],
     );
@@ -120,7 +120,7 @@ export class ActionGroups {
   }
 
   /** Returns the words that a process needs to resume the search; by instance. */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     const length = this.#instances.length * this.#noteWords;
     return [{ name: "action reads", at: this.#readsAt, length }];
   }
@@ -163,11 +163,11 @@ export class ActionGroups {
     const old = this.all;
     this.all = [...byNodes.values()].map((instances, ordinal) => {
       const union = new Set<number>();
-      for (const instance of instances) for (const location of this.#readsOf(instance)) union.add(location);
+      for (const instance of instances) for (const slot of this.#readsOf(instance)) union.add(slot);
       // A channel that is read whole need not be in the key by its head as well.
       const key = Int32Array.from(
         [...union]
-          .filter((at) => at < this.#locationCount || !union.has(at - this.#locationCount))
+          .filter((at) => at < this.#slotCount || !union.has(at - this.#slotCount))
           .sort((a, b) => a - b),
       );
       const isByFields = instances.some(
@@ -175,7 +175,7 @@ export class ActionGroups {
       );
       const fields = Array.from(key, (at) => this.#fieldsReadBy(instances, at, this.#publishedAt));
       const views = Array.from(key, (at, n) =>
-        isByFields && at < this.#locationCount && fields[n] >= 0
+        isByFields && at < this.#slotCount && fields[n] >= 0
           ? this.#viewOf(this.#parts.kindAt[at], fields[n])
           : null,
       );
@@ -183,17 +183,17 @@ export class ActionGroups {
       const known = new Map<number, number>();
       key.forEach((at, n) => {
         known.set(at, views[n] === null ? -1 : fields[n]);
-        if (at >= this.#locationCount || views[n] !== null) return;
+        if (at >= this.#slotCount || views[n] !== null) return;
         whole.add(at);
-        known.set(at + this.#locationCount, 1);
+        known.set(at + this.#slotCount, 1);
       });
       const before = old[ordinal];
       const same = before !== undefined && areSame(before.key, key) && areSame(before.views, views);
-      const link = instances[0].location;
+      const link = instances[0].slot;
       return {
         ordinal,
         instances,
-        link: instances.every(({ location }) => location === link) ? link : -1,
+        link: instances.every(({ slot }) => slot === link) ? link : -1,
         key,
         views,
         known,
@@ -203,16 +203,16 @@ export class ActionGroups {
         direct: same && before.direct,
       };
     });
-    this.disabled = new DisabledGroups(this.all.length, this.#locationCount);
+    this.disabled = new DisabledGroups(this.all.length, this.#slotCount);
   }
 
   /** Whether an action was seen to read a variable of the model. */
-  isRead({ firstLocation, locationCount }: PartKind): boolean {
+  isRead({ firstSlot, slotCount }: StateVariable): boolean {
     for (let n = 0; n < this.#instances.length; n++) {
       const base = this.#readsAt + n * this.#noteWords;
       // As a part, or as the head of a channel.
-      for (const first of [firstLocation, firstLocation + this.#locationCount])
-        if (this.#hasBit(base, first, first + locationCount)) return true;
+      for (const first of [firstSlot, firstSlot + this.#slotCount])
+        if (this.#hasBit(base, first, first + slotCount)) return true;
     }
     return false;
   }
@@ -233,7 +233,7 @@ export class ActionGroups {
     const { tables } = this.#memory;
     const base = this.#publishedAt + instance.ordinal * this.#noteWords;
     const reads: number[] = [];
-    for (let first = 0; first < 2 * this.#locationCount; first += 32)
+    for (let first = 0; first < 2 * this.#slotCount; first += 32)
       for (let bits = tables[base + (first >>> 5)]; bits !== 0; bits &= bits - 1)
         reads.push(first + 31 - Math.clz32(bits & -bits));
     return reads;
@@ -242,16 +242,16 @@ export class ActionGroups {
   /** The nodes and links whose parts an instance reads, as a text: instances with the same text form a group. */
   #nodesReadBy(instance: Instance): string {
     // Deliveries depend on the messages of their link, and mostly there are none.
-    const nodes = new Set<string>(instance.location < 0 ? [] : [`link ${instance.location}`]);
+    const nodes = new Set<string>(instance.slot < 0 ? [] : [`link ${instance.slot}`]);
     for (const at of this.#readsOf(instance)) {
-      const location = at % this.#locationCount;
-      const kind = this.#model.kinds[this.#parts.kindAt[location]];
-      const owners = kind.ownersAt(location);
+      const slot = at % this.#slotCount;
+      const variable = this.#model.variables[this.#parts.kindAt[slot]];
+      const owners = variable.ownersAt(slot);
       const last = owners.length - 1;
       // All instances for one bucket stay together, whichever other buckets they ask.
-      if (kind.isBucket && last > 0)
-        nodes.add(`link ${instance.location < 0 ? `read ${location}` : instance.location}`);
-      else if (last >= 0) nodes.add(`${kind.owners[last].ordinal}:${owners[last]}`);
+      if (variable.isBucket && last > 0)
+        nodes.add(`link ${instance.slot < 0 ? `read ${slot}` : instance.slot}`);
+      else if (last >= 0) nodes.add(`${variable.owners[last].ordinal}:${owners[last]}`);
     }
     return [...nodes].sort().join(" ");
   }
@@ -264,7 +264,7 @@ export class ActionGroups {
       const at = this.#partRead(read);
       if ((tables[base + (at >>> 5)] & (1 << (at & 31))) === 0)
         Atomics.or(tables, base + (at >>> 5), 1 << (at & 31));
-      if (at >= this.#locationCount || this.#model.dialect !== null) continue;
+      if (at >= this.#slotCount || this.#model.frontEnd !== null) continue;
       const fields = this.#readsAt + this.#fieldsAt(instance, at);
       const bit = this.#fieldBit(read);
       if ((tables[fields] & bit) === 0) Atomics.or(tables, fields, bit);
@@ -276,33 +276,33 @@ export class ActionGroups {
    * is then bits to flip, and no operation. `steps`: those of its one outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
-    if (steps.length !== 2 || steps[1] >= 0 || instance.location >= 0) return;
-    const location = steps[0];
-    const owner = this.#ownerAt[location];
+    if (steps.length !== 2 || steps[1] >= 0 || instance.slot >= 0) return;
+    const slot = steps[0];
+    const owner = this.#ownerAt[slot];
     if (owner === undefined || !Object.values(instance.bound).includes(owner)) return;
-    if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#locationCount] !== undefined)) return;
-    if (typeof this.#parts.value(this.#parts.kindAt[location], -1 - steps[1]) === "object") return;
-    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, location, location + 1)) return;
-    this.noteReads(instance, [location]);
+    if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#slotCount] !== undefined)) return;
+    if (typeof this.#parts.value(this.#parts.kindAt[slot], -1 - steps[1]) === "object") return;
+    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, slot, slot + 1)) return;
+    this.noteReads(instance, [slot]);
     this.#memory.control[CONTROL.groupsGrew] = 1;
   }
 
   /** Returns the place that a key must hold for a read: the head of a channel, else the whole part. */
   #partRead(at: number): number {
     if (at >= BEYOND) return this.#partRead(at - BEYOND);
-    return at < 2 * this.#locationCount ? at : at % this.#locationCount;
+    return at < 2 * this.#slotCount ? at : at % this.#slotCount;
   }
 
   /** The field that is read, as a bit; the last for the whole part, which also stands for fields that have none. */
   #fieldBit(read: number): number {
-    const position = Math.floor((read & (BEYOND - 1)) / this.#locationCount) - 2;
+    const position = Math.floor((read & (BEYOND - 1)) / this.#slotCount) - 2;
     return 1 << (position < 0 ? WHOLE : Math.min(position, WHOLE));
   }
 
   /** Whether what is read is in the key of a group, or follows from it. */
   isKnown(group: ActionGroup, read: number): boolean {
     const at = this.#partRead(read);
-    return ((group.known.get(at) ?? 0) & (at < this.#locationCount ? this.#fieldBit(read) : 1)) !== 0;
+    return ((group.known.get(at) ?? 0) & (at < this.#slotCount ? this.#fieldBit(read) : 1)) !== 0;
   }
 
   /** Notes that nothing was found; now and then decides whether entries are worth remembering, and under what. */
@@ -349,18 +349,18 @@ export class ActionGroups {
    * The fields of the part at a location that instances may have read, as bits, by the notes that begin at `notesAt`; -1
    * for the whole part, and for the head of a channel.
    */
-  #fieldsReadBy(instances: readonly Instance[], location: number, notesAt: number): number {
-    if (location >= this.#locationCount || this.#model.dialect !== null) return -1;
+  #fieldsReadBy(instances: readonly Instance[], slot: number, notesAt: number): number {
+    if (slot >= this.#slotCount || this.#model.frontEnd !== null) return -1;
     const { tables } = this.#memory;
     let fields = 0;
-    for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, location)];
+    for (const instance of instances) fields |= tables[notesAt + this.#fieldsAt(instance, slot)];
     return fields < 0 ? -1 : fields;
   }
 
   /** Where, from the notes of the first instance on, the fields are noted that an instance reads at a location. */
-  #fieldsAt(instance: Instance, location: number): number {
-    const kind = this.#parts.kindAt[location];
-    const owner = this.#ownerAt[location];
+  #fieldsAt(instance: Instance, slot: number): number {
+    const kind = this.#parts.kindAt[slot];
+    const owner = this.#ownerAt[slot];
     const bound = this.#boundTo[instance.ordinal].indexOf(owner);
     const place = bound < 0 ? PLACES - 1 : Math.min(bound, PLACES - 2);
     return (instance.ordinal + 1) * this.#noteWords - 1 - PLACES * (kind + 1) + place;
@@ -388,6 +388,6 @@ function areSame<T>(some: ArrayLike<T>, others: ArrayLike<T>): boolean {
 }
 
 /** See ActionGroups.#noteWords. */
-function noteWords({ locationCount, kinds }: Model): number {
-  return Math.floor((2 * locationCount) / 32) + 1 + PLACES * kinds.length + 1;
+function noteWords({ slotCount, variables }: Model): number {
+  return Math.floor((2 * slotCount) / 32) + 1 + PLACES * variables.length + 1;
 }

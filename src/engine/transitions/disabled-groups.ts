@@ -18,13 +18,13 @@ export class DisabledGroups {
   /** By location: a mask for each part. */
   readonly #masks: Int32Array[];
   /** Locations of which some part disables a group. */
-  readonly #locations: number[] = [];
+  readonly #slots: number[] = [];
 
-  constructor(groupCount: number, locationCount: number) {
+  constructor(groupCount: number, slotCount: number) {
     this.#width = Math.ceil(groupCount / 32);
     this.#always = new Int32Array(this.#width);
     for (let group = groupCount; group < 32 * this.#width; group++) this.noteAlways(group);
-    this.#masks = Array.from({ length: locationCount }, () => new Int32Array(0));
+    this.#masks = Array.from({ length: slotCount }, () => new Int32Array(0));
   }
 
   noteAlways(group: number): void {
@@ -32,15 +32,15 @@ export class DisabledGroups {
   }
 
   /** Notes that a group does nothing where a location has this part. */
-  note(location: number, part: number, group: number): void {
+  note(slot: number, part: number, group: number): void {
     const first = part * this.#width;
-    let masks = this.#masks[location];
+    let masks = this.#masks[slot];
     if (first >= masks.length) {
       if (first + this.#width > WORDS_MAX) return;
-      if (masks.length === 0) this.#locations.push(location);
+      if (masks.length === 0) this.#slots.push(slot);
       const larger = new Int32Array(Math.min(WORDS_MAX, Math.max(2 * masks.length, first + this.#width)));
       larger.set(masks);
-      this.#masks[location] = masks = larger;
+      this.#masks[slot] = masks = larger;
     }
     masks[first + (group >>> 5)] |= 1 << (group & 31);
   }
@@ -51,12 +51,12 @@ export class DisabledGroups {
    */
   inAll(ids: Int32Array, count: number, word: number, found: Int32Array): number {
     const width = this.#width;
-    const locationCount = this.#masks.length;
+    const slotCount = this.#masks.length;
     for (let n = 0; n < count; n++) found[n] = this.#always[word];
-    for (const location of this.#locations) {
-      const masks = this.#masks[location];
+    for (const slot of this.#slots) {
+      const masks = this.#masks[slot];
       const known = (masks.length / width) | 0;
-      for (let n = 0, at = location; n < count; n++, at += locationCount)
+      for (let n = 0, at = slot; n < count; n++, at += slotCount)
         if (ids[at] < known) found[n] |= masks[ids[at] * width + word];
     }
     let everywhere = -1;

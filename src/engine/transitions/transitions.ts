@@ -22,7 +22,7 @@ import type { Operation } from "../../spec/state/state.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import type { RunOutcome } from "../evaluation/error-places.ts";
 import { runAction, storing } from "../evaluation/evaluate-spec.ts";
-import { RUN, type RunTree } from "../evaluation/evaluation-tree.ts";
+import { type EvaluationTree, RUN } from "../evaluation/evaluation-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import {
   type ObservedParts,
@@ -31,7 +31,7 @@ import {
   type Read,
   Recorder,
 } from "../evaluation/observe.ts";
-import { PlainRuns, wholeReads } from "../evaluation/plain-evaluations.ts";
+import { PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { bitsAt, bitsCount, type Layout, layoutFor, placesOf, placesWords } from "../layout.ts";
@@ -66,7 +66,7 @@ import {
 } from "./entry-layout.ts";
 
 /** The header of the table of entries holds: words used, slots in use, entries, and whether there should be more room. */
-const HEADER = { top: 0, slots: 1, entries: 2, isCrowded: 3 } as const;
+const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3 } as const;
 
 /**
  * Operations of an outcome: all of them may be left for the search to apply, each with a look at what is ignored, and an
@@ -119,7 +119,7 @@ export class Transitions {
   readonly model: Model;
   readonly parts: PartStore;
   readonly values: StateValues;
-  readonly plain: PlainRuns | null;
+  readonly plain: PlainEvaluations | null;
   readonly instances: readonly Instance[];
   readonly operations: Memo;
   readonly effects: Int32Array;
@@ -139,18 +139,19 @@ export class Transitions {
    * Given every run that is made, for the audit. It says what else the run is to be remembered under: reads of the same
    * function under other names, as reads of this state.
    */
-  onRun: ((instance: Instance, message: number, ids: Int32Array, run: Run) => readonly Read[]) | null = null;
+  onEvaluation: ((instance: Instance, message: number, ids: Int32Array, run: Run) => readonly Read[]) | null =
+    null;
   /** Given the ordinal of the action and the reads of every run that is made. */
   onReads: ((action: number, run: Run) => void) | null = null;
   /** Given every event that is appended to a history, and the history that it gives, for the audit. */
-  onAppend: ((operation: number, location: number, part: number, result: number) => void) | null = null;
+  onAppend: ((operation: number, slot: number, part: number, result: number) => void) | null = null;
   /** Given what an action did that no spec may do; the search then goes on to the end of the level. */
-  onBrokenRule: (action: number, error: RuleError) => void = (_, error) => {
+  onSpecError: (action: number, error: RuleError) => void = (_, error) => {
     throw error;
   };
   /** Called when a part is changed by an effect, or by an operation (then without the action), for the audit. */
   onChange:
-    | ((location: number, before: number, after: number, ids: Int32Array, action: string | null) => void)
+    | ((slot: number, before: number, after: number, ids: Int32Array, action: string | null) => void)
     | null = null;
   /** Bits in a bounds-hit mask that stand for bounds alone, and those that stand for budgets of faults alone. */
   readonly #bitsOfBounds: number;
@@ -163,10 +164,10 @@ export class Transitions {
   readonly #header: Int32Array;
   readonly #checks: Checks;
   readonly #ignored: IgnoredMessages;
-  readonly #locationCount: number;
+  readonly #slotCount: number;
   readonly #nameCount: number;
   readonly #bitsAt: number;
-  readonly #runs: RunTree;
+  readonly #runs: EvaluationTree;
   readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
   #groupVersion = -1;
   #layoutVersion = -1;
@@ -194,7 +195,7 @@ export class Transitions {
       2 * bitsCount(model) +
       ActionGroups.tableWords(model) +
       RefusedActions.tableWords(model) +
-      placesWords(model.locationCount)
+      placesWords(model.slotCount)
     );
   }
 
@@ -203,7 +204,7 @@ export class Transitions {
     parts: PartStore,
     checks: Checks,
     ignored: IgnoredMessages,
-    runs: RunTree,
+    runs: EvaluationTree,
     memory: SharedMemory,
     tablesAt: number,
     worker: number,
@@ -211,7 +212,7 @@ export class Transitions {
   ) {
     this.model = model;
     this.parts = parts;
-    this.plain = PlainRuns.of(model, parts);
+    this.plain = PlainEvaluations.of(model, parts);
     this.values = new StateValues(model, parts);
     this.#checks = checks;
     this.#ignored = ignored;
@@ -219,26 +220,26 @@ export class Transitions {
     this.#header = headerOf(memory, "effects");
     this.effects = memory.effects;
     this.instances = instancesOf(model.actions);
-    this.#locationCount = model.locationCount;
+    this.#slotCount = model.slotCount;
     this.#nameCount = parts.names.nameCount;
     this.#bitsAt = tablesAt;
     this.groups = new ActionGroups(model, parts, this.instances, memory, tablesAt + 2 * bitsCount(model));
     this.#runs = runs;
-    this.#after = new Int32Array(model.locationCount);
+    this.#after = new Int32Array(model.slotCount);
     this.#operationValues = new Int32Array(OPERATION_DELTAS + this.#nameCount);
     this.operations = new Memo(
       memory.operations,
       2 + OPERATION_DELTAS + this.#nameCount,
       headerOf(memory, "operations"),
     );
-    const budgets = model.kinds.filter((kind) => kind.role === "budget");
+    const budgets = model.variables.filter((variable) => variable.role === "budget");
     this.boundNames = [...model.bounds.map((b) => b.name), ...budgets.map((b) => b.name)];
     this.boundBit = (name) => 1 << this.boundNames.indexOf(name);
-    this.bitOfBudget = new Int32Array(model.kinds.length);
-    this.isBudget = new Uint8Array(model.locationCount);
-    for (const kind of budgets) {
-      this.bitOfBudget[kind.ordinal] = this.boundBit(kind.name);
-      this.isBudget[kind.firstLocation] = 1;
+    this.bitOfBudget = new Int32Array(model.variables.length);
+    this.isBudget = new Uint8Array(model.slotCount);
+    for (const variable of budgets) {
+      this.bitOfBudget[variable.ordinal] = this.boundBit(variable.name);
+      this.isBudget[variable.firstSlot] = 1;
     }
     const bitsOf = (those: readonly { readonly name: string }[]): number =>
       those.reduce((bits, { name }) => bits | this.boundBit(name), 0);
@@ -270,25 +271,25 @@ export class Transitions {
 
   /** The layout as words, for a thread without the model; see placesOf. */
   get places(): Int32Array {
-    return this.#memory.tables.subarray(this.#placesAt, this.#placesAt + placesWords(this.#locationCount));
+    return this.#memory.tables.subarray(this.#placesAt, this.#placesAt + placesWords(this.#slotCount));
   }
 
   /** Returns the words that a process needs to resume the search. */
-  get lasting(): NamedWords[] {
+  get persisted(): NamedWords[] {
     const count = bitsCount(this.model);
     return [
       { name: "bits of ids", at: this.#bitsAt, length: count },
       { name: "bits are needed", at: this.#bitsAt + count, length: count },
       { name: "layout of states", at: this.#placesAt, length: this.places.length },
-      ...this.groups.lasting,
-      ...this.refused.lasting,
+      ...this.groups.persisted,
+      ...this.refused.persisted,
     ];
   }
 
   /** The id of the part at a location does not fit the layout: all workers must have another. */
-  noteOverflow(location: number): void {
-    const kind = this.model.kinds[this.parts.kindAt[location]];
-    this.bitsUsed[bitsAt(kind, location)] = 1;
+  noteOverflow(slot: number): void {
+    const variable = this.model.variables[this.parts.kindAt[slot]];
+    this.bitsUsed[bitsAt(variable, slot)] = 1;
     this.#memory.control[CONTROL.layoutOverflow] = 1;
   }
 
@@ -299,7 +300,7 @@ export class Transitions {
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.entries] = 0;
     this.#header[HEADER.top] = this.#arenaBase;
-    this.#header[HEADER.isCrowded] = 0;
+    this.#header[HEADER.needsResizing] = 0;
   }
 
   resetOperations(): void {
@@ -328,12 +329,12 @@ export class Transitions {
   }
 
   /** Whether the workers should meet: to make room, or for other groups or another layout. */
-  get isCrowded(): boolean {
+  get needsResizing(): boolean {
     const { control } = this.#memory;
     return (
-      this.#header[HEADER.isCrowded] === 1 ||
-      this.operations.isCrowded ||
-      this.#runs.isCrowded ||
+      this.#header[HEADER.needsResizing] === 1 ||
+      this.operations.needsResizing ||
+      this.#runs.needsResizing ||
       control[CONTROL.groupsGrew] === 1 ||
       control[CONTROL.layoutOverflow] === 1
     );
@@ -342,14 +343,14 @@ export class Transitions {
   /** Serial: makes room for more entries, or forgets them all. */
   makeRoom(): void {
     const { effectIndex, effects } = this.#memory;
-    if (this.operations.isCrowded) this.operations.makeRoom();
+    if (this.operations.needsResizing) this.operations.makeRoom();
     const slots = this.#header[HEADER.slots];
     const arenaFull = this.#header[HEADER.top] > effects.length * 0.9;
     if (arenaFull || (this.#header[HEADER.entries] > slots * 0.5 && slots * 4 > effectIndex.length)) {
       this.reset(slots);
       return;
     }
-    this.#header[HEADER.isCrowded] = 0;
+    this.#header[HEADER.needsResizing] = 0;
     if (this.#header[HEADER.entries] > slots * 0.4) this.#reindex(slots * 4, this.groups.all);
   }
 
@@ -399,30 +400,30 @@ export class Transitions {
    * field of the record at one. What the audit read counts from BEYOND on.
    */
   idAt(at: number, ids: Int32Array): number {
-    const count = this.#locationCount;
+    const count = this.#slotCount;
     if (at < count) return ids[at];
     if (at >= BEYOND) return this.idAt(at - BEYOND, ids);
-    const location = at % count;
-    const kind = this.parts.kindAt[location];
+    const slot = at % count;
+    const kind = this.parts.kindAt[slot];
     return at < 2 * count
-      ? this.parts.head(kind, ids[location])
-      : this.parts.member(kind, ids[location], Math.floor(at / count) - 2);
+      ? this.parts.head(kind, ids[slot])
+      : this.parts.member(kind, ids[slot], Math.floor(at / count) - 2);
   }
 
   /** Returns word `n` of a group's key for a state whose parts are `ids`. */
   #keyAt({ key, views }: ActionGroup, n: number, ids: Int32Array): number {
     const at = key[n];
-    if (at >= this.#locationCount) return this.idAt(at, ids);
+    if (at >= this.#slotCount) return this.idAt(at, ids);
     const view = views[n]!;
     return view === null ? ids[at] : view.of(ids[at]);
   }
 
   /** A read as `idAt` takes it. */
-  #numberOf({ location, field }: Read, ids: Int32Array): number {
-    const position = this.parts.positionOf(this.parts.kindAt[location], ids[location], field);
-    const at = location + (position + 2) * this.#locationCount;
+  #numberOf({ slot, field }: Read, ids: Int32Array): number {
+    const position = this.parts.positionOf(this.parts.kindAt[slot], ids[slot], field);
+    const at = slot + (position + 2) * this.#slotCount;
     // From BEYOND on numbers mean something else; the whole part says more than a field.
-    return position < 0 || at >= BEYOND - 1 ? location : at;
+    return position < 0 || at >= BEYOND - 1 ? slot : at;
   }
 
   /** The slots of the index of entries, less one. */
@@ -469,7 +470,7 @@ export class Transitions {
     this.#incomplete = false;
     this.#onlyRead = NOTHING_READ;
     for (const instance of group.instances) {
-      if (instance.location >= 0) this.#noteOnlyRead(instance.location);
+      if (instance.slot >= 0) this.#noteOnlyRead(instance.slot);
       const queue = this.#queueOf(instance);
       if (queue >= 0 && !this.groups.isKnown(group, queue)) {
         this.groups.noteReads(instance, [queue]);
@@ -480,12 +481,12 @@ export class Transitions {
     }
     if (words[ENTRY_EFFECTS] === 0 && words[ENTRY_BOUNDS_HIT] === 0)
       words[ENTRY_DISABLED_BY] = this.#onlyRead + 1;
-    return this.overflow ? 0 : this.#remember(group, hash);
+    return this.overflow ? 0 : this.#memoize(group, hash);
   }
 
-  #noteOnlyRead(location: number): void {
-    if (this.#onlyRead === NOTHING_READ) this.#onlyRead = location;
-    else if (this.#onlyRead !== location) this.#onlyRead = SEVERAL_READ;
+  #noteOnlyRead(slot: number): void {
+    if (this.#onlyRead === NOTHING_READ) this.#onlyRead = slot;
+    else if (this.#onlyRead !== slot) this.#onlyRead = SEVERAL_READ;
   }
 
   /** Appends the effects of a run, whose record was found or made last, to the entry under construction. */
@@ -497,7 +498,7 @@ export class Transitions {
     // Whether an outcome is possible depends on what it changes, too.
     if (record[run + RUN.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
-      this.#noteOnlyRead((record[read] & (BEYOND - 1)) % this.#locationCount);
+      this.#noteOnlyRead((record[read] & (BEYOND - 1)) % this.#slotCount);
     if (record[run + RUN.knownAt] !== this.#groupVersion + 1) {
       while (at < readsEnd && this.groups.isKnown(group, record[at])) at++;
       // Every worker writes the same word here.
@@ -520,36 +521,35 @@ export class Transitions {
   /** The messages that an instance may receive in a state, or the entries of its bucket; -1 for other instances. */
   messagesFor(instance: Instance, ids: Int32Array): readonly number[] {
     const { receive } = instance.action;
-    const { location } = instance;
-    if (location < 0) return NO_MESSAGE;
-    const kind = this.parts.kindAt[location];
-    const messages = this.#messagesAt(location, kind, ids[location], receive?.delivered ?? false);
+    const { slot } = instance;
+    if (slot < 0) return NO_MESSAGE;
+    const kind = this.parts.kindAt[slot];
+    const messages = this.#messagesAt(slot, kind, ids[slot], receive?.delivered ?? false);
     const type = receive?.type ?? null;
     return type === null ? messages : messages.filter((message) => this.#messageType(kind, message) === type);
   }
 
   // The instances of one group ask for the messages of the same mailbox one after the other.
-  #asked: { location: number; part: number; delivered: boolean; messages: readonly number[] } = {
-    location: -1,
+  #asked: { slot: number; part: number; delivered: boolean; messages: readonly number[] } = {
+    slot: -1,
     part: -1,
     delivered: false,
     messages: [],
   };
 
-  #messagesAt(location: number, kind: number, part: number, delivered: boolean): readonly number[] {
+  #messagesAt(slot: number, kind: number, part: number, delivered: boolean): readonly number[] {
     const asked = this.#asked;
-    if (asked.location === location && asked.part === part && asked.delivered === delivered)
-      return asked.messages;
+    if (asked.slot === slot && asked.part === part && asked.delivered === delivered) return asked.messages;
     const messages = this.parts.messagesIn(kind, part, delivered);
-    this.#asked = { location, part, delivered, messages };
+    this.#asked = { slot, part, delivered, messages };
     return messages;
   }
 
   /** Returns the place that a delivery reads of the network: the mailbox, or the head of the channel; -1 for other actions. */
   #queueOf(instance: Instance): number {
     const { receive } = instance.action;
-    if (receive === null) return instance.location;
-    return receive.network.role === "channel" ? instance.location + this.#locationCount : instance.location;
+    if (receive === null) return instance.slot;
+    return receive.network.role === "channel" ? instance.slot + this.#slotCount : instance.slot;
   }
 
   #messageType(kind: number, message: number): string {
@@ -569,7 +569,7 @@ export class Transitions {
       return this.#runPlainly(instance, ids) ?? this.#runAnew(instance, message, ids);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
-      this.onBrokenRule(instance.action.ordinal, error);
+      this.onSpecError(instance.action.ordinal, error);
       return this.#runs.keepApart(recordOf({ outcomes: [], boundsHit: 0, error }, []));
     }
   }
@@ -597,7 +597,7 @@ export class Transitions {
     const limits = run.boundsHit | this.#spentBy(run);
     this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
     this.onReads?.(instance.action.ordinal, run);
-    const beyond = this.onRun?.(instance, message, ids, run) ?? [];
+    const beyond = this.onEvaluation?.(instance, message, ids, run) ?? [];
     const reads = [
       ...mapped(this.plain === null ? run.reads : wholeReads(run.reads), (read) => this.#numberOf(read, ids)),
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
@@ -643,7 +643,7 @@ export class Transitions {
   ): Run {
     const recorder = new Recorder();
     const { parts } = this;
-    const network = message < 0 ? -1 : parts.kindAt[instance.location];
+    const network = message < 0 ? -1 : parts.kindAt[instance.slot];
     const received =
       message < 0
         ? null
@@ -658,7 +658,7 @@ export class Transitions {
     // The result of several events may depend on their order, and on the variable's value before them.
     if (run.readsOrder)
       for (const { steps } of run.outcomes)
-        for (const location of this.recordedOften(steps)) recorder.note(0, location, null);
+        for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
     // Spreading `run` would take a tenth of the time of the whole call.
     const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = run;
     const { reads } = recorder;
@@ -680,12 +680,12 @@ export class Transitions {
     const first = new Map<number, number>();
     const often = new Set<number>();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n];
+      const slot = steps[n];
       const code = steps[n + 1];
       if (code < 0 || !this.parts.isRecording(code)) continue;
-      const known = first.get(location);
-      if (known === undefined) first.set(location, code);
-      else if (known !== code) often.add(location);
+      const known = first.get(slot);
+      if (known === undefined) first.set(slot, code);
+      else if (known !== code) often.add(slot);
     }
     return often;
   }
@@ -716,21 +716,21 @@ export class Transitions {
         `action ${action.name} makes ${operations.length} changes in one step, more than ${OPERATIONS_MAX}; make it several steps`,
       );
     const steps = new Int32Array(operations.length * 2);
-    operations.forEach(({ location, code, operand, kind }, n) => {
-      steps[2 * n] = location;
+    operations.forEach(({ slot, code, operand, kind }, n) => {
+      steps[2 * n] = slot;
       steps[2 * n + 1] = storing(
-        () => `action ${action.name}: ${kind.describe(location)}`,
+        () => `action ${action.name}: ${kind.describe(slot)}`,
         action.name,
         () => {
-          if (code !== "assign") return this.parts.internOperation(location, code, operand);
-          const changed = source.changesOf(operand, location);
+          if (code !== "assign") return this.parts.internOperation(slot, code, operand);
+          const changed = source.changesOf(operand, slot);
           return changed === null
             ? -1 - this.parts.intern(kind.ordinal, operand)
-            : this.parts.internChange(location, ids[location], changed);
+            : this.parts.internChange(slot, ids[slot], changed);
         },
       );
     });
-    return { steps, fault, argument: this.values.lasting(action, argument) };
+    return { steps, fault, argument: this.values.persisted(action, argument) };
   }
 
   /** Appends the effect of the outcome that stands in `record` from `at` on to the entry under construction. */
@@ -750,21 +750,21 @@ export class Transitions {
     let refused = 0;
     let possible = true;
     for (let n = at + 2; n < end; n += 2) {
-      const location = record[n];
+      const slot = record[n];
       const code = record[n + 1];
-      if (!group.whole.has(location)) {
+      if (!group.whole.has(slot)) {
         // The part is not in the key: leave the operation for the search to apply.
-        const operation = code >= 0 ? code : this.parts.internOperationWords(location, ASSIGN, -1 - code);
-        (this.isBudget[location] === 1 ? budgets : others).push(location, operation);
+        const operation = code >= 0 ? code : this.parts.internOperationWords(slot, ASSIGN, -1 - code);
+        (this.isBudget[slot] === 1 ? budgets : others).push(slot, operation);
         continue;
       }
-      if (!possible && this.isBudget[location] === 0) continue;
-      if (!changed.includes(location)) {
-        changed.push(location);
-        after[location] = ids[location];
+      if (!possible && this.isBudget[slot] === 0) continue;
+      if (!changed.includes(slot)) {
+        changed.push(slot);
+        after[slot] = ids[slot];
       }
-      const result = code < 0 ? -1 - code : this.#applied(code, location, after[location]);
-      if (result >= 0) after[location] = result;
+      const result = code < 0 ? -1 - code : this.#applied(code, slot, after[slot]);
+      if (result >= 0) after[slot] = result;
       else if (result === NOT_POSSIBLE) possible = false;
       else refused |= this.bitOfBudget[-2 - result];
     }
@@ -837,29 +837,23 @@ export class Transitions {
     }
   }
 
-  #addDelta(
-    location: number,
-    before: number,
-    after: number,
-    sums: number[] | Int32Array,
-    base: number,
-  ): void {
+  #addDelta(slot: number, before: number, after: number, sums: number[] | Int32Array, base: number): void {
     const { parts } = this;
-    const kind = parts.kindAt[location];
+    const kind = parts.kindAt[slot];
     const arena = this.#memory.arena;
-    const from = parts.rowsOf(kind, before, location);
-    const to = parts.rowsOf(kind, after, location);
+    const from = parts.rowsOf(kind, before, slot);
+    const to = parts.rowsOf(kind, after, slot);
     for (let name = 0; name < this.#nameCount; name++)
       sums[base + name] = (sums[base + name] + arena[to + name] - arena[from + name]) | 0;
   }
 
   /** Writes the entry under construction where it will be found, or in scratch memory when it may not be. */
-  #remember(group: ActionGroup, hash: number): number {
+  #memoize(group: ActionGroup, hash: number): number {
     const { control, effectIndex, effects } = this.#memory;
     const words = this.#words;
     const entries = this.#header[HEADER.entries];
     const slots = this.#indexMask + 1;
-    if (entries > slots * 0.6) this.#header[HEADER.isCrowded] = 1;
+    if (entries > slots * 0.6) this.#header[HEADER.needsResizing] = 1;
     const storable =
       !this.#incomplete &&
       !group.direct &&
@@ -906,7 +900,7 @@ export class Transitions {
     if (this.#next + count <= this.#end) return true;
     const { effects } = this.#memory;
     if (this.#header[HEADER.top] > effects.length * 0.9) {
-      this.#header[HEADER.isCrowded] = 1;
+      this.#header[HEADER.needsResizing] = 1;
       if (this.#header[HEADER.top] + 2 * SCRATCH_WORDS > effects.length) return false;
     }
     const size = Math.max(8192, count);
@@ -920,26 +914,26 @@ export class Transitions {
   // --- operations ------------------------------------------------------------------------------------
 
   /** Computes and remembers what an operation makes of a part; the values as in the memo's entry. */
-  operate(operation: number, location: number, part: number): Int32Array {
+  operate(operation: number, slot: number, part: number): Int32Array {
     const values = this.#operationValues;
-    const kind = this.parts.kindAt[location];
-    const result = this.#applied(operation, location, part);
+    const kind = this.parts.kindAt[slot];
+    const result = this.#applied(operation, slot, part);
     values.fill(0);
     values[OPERATION_RESULT] = result;
     if (result >= 0) {
-      this.onChange?.(location, part, result, this.#lastIds, null);
+      this.onChange?.(slot, part, result, this.#lastIds, null);
       values[OPERATION_CHECKS] = this.#checks.maskOfChange(kind, part, result);
-      if (this.#nameCount > 0) this.#addDelta(location, part, result, values, OPERATION_DELTAS);
+      if (this.#nameCount > 0) this.#addDelta(slot, part, result, values, OPERATION_DELTAS);
     }
     this.operations.put(operation, part, values);
     return values;
   }
 
   /** Returns the part after an operation. The audit is told if a function of the spec made it. */
-  #applied(operation: number, location: number, part: number): number {
+  #applied(operation: number, slot: number, part: number): number {
     const result = this.parts.apply(operation, part);
     if (this.onAppend !== null && this.parts.isRecording(operation))
-      this.onAppend(operation, location, part, result);
+      this.onAppend(operation, slot, part, result);
     return result;
   }
 
@@ -1010,11 +1004,11 @@ export class Transitions {
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n];
+      const slot = steps[n];
       const code = steps[n + 1];
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[slot]);
       if (result < 0) return null;
-      to[location] = result;
+      to[slot] = result;
     }
     this.#ignored.settle(to);
     return to;
@@ -1023,8 +1017,8 @@ export class Transitions {
   /** The instances that may receive a message from its link, all but the losses and duplications of the network. */
   receiversOf(link: number, message: number): readonly Instance[] {
     const kind = this.parts.kindAt[link];
-    return this.instances.filter(({ location, action: { receive, transport } }) => {
-      const isOfLink = location === link && transport === null;
+    return this.instances.filter(({ slot, action: { receive, transport } }) => {
+      const isOfLink = slot === link && transport === null;
       return isOfLink && (receive!.type === null || receive!.type === this.#messageType(kind, message));
     });
   }
@@ -1064,10 +1058,10 @@ export class Transitions {
     const to = ids.slice();
     let refused = 0;
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n];
+      const slot = steps[n];
       const code = steps[n + 1];
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
-      if (result >= 0) to[location] = result;
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[slot]);
+      if (result >= 0) to[slot] = result;
       else if (result === NOT_POSSIBLE) return 0;
       else refused |= this.bitOfBudget[-2 - result];
     }
@@ -1086,25 +1080,25 @@ export class Transitions {
     let mayRefuse = false;
     for (let n = start; n < end; n += 2) to[record[n]] = ids[record[n]];
     for (let n = start; n < end; n += 2) {
-      const location = record[n];
+      const slot = record[n];
       const code = record[n + 1];
-      if (this.isBudget[location] === 0) {
+      if (this.isBudget[slot] === 0) {
         mayRefuse ||= code >= 0 && this.parts.mayRefuse(code);
         continue;
       }
-      const result = this.parts.apply(code, to[location]);
-      if (result >= 0) to[location] = result;
+      const result = this.parts.apply(code, to[slot]);
+      if (result >= 0) to[slot] = result;
       else if (short !== "faults")
-        short = this.model.kinds[this.parts.kindAt[location]].fault ? "faults" : "bounds";
+        short = this.model.variables[this.parts.kindAt[slot]].fault ? "faults" : "bounds";
     }
     if (short === "nothing" || !mayRefuse) return short;
     for (let n = start; n < end; n += 2) {
-      const location = record[n];
-      if (this.isBudget[location] === 1) continue;
+      const slot = record[n];
+      if (this.isBudget[slot] === 1) continue;
       const code = record[n + 1];
-      const result = code < 0 ? -1 - code : this.parts.apply(code, to[location]);
+      const result = code < 0 ? -1 - code : this.parts.apply(code, to[slot]);
       if (result === NOT_POSSIBLE) return "nothing";
-      to[location] = result;
+      to[slot] = result;
     }
     return short;
   }
@@ -1118,8 +1112,8 @@ function withoutOverwritten(operations: readonly Operation[]): readonly Operatio
   const assigned = new Set<number>();
   const kept: Operation[] = [];
   for (const operation of [...operations].reverse()) {
-    if (assigned.has(operation.location)) continue;
-    if (operation.code === "assign") assigned.add(operation.location);
+    if (assigned.has(operation.slot)) continue;
+    if (operation.code === "assign") assigned.add(operation.slot);
     kept.push(operation);
   }
   return kept.reverse();

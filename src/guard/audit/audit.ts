@@ -21,13 +21,13 @@
 import { readsOrder, watchingOrder } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
-import { remembersCalls } from "../../engine/evaluation/recorded-calls.ts";
-import type { BrokenRules } from "../../engine/evaluation/spec-errors.ts";
+import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
+import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
 import { type CheckRun, Checks } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
-import type { NameTable } from "../../engine/symmetry/permutation.ts";
+import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { Run } from "../../engine/transitions/transitions.ts";
 import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
@@ -38,7 +38,13 @@ import type { AuditPlan } from "./audit-plan.ts";
 import { AuditedAction } from "./audited-action.ts";
 import { AuditedAnswer } from "./audited-answer.ts";
 import { AuditedAppend } from "./audited-append.ts";
-import type { AuditContext, AuditedRun, RenamedRun, RepeatableRun, Whole } from "./audited-evaluation.ts";
+import type {
+  AuditContext,
+  AuditedEvaluation,
+  RenamedRun,
+  RepeatableRun,
+  Whole,
+} from "./audited-evaluation.ts";
 import { AuditedIgnoring } from "./audited-ignoring.ts";
 
 /**
@@ -65,7 +71,11 @@ const NOTHING: readonly Read[] = [];
  * in an order. Such a function can treat one arrangement of the ids differently, and treat alike all those that differ
  * from it by an exchange. Exchanges alone would not show that.
  */
-export function auditRenamings(model: Model, names: NameTable, ofOrder = model.picksByOrder): Renaming[] {
+export function auditRenamings(
+  model: Model,
+  names: ScalarsetMembers,
+  ofOrder = model.picksByOrder,
+): Renaming[] {
   if (names.order <= (ofOrder ? ORDER_MAX_OF_PICKED : ORDER_MAX)) return allRenamingsOf(model, names);
   const same = { rank: 0, to: names.positionOf };
   const swaps = [new Renaming(model, names, same), ...swapsOf(model, names, false)];
@@ -87,7 +97,7 @@ export class Audit {
   isActive = true;
   readonly #context: AuditContext;
   readonly #plan: Pick<AuditPlan, "isChosen" | "isSample">;
-  readonly #brokenRules: BrokenRules;
+  readonly #specErrors: SpecErrors;
   readonly #renamings: readonly Renaming[];
   /** The renamings for runs that read ids in an order; made for the first such run. */
   #renamingsOfOrder: readonly Renaming[] | null = null;
@@ -104,14 +114,14 @@ export class Audit {
 
   /** Returns the number of functions that a model has. */
   static functionCount(model: Model): number {
-    return model.actions.length + Checks.count(model) + model.kinds.length;
+    return model.actions.length + Checks.count(model) + model.variables.length;
   }
 
   constructor(
     context: AuditContext,
     renamings: readonly Renaming[],
     plan: Pick<AuditPlan, "isChosen" | "isSample">,
-    brokenRules: BrokenRules,
+    specErrors: SpecErrors,
   ) {
     const { model, parts, transitions } = context;
     this.#context = context;
@@ -120,7 +130,7 @@ export class Audit {
     const to = names.positionOf.map((position, name) => names.sizes[names.setOf[name]] - 1 - position);
     this.#reversal = names.order > 1 ? new Renaming(model, names, { rank: names.rank(to), to }) : null;
     this.#plan = plan;
-    this.#brokenRules = brokenRules;
+    this.#specErrors = specErrors;
     this.#kept = Array.from({ length: Audit.functionCount(model) }, () => []);
     this.#shown = this.#kept.map(() => new Map());
     this.#renamedInstances = model.actions.map((action) => {
@@ -144,9 +154,9 @@ export class Audit {
   }
 
   /** Audits an event that was appended to a history. */
-  afterAppend(operation: number, location: number, part: number, history: number): void {
+  afterAppend(operation: number, slot: number, part: number, history: number): void {
     if (this.isActive)
-      this.#look(new AuditedAppend(this.#context, operation, location, part, history), readsOrder());
+      this.#look(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
   }
 
   /** Audits an answer to whether a message is ignored. Returns reads as `afterRun` does. */
@@ -187,7 +197,7 @@ export class Audit {
     for (const runs of this.#kept) for (const run of runs) if (!run.isRepeatable()) this.#refuseImpure(run);
   }
 
-  #look<Made>(run: AuditedRun<Made>, readsOrder: boolean): readonly Read[] {
+  #look<Made>(run: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
     const { of, places, content } = run;
     const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
     if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(run))) return NOTHING;
@@ -208,7 +218,7 @@ export class Audit {
     return NOTHING;
   }
 
-  #passesShortAudit<Made>(run: AuditedRun<Made>): boolean {
+  #passesShortAudit<Made>(run: AuditedEvaluation<Made>): boolean {
     if (this.#reversal !== null) {
       const renamed = run.under(this.#reversal);
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
@@ -225,7 +235,7 @@ export class Audit {
    * that is all of them if the result is false.
    */
   #isShown<Made>(
-    run: AuditedRun<Made>,
+    run: AuditedEvaluation<Made>,
     renamings: readonly Renaming[],
     renamed: RenamedRun<Made>[],
   ): boolean {
@@ -274,7 +284,7 @@ export class Audit {
    * if the spec was refused.
    */
   #lookBeyond<Made>(
-    run: AuditedRun<Made>,
+    run: AuditedEvaluation<Made>,
     renamings: readonly Renaming[],
     renamed: readonly RenamedRun<Made>[],
     readsOrder: boolean,
@@ -283,23 +293,23 @@ export class Audit {
     const own = same.told(run.made);
     const known = new Map([[same.input(), run.made]]);
     const read = new Recorder();
-    for (const { side, location, field } of run.reads) read.note(side, location, field);
+    for (const { side, slot, field } of run.reads) read.note(side, slot, field);
     const beyond = new Recorder();
     /** Notes the reads of a renamed run that the run itself did not make. Returns whether there were any. */
     const noteUnread = (reads: readonly Read[], renaming: Renaming): boolean => {
       const { parts } = this.#context;
       const unread = reads
-        .map(({ side, location, field }) => ({
+        .map(({ side, slot, field }) => ({
           side,
-          location: renaming.locations[location],
-          field: parts.renameField(parts.kindAt[location], field, renaming),
+          slot: renaming.slots[slot],
+          field: parts.renameField(parts.kindAt[slot], field, renaming),
         }))
         .filter((one) => !read.has(one));
-      for (const { side, location, field } of unread) beyond.note(side, location, field);
+      for (const { side, slot, field } of unread) beyond.note(side, slot, field);
       return unread.length > 0;
     };
     // A loop over a split Map may end before it has read what it would meet first in the opposite order.
-    if (this.#context.transitions.values.isSplit && (readsOrder || remembersCalls(this.#context.model)))
+    if (this.#context.transitions.values.isSplit && (readsOrder || memoizesCalls(this.#context.model)))
       noteUnread(run.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
@@ -334,7 +344,7 @@ export class Audit {
   }
 
   #refuseImpure(run: RepeatableRun): void {
-    this.#brokenRules.note(2 * run.of, impure(run.name, run.impurity, run.culprit));
+    this.#specErrors.note(2 * run.of, impure(run.name, run.impurity, run.culprit));
   }
 
   #refuseAsymmetric(
@@ -343,7 +353,7 @@ export class Audit {
     sites: readonly OrderSite[],
   ): void {
     const [a, b] = members.map(nameOfId);
-    this.#brokenRules.note(
+    this.#specErrors.note(
       2 * of + 1,
       new AsymmetryError(
         `${name} is not symmetric: it treats ${a} and ${b} differently`,
@@ -359,7 +369,7 @@ export class Audit {
    * alike after all. If all renamings are tried, the answer is the same whichever of the renamed runs was audited
    * first.
    */
-  #treatedDifferently<Made>(run: AuditedRun<Made>, renamings: readonly Renaming[]): Different | null {
+  #treatedDifferently<Made>(run: AuditedEvaluation<Made>, renamings: readonly Renaming[]): Different | null {
     const { names } = this.#context.parts;
     const told = new Map(
       renamings.map((renaming) => {

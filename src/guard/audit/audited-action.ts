@@ -10,7 +10,7 @@ import type { ObservedValues, Run } from "../../engine/transitions/transitions.t
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
 import {
   type AuditContext,
-  type AuditedRun,
+  type AuditedEvaluation,
   Inputs,
   placeOf,
   placesOf,
@@ -19,7 +19,7 @@ import {
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-export class AuditedAction implements AuditedRun<Run> {
+export class AuditedAction implements AuditedEvaluation<Run> {
   readonly of: number;
   readonly name: string;
   readonly culprit: string;
@@ -61,8 +61,8 @@ export class AuditedAction implements AuditedRun<Run> {
     const pattern = new NamePattern(parts);
     this.places = (placesOf(parts, run.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
     pattern.addBound(instance.bound);
-    const { location } = instance;
-    if (message >= 0) pattern.addPart(parts.messageKindAt(location), message, location, 1);
+    const { slot } = instance;
+    if (message >= 0) pattern.addPart(parts.messageKindAt(slot), message, slot, 1);
     this.content = pattern.hash;
   }
 
@@ -111,11 +111,11 @@ export class AuditedAction implements AuditedRun<Run> {
       const after = new Map<number, number>();
       const refused: number[] = [];
       for (let n = 0; n < steps.length; n += 2) {
-        const location = steps[n];
+        const slot = steps[n];
         const code = steps[n + 1];
-        const result = code < 0 ? -1 - code : parts.apply(code, after.get(location) ?? ids[location]);
+        const result = code < 0 ? -1 - code : parts.apply(code, after.get(slot) ?? ids[slot]);
         if (result < 0) refused.push(code);
-        else after.set(location, result);
+        else after.set(slot, result);
       }
       const changed = [...after].filter(([at, part]) => part !== ids[at]).sort(([a], [b]) => a - b);
       return `${fault} ${changed.join()} ${refused.join()}`;
@@ -126,8 +126,8 @@ export class AuditedAction implements AuditedRun<Run> {
   under(renaming: Renaming): RenamedRun<Run> {
     const { parts, transitions, renamedStates } = this.#context;
     const instance = this.#instanceUnder(renaming);
-    const { location } = this.#instance;
-    const message = this.#message < 0 ? -1 : parts.renameMessage(location, this.#message, renaming);
+    const { slot } = this.#instance;
+    const message = this.#message < 0 ? -1 : parts.renameMessage(slot, this.#message, renaming);
     const ids = (): Int32Array => renamedStates.of(this.#ids, renaming);
     return {
       input: () => {
@@ -198,29 +198,29 @@ export class AuditedAction implements AuditedRun<Run> {
   #stepsUnder(steps: Int32Array, readsOrder: boolean, ids: Int32Array, renaming: Renaming | null): string {
     const { parts, transitions } = this.#context;
     const recorded = readsOrder ? transitions.recordedOften(steps) : null;
-    const byLocation = new Map<number, number[]>();
+    const bySlot = new Map<number, number[]>();
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n];
-      const codes = byLocation.get(location);
-      if (codes === undefined) byLocation.set(location, [steps[n + 1]]);
+      const slot = steps[n];
+      const codes = bySlot.get(slot);
+      if (codes === undefined) bySlot.set(slot, [steps[n + 1]]);
       else codes.push(steps[n + 1]);
     }
-    const told = mapped([...byLocation], ([location, codes]): readonly [number, string] => {
-      const to = renaming === null ? location : renaming.locations[location];
+    const told = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
+      const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
-        renaming === null ? id : parts.rename(parts.kindAt[location], id, renaming);
+        renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
       // Such a run is remembered under the part that was here, so the parts that result are compared, not the
       // operations.
-      if (recorded?.has(location) === true) return [to, this.#madeOf(ids[location], codes, part)];
+      if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
-        return renaming === null ? code : parts.renameOperation(code, renaming, renaming.locations);
+        return renaming === null ? code : parts.renameOperation(code, renaming, renaming.slots);
       });
-      return [to, this.#inAnyOrder(location, renamed).join()];
+      return [to, this.#inAnyOrder(slot, renamed).join()];
     });
     return told
       .sort(([a], [b]) => a - b)
-      .map(([location, what]) => `${location}:${what}`)
+      .map(([slot, what]) => `${slot}:${what}`)
       .join(" ");
   }
 
@@ -240,17 +240,17 @@ export class AuditedAction implements AuditedRun<Run> {
    * Sorts operations on one part whose order makes no difference: spending a budget, and operations with different
    * messages on a link without an order, or with different keys of a bucket. No operation moves across a `clear`.
    */
-  #inAnyOrder(location: number, codes: number[]): readonly number[] {
+  #inAnyOrder(slot: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
     const { parts, model } = this.#context;
-    const { role, isBucket } = model.kinds[parts.kindAt[location]];
+    const { role, isBucket } = model.variables[parts.kindAt[slot]];
     if (role === "budget") return codes.sort((a, b) => a - b);
     if (role !== "mailbox") return codes;
     let cleared = 0;
     const keys = mapped(codes, (code) => {
       const { code: name, operand } = parts.operationOf(code);
       if (isBucket)
-        return { code, cleared, message: parts.member(parts.messageKindAt(location), operand, KEY_OF_ENTRY) };
+        return { code, cleared, message: parts.member(parts.messageKindAt(slot), operand, KEY_OF_ENTRY) };
       if (name === "clear") cleared++;
       return { code, cleared, message: name === "clear" ? -1 : operand };
     });
@@ -267,8 +267,8 @@ export class AuditedAction implements AuditedRun<Run> {
     const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
     // Which runs there are depends on the messages of each link, or the members of each bucket.
     const links = instances
-      .filter(({ location }) => location >= 0)
-      .map(({ location }): Read => ({ side: 0, location, field: null }));
+      .filter(({ slot }) => slot >= 0)
+      .map(({ slot }): Read => ({ side: 0, slot, field: null }));
     const boundsHit = runs.reduce((hit, run) => hit | run.boundsHit, 0);
     const errors = runs.filter(({ error }) => error !== null).length;
     return {

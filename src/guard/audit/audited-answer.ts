@@ -8,7 +8,7 @@ import { IMPURITY } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import {
   type AuditContext,
-  type AuditedRun,
+  type AuditedEvaluation,
   Inputs,
   placesOf,
   type RenamedRun,
@@ -16,7 +16,7 @@ import {
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-export class AuditedAnswer implements AuditedRun<CheckAnswer> {
+export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
   readonly of: number;
   readonly name: string;
   readonly culprit: string;

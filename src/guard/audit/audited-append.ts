@@ -4,7 +4,12 @@ import type { PartStore } from "../../engine/parts/part-store.ts";
 import { Checks } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { EvaluationError } from "../../spec/errors.ts";
-import { type AuditContext, type AuditedRun, type RenamedRun, wideHash } from "./audited-evaluation.ts";
+import {
+  type AuditContext,
+  type AuditedEvaluation,
+  type RenamedRun,
+  wideHash,
+} from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
 /**
@@ -22,7 +27,7 @@ function orThrew(append: () => number): number {
   }
 }
 
-export class AuditedAppend implements AuditedRun<number> {
+export class AuditedAppend implements AuditedEvaluation<number> {
   readonly of: number;
   readonly name: string;
   readonly culprit = null;
@@ -37,20 +42,20 @@ export class AuditedAppend implements AuditedRun<number> {
   readonly #kind: number;
   readonly #part: number;
 
-  /** `result`: the history that the operation makes of the part at `location`. */
-  constructor(context: AuditContext, operation: number, location: number, part: number, result: number) {
+  /** `result`: the history that the operation makes of the part at `slot`. */
+  constructor(context: AuditContext, operation: number, slot: number, part: number, result: number) {
     const { model, parts } = context;
-    const kind = model.kinds[parts.kindAt[location]];
+    const variable = model.variables[parts.kindAt[slot]];
     this.#parts = parts;
     this.#operation = operation;
-    this.#kind = kind.ordinal;
+    this.#kind = variable.ordinal;
     this.#part = part;
     this.made = result;
-    this.name = kind.eventNames.change;
-    this.of = model.actions.length + Checks.count(model) + kind.ordinal;
+    this.name = variable.eventNames.change;
+    this.of = model.actions.length + Checks.count(model) + variable.ordinal;
     const pattern = new NamePattern(parts);
-    pattern.addPart(kind.ordinal, part, location, 1);
-    pattern.addPart(...parts.appended(operation), location, 2);
+    pattern.addPart(variable.ordinal, part, slot, 1);
+    pattern.addPart(...parts.appended(operation), slot, 2);
     this.content = pattern.hash;
   }
 
@@ -62,7 +67,7 @@ export class AuditedAppend implements AuditedRun<number> {
 
   under(renaming: Renaming): RenamedRun<number> {
     const parts = this.#parts;
-    const operation = parts.renameOperation(this.#operation, renaming, renaming.locations);
+    const operation = parts.renameOperation(this.#operation, renaming, renaming.slots);
     const part = parts.rename(this.#kind, this.#part, renaming);
     return {
       input: () => wideHash(operation, part),

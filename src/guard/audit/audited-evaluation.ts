@@ -85,7 +85,7 @@ export interface RepeatableRun {
 }
 
 /** `Made`: the type of the function's result in the search. */
-export interface AuditedRun<Made> extends RepeatableRun {
+export interface AuditedEvaluation<Made> extends RepeatableRun {
   readonly reads: readonly Read[];
   readonly made: Made;
   /** A cheaper part of `isRepeatable`, where there is one. */
@@ -126,13 +126,13 @@ export interface RenamedRun<Made> {
 export class Inputs {
   readonly #parts: PartStore;
   /** Location, side and position of a field (-1 for the whole part) of each read, and the part there. */
-  readonly #places: readonly Readonly<Record<"location" | "side" | "position" | "part", number>>[];
+  readonly #places: readonly Readonly<Record<"slot" | "side" | "position" | "part", number>>[];
 
   constructor(parts: PartStore, reads: readonly Read[], states: readonly Int32Array[]) {
     this.#parts = parts;
-    this.#places = mapped(reads, ({ side, location, field }) => {
-      const part = states[side][location];
-      return { location, side, position: parts.positionOf(parts.kindAt[location], part, field), part };
+    this.#places = mapped(reads, ({ side, slot, field }) => {
+      const part = states[side][slot];
+      return { slot, side, position: parts.positionOf(parts.kindAt[slot], part, field), part };
     });
   }
 
@@ -144,8 +144,8 @@ export class Inputs {
     const { kindAt } = this.#parts;
     let high = seed;
     let low = avalanche(seed ^ 0x9e3779b1);
-    for (const { location: from, side, position: ownPosition, part: own } of this.#places) {
-      const location = renaming.locations[from];
+    for (const { slot: from, side, position: ownPosition, part: own } of this.#places) {
+      const slot = renaming.slots[from];
       const kind = kindAt[from];
       const part = this.#parts.rename(kind, own, renaming);
       const position =
@@ -154,7 +154,7 @@ export class Inputs {
             this.#parts.rename(this.#parts.keyKindOf(kind), ownPosition - KEY_POSITION, renaming)
           : ownPosition;
       const id = position < 0 ? part : this.#parts.member(kind, part, position);
-      const place = side + 2 * (location + kindAt.length * (position + 1));
+      const place = side + 2 * (slot + kindAt.length * (position + 1));
       // A sum, as runs may read the same places in another order.
       const found = avalanche(Math.imul(place, 0x85ebca6b) ^ avalanche(id));
       high = (high + found) | 0;
@@ -179,14 +179,14 @@ export function placesOf(
   pattern: NamePattern,
 ): number {
   let places = 0;
-  for (const { side, location, field } of reads) {
+  for (const { side, slot, field } of reads) {
     // A run that reads the shape of a part also reads a field of it, or all of it.
     if (field === SHAPE) continue;
-    const isOfBucket = field !== null && parts.isBucket(parts.kindAt[location]);
-    const place = placeOf(parts, location, isOfBucket ? "" : field, side);
+    const isOfBucket = field !== null && parts.isBucket(parts.kindAt[slot]);
+    const place = placeOf(parts, slot, isOfBucket ? "" : field, side);
     places = (places + place) | 0;
-    if (isOfBucket) addBucketRead(parts, states[side], { side, location, field }, place, pattern);
-    else pattern.addPart(...parts.foundWithKind(states[side], location, field), location, place);
+    if (isOfBucket) addBucketRead(parts, states[side], { side, slot, field }, place, pattern);
+    else pattern.addPart(...parts.foundWithKind(states[side], slot, field), slot, place);
   }
   return places;
 }
@@ -195,20 +195,20 @@ export function placesOf(
 function addBucketRead(
   parts: PartStore,
   ids: Int32Array,
-  { location, field }: Read,
+  { slot, field }: Read,
   place: number,
   pattern: NamePattern,
 ): void {
   const key = keyOfField(field);
-  const found = parts.found(ids, location, field);
+  const found = parts.found(ids, slot, field);
   if (key < 0) pattern.addNumber(found, place);
-  else if (found > 0) pattern.addPart(parts.messageKindAt(location), found - 1, location, place);
-  else pattern.addPart(parts.keyKindOf(parts.kindAt[location]), key, location, place);
+  else if (found > 0) pattern.addPart(parts.messageKindAt(slot), found - 1, slot, place);
+  else pattern.addPart(parts.keyKindOf(parts.kindAt[slot]), key, slot, place);
 }
 
 /** Returns a hash of a variable and one of its fields, the same for every node. */
-export function placeOf(parts: PartStore, location: number, field: string | null, salt: number): number {
-  let hash = Math.imul(parts.kindAt[location] + 1, 0x9e3779b1) ^ salt;
+export function placeOf(parts: PartStore, slot: number, field: string | null, salt: number): number {
+  let hash = Math.imul(parts.kindAt[slot] + 1, 0x9e3779b1) ^ salt;
   if (field !== null)
     for (let at = 0; at < field.length; at++) hash = Math.imul(hash ^ field.charCodeAt(at), 0x01000193);
   return avalanche(hash);

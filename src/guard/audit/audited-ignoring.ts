@@ -5,10 +5,15 @@ import type { Asked, IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { Checks } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
-import { type AuditContext, type AuditedRun, type RenamedRun, wideHash } from "./audited-evaluation.ts";
+import {
+  type AuditContext,
+  type AuditedEvaluation,
+  type RenamedRun,
+  wideHash,
+} from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-export class AuditedIgnoring implements AuditedRun<boolean> {
+export class AuditedIgnoring implements AuditedEvaluation<boolean> {
   readonly of: number;
   readonly name: string;
   readonly culprit = null;
@@ -26,7 +31,7 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
 
   constructor(context: AuditContext, { link, message, receiver, isIgnored, reads }: Asked) {
     const { model, parts, ignored } = context;
-    const kind = model.kinds[parts.kindAt[link]];
+    const variable = model.variables[parts.kindAt[link]];
     this.#parts = parts;
     this.#ignored = ignored;
     this.#link = link;
@@ -34,8 +39,8 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
     this.#receiver = receiver;
     this.made = isIgnored;
     this.reads = reads;
-    this.name = `ignore(${kind.name})`;
-    this.of = model.actions.length + Checks.count(model) + kind.ordinal;
+    this.name = `ignore(${variable.name})`;
+    this.of = model.actions.length + Checks.count(model) + variable.ordinal;
     const at = ignored.receiverAt[link];
     const pattern = new NamePattern(parts);
     pattern.addPart(parts.messageKindAt(link), message, link, 1);
@@ -64,8 +69,8 @@ export class AuditedIgnoring implements AuditedRun<boolean> {
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
         // Reads are noted at the first location of the receiver's variable, whichever node it was. The audit takes the
         // reads back to the names of the run; renamed here, they then have that first location again.
-        const at = (location: number): number => renaming.locations[location];
-        return { made, reads: recorder.reads.map((one) => ({ ...one, location: at(one.location) })) };
+        const at = (slot: number): number => renaming.slots[slot];
+        return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },
       told: String,
       whole: () => null,

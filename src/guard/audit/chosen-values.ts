@@ -10,7 +10,7 @@ import type { PartStore } from "../../engine/parts/part-store.ts";
 import { PartViews } from "../../engine/parts/part-views.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { locateMessage } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 
 /** Stands for all of a part among positions of fields as bits. */
@@ -23,7 +23,7 @@ export interface Choice {
 }
 
 export class ChosenValues {
-  readonly #kinds: readonly PartKind[];
+  readonly #variables: readonly StateVariable[];
   readonly #parts: PartStore;
   readonly #swaps: readonly Permutation[];
   /** Kinds whose values are there under all names. */
@@ -31,59 +31,59 @@ export class ChosenValues {
   readonly #views = new Map<string, PartViews>();
 
   /** `swaps`: exchanges of names that generate all renamings. */
-  constructor(kinds: readonly PartKind[], parts: PartStore, swaps: readonly Permutation[]) {
-    this.#kinds = kinds;
+  constructor(variables: readonly StateVariable[], parts: PartStore, swaps: readonly Permutation[]) {
+    this.#variables = variables;
     this.#parts = parts;
     this.#swaps = swaps;
   }
 
   /** What a read looks at, as bits. */
-  lookedAt({ location, field }: Read, ids: Int32Array): number {
-    const position = this.#parts.positionOf(this.#parts.kindAt[location], ids[location], field);
+  lookedAt({ slot, field }: Read, ids: Int32Array): number {
+    const position = this.#parts.positionOf(this.#parts.kindAt[slot], ids[slot], field);
     return position < 0 || position > 30 ? ALL : 1 << position;
   }
 
-  isChosen({ chosen }: Choice, location: number, looked: number): boolean {
-    return ((chosen.get(location) ?? 0) & looked) === looked;
+  isChosen({ chosen }: Choice, slot: number, looked: number): boolean {
+    return ((chosen.get(slot) ?? 0) & looked) === looked;
   }
 
   /**
    * Calls `then` for each value of what is looked at; what it gives first that is not null. The choice is then left as it was
    * made, else as it was before.
    */
-  forAll<T>({ ids, chosen }: Choice, location: number, looked: number, then: () => T | null): T | null {
-    const kind = this.#parts.kindAt[location];
+  forAll<T>({ ids, chosen }: Choice, slot: number, looked: number, then: () => T | null): T | null {
+    const kind = this.#parts.kindAt[slot];
     if (!this.#closed.has(kind)) {
       this.#parts.closeValues(kind, this.#swaps);
       this.#closed.add(kind);
     }
-    const before = chosen.get(location) ?? 0;
-    const part = ids[location];
+    const before = chosen.get(slot) ?? 0;
+    const part = ids[slot];
     const fixed = this.viewsOf(kind, before);
     const views = this.viewsOf(kind, before | looked);
     const tried = new Set<number>();
-    chosen.set(location, before | looked);
+    chosen.set(slot, before | looked);
     for (let other = 0; other < this.#parts.countOf(kind); other++) {
       if (fixed.of(other) !== fixed.of(part) || tried.has(views.of(other))) continue;
-      if (!this.#canStand(location, other)) continue;
+      if (!this.#canStand(slot, other)) continue;
       tried.add(views.of(other));
-      ids[location] = other;
+      ids[slot] = other;
       const found = then();
       if (found !== null) return found;
     }
-    ids[location] = part;
-    if (before === 0) chosen.delete(location);
-    else chosen.set(location, before);
+    ids[slot] = part;
+    if (before === 0) chosen.delete(slot);
+    else chosen.set(slot, before);
     return null;
   }
 
   /** Whether a part may be at a location: messages are on the link that they name. */
-  #canStand(location: number, part: number): boolean {
-    const kind = this.#kinds[this.#parts.kindAt[location]];
-    if (kind.rules === null) return true;
-    const [first] = this.#parts.messagesIn(kind.ordinal, part, true);
+  #canStand(slot: number, part: number): boolean {
+    const variable = this.#variables[this.#parts.kindAt[slot]];
+    if (variable.rules === null) return true;
+    const [first] = this.#parts.messagesIn(variable.ordinal, part, true);
     if (first === undefined) return true;
-    return locateMessage(kind, this.#parts.message(kind.ordinal, first) as Addressed) === location;
+    return locateMessage(variable, this.#parts.message(variable.ordinal, first) as Addressed) === slot;
   }
 
   /** What is seen of parts of a kind by whoever sees some positions. */

@@ -61,7 +61,7 @@ export interface Looked {
   readonly disagreement: Disagreement | null;
 }
 
-export class SecondOpinion {
+export class CrossCheck {
   readonly #engine: Engine;
   readonly #stepper: Stepper;
   /** Values of parts, decoded for the copy of the model, and the bytes of their encodings. */
@@ -137,7 +137,7 @@ export class SecondOpinion {
     }
     const { table } = this.#engine.space;
     const hashes = new ContentHashes(this.#engine);
-    const ids = new Int32Array(this.#engine.model.locationCount);
+    const ids = new Int32Array(this.#engine.model.slotCount);
     let following: number[] = [];
     for (let depth = 0; depth < levelCount; depth++) {
       const stepsMax = this.#isComplete ? STEPS_MAX : Math.min(STEPS_MAX, levelCount - 1 - depth);
@@ -189,7 +189,7 @@ export class SecondOpinion {
       initial.every((ids) => begun.has(canonicalizer.permute(ids, swap).join())),
     );
     if (!isSymmetric) return false;
-    const ids = new Int32Array(model.locationCount);
+    const ids = new Int32Array(model.slotCount);
     const seen = new Set<string>();
     const countMax = this.#wholeMax;
     for (let state = 0; state < table.roots.idCount && seen.size <= countMax; state++) {
@@ -351,15 +351,15 @@ export class SecondOpinion {
 
   /** Returns the values of parts for the copy of the model, which has its own id objects. */
   #valuesOf(ids: Int32Array): Parts {
-    return Array.from({ length: this.#stepper.model.locationCount }, (_, at) => this.#valueAt(ids, at));
+    return Array.from({ length: this.#stepper.model.slotCount }, (_, at) => this.#valueAt(ids, at));
   }
 
-  #valueAt(ids: Int32Array, location: number): unknown {
+  #valueAt(ids: Int32Array, slot: number): unknown {
     const { parts, values } = this.#engine;
-    const kind = parts.kindAt[location];
-    const key = values.isSplitAt(location) ? `${kind} ${ids.join()}` : ids[location] * ids.length + kind;
+    const kind = parts.kindAt[slot];
+    const key = values.isSplitAt(slot) ? `${kind} ${ids.join()}` : ids[slot] * ids.length + kind;
     if (!this.#values.has(key)) {
-      const bytes = values.bytesAt(ids, location);
+      const bytes = values.bytesAt(ids, slot);
       this.#valueBytes += bytes.length;
       this.#values.set(key, this.#stepper.codec.decode(bytes));
     }
@@ -376,7 +376,7 @@ export class SecondOpinion {
   /** Returns the ids of parts. A part that the step did not change keeps its id. */
   #idsOf(after: Parts, before: Parts, known: Int32Array | null): Int32Array {
     const { model, parts, values } = this.#engine;
-    const ids = known?.slice() ?? new Int32Array(model.locationCount);
+    const ids = known?.slice() ?? new Int32Array(model.slotCount);
     after.forEach((value, at) => {
       if (known !== null && value === before[at]) return;
       // Buckets and keys are found by the id objects of the search's own model.

@@ -1,6 +1,6 @@
 /** Decides what follows if the search and the second opinion disagree about a state. */
 
-import type { BrokenRules } from "../../engine/evaluation/spec-errors.ts";
+import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { Audit, auditRenamings } from "./audit.ts";
 import type { AuditContext } from "./audited-evaluation.ts";
 import type { Disagreement } from "./cross-check.ts";
@@ -22,8 +22,8 @@ const ALL = { isChosen: () => true, isSample: false };
  * answer, and the spec is refused. Otherwise the search is wrong, or the cause is one that the audit cannot see:
  * throws.
  */
-export function settle(disagreement: Disagreement, context: AuditContext, brokenRules: BrokenRules): void {
+export function settle(disagreement: Disagreement, context: AuditContext, specErrors: SpecErrors): void {
   const renamings = auditRenamings(context.model, context.parts.names);
-  new Audit(context, renamings, ALL, brokenRules).lookAt(disagreement.ids);
-  if (brokenRules.first === null) throw new DisagreementError(disagreement);
+  new Audit(context, renamings, ALL, specErrors).lookAt(disagreement.ids);
+  if (specErrors.first === null) throw new DisagreementError(disagreement);
 }

@@ -31,7 +31,7 @@ import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { locateMessage } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import { type Choice, ChosenValues } from "./chosen-values.ts";
 import { IgnoredDeliveries, type Trial } from "./ignored-deliveries.ts";
@@ -96,7 +96,7 @@ export class IgnoredAudit {
   /** By link, the fields chosen in its receiver, what they hold, and the fields that `ignore` reads. */
   readonly #missing = new Map<string, readonly Missing[]>();
   /** By network: all messages, by the location of their receiver's variable. */
-  readonly #sent = new Map<PartKind, Map<number, readonly Sent[]>>();
+  readonly #sent = new Map<StateVariable, Map<number, readonly Sent[]>>();
   /** Networks with an ignored message that no action takes, by ordinal. */
   readonly #untaken = new Set<number>();
   readonly #isKept: boolean;
@@ -104,7 +104,7 @@ export class IgnoredAudit {
 
   /**
    * `tell` is called with each wrong claim, in no fixed order. `mustEnd`: whether a limit or an interrupt ends the
-   * search. `isKept`: whether notes are stored for `takeUp` in another process.
+   * search. `isKept`: whether notes are stored for `restore` in another process.
    */
   constructor(
     context: {
@@ -128,7 +128,7 @@ export class IgnoredAudit {
     this.#transitions = transitions;
     this.#ignored = ignored;
     this.#swaps = swapsOf(model, parts.names, true);
-    this.#chosen = new ChosenValues(model.kinds, parts, this.#swaps);
+    this.#chosen = new ChosenValues(model.variables, parts, this.#swaps);
     this.#looks = new IgnoredLooks(parts, transitions, ignored, this.#chosen);
     for (const receiver of new Set(ignored.receiverAt))
       if (receiver >= 0) {
@@ -141,19 +141,19 @@ export class IgnoredAudit {
    * Notes a change of a part in a state, and the action that made it, if known. In an initial state `before` equals
    * `after`.
    */
-  note(location: number, before: number, after: number, ids: Int32Array, action: string | null): void {
-    const values = this.#values[location];
+  note(slot: number, before: number, after: number, ids: Int32Array, action: string | null): void {
+    const values = this.#values[slot];
     if (values === undefined) return;
     this.#noteState(ids);
     const isKnown = values.has(after);
     const key = `${before} ${after} ${action}`;
-    const changes = this.#changes[location]!;
+    const changes = this.#changes[slot]!;
     if (isKnown && (before === after || changes.has(key))) return;
     values.add(after);
     if (before !== after) changes.set(key, { before, after, action });
     if (!this.#isKept) return;
     const by = this.#model.actions.findIndex(({ name }) => name === action);
-    this.#parts.keepNote([location, before, after, by]);
+    this.#parts.keepNote([slot, before, after, by]);
   }
 
   /**
@@ -169,12 +169,12 @@ export class IgnoredAudit {
   /** Notes messages that an outcome sends with `sendOnce` while it also does something else. */
   #noteSentOnce(steps: Run["outcomes"][number]["steps"]): void {
     for (let n = 0; n < steps.length; n += 2) {
-      const [location, operation] = [steps[n], steps[n + 1]];
-      if (operation < 0 || this.#ignored.receiverAt[location] < 0 || this.#sentOnce.has(operation)) continue;
+      const [slot, operation] = [steps[n], steps[n + 1]];
+      if (operation < 0 || this.#ignored.receiverAt[slot] < 0 || this.#sentOnce.has(operation)) continue;
       const message = this.#parts.messageSentOnce(operation);
       if (message < 0) continue;
       this.#sentOnce.add(operation);
-      this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[location], message]);
+      this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[slot], message]);
     }
   }
 
@@ -187,15 +187,15 @@ export class IgnoredAudit {
   /** Notes a run of an action. */
   noteRun(instance: Look["instance"], message: number, ids: Int32Array, run: Run): void {
     if (!isOfFaults(instance))
-      for (const { location } of run.reads)
-        if (this.#ignored.receiverAt[location] >= 0) this.#noteNetwork(this.#parts.kindAt[location]);
+      for (const { slot } of run.reads)
+        if (this.#ignored.receiverAt[slot] >= 0) this.#noteNetwork(this.#parts.kindAt[slot]);
     for (const { steps } of run.outcomes) if (steps.length > 2) this.#noteSentOnce(steps);
     if (this.#looks.note(instance, message, ids, run) && this.#isKept)
       this.#parts.keepNote([NOTE.look, instance.ordinal, message, ...ids]);
   }
 
   /** Takes the notes of the search that this process resumes. */
-  takeUp(): void {
+  restore(): void {
     for (const [about, ...rest] of [...this.#parts.notes()]) {
       if (about === NOTE.state) this.#state ??= Int32Array.from(rest);
       else if (about === NOTE.look) {
@@ -239,7 +239,7 @@ export class IgnoredAudit {
     return ++this.#asked % ASKED_EVERY === 0 && this.#mustEnd();
   }
 
-  #firstWrong(network: PartKind, deliveries: IgnoredDeliveries): RuleError | "unknown" | null {
+  #firstWrong(network: StateVariable, deliveries: IgnoredDeliveries): RuleError | "unknown" | null {
     for (const [receiver, sent] of this.#sentTo(network)) {
       for (const one of sent) {
         const texts: string[] = [];
@@ -260,7 +260,7 @@ export class IgnoredAudit {
    * Returns all messages that were ever made for the network, under all names, sorted by text, by the location of their
    * receiver's variable.
    */
-  #sentTo(network: PartKind): Map<number, readonly Sent[]> {
+  #sentTo(network: StateVariable): Map<number, readonly Sent[]> {
     const known = this.#sent.get(network);
     if (known !== undefined) return known;
     const parts = this.#parts;
@@ -273,8 +273,7 @@ export class IgnoredAudit {
     );
     for (const messages of [sentOnce, sentOnceWithMore])
       for (const message of messages)
-        for (const swap of this.#swaps)
-          messages.add(parts.renameMessage(network.firstLocation, message, swap));
+        for (const swap of this.#swaps) messages.add(parts.renameMessage(network.firstSlot, message, swap));
     const all = new Map<number, Sent[]>();
     for (let message = 0; message < parts.messageCount(network.ordinal); message++) {
       const value = parts.message(network.ordinal, message) as Addressed;
@@ -356,9 +355,9 @@ export class IgnoredAudit {
   #told(receiver: number, value: number, { where }: Trial): string {
     const all = [[receiver, value] as const, ...where];
     return all
-      .map(([location, part]) => {
-        const variable = this.#model.kinds[this.#parts.kindAt[location]];
-        return `${variable.describe(location)} is ${textOf(this.#parts.value(variable.ordinal, part))}`;
+      .map(([slot, part]) => {
+        const variable = this.#model.variables[this.#parts.kindAt[slot]];
+        return `${variable.describe(slot)} is ${textOf(this.#parts.value(variable.ordinal, part))}`;
       })
       .join(" and ");
   }
@@ -408,9 +407,9 @@ export class IgnoredAudit {
   }
 
   #toldChange(receiver: number, { before, after, action }: Change): string {
-    const kind = this.#model.kinds[this.#parts.kindAt[receiver]];
-    const [from, to] = [before, after].map((part) => textOf(this.#parts.value(kind.ordinal, part)));
-    return `but not any more after ${action ?? "a later step"}; there ${kind.describe(receiver)} goes from ${from} to ${to}`;
+    const variable = this.#model.variables[this.#parts.kindAt[receiver]];
+    const [from, to] = [before, after].map((part) => textOf(this.#parts.value(variable.ordinal, part)));
+    return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
   }
 
   /** Returns changes of the fields in `seen` of a receiver, one for each pair of contents. */
@@ -438,9 +437,9 @@ export class IgnoredAudit {
       const noticed = this.#looks.try(look, (...about) => this.#missingAt(...about));
       if (noticed === null) return null;
       const { missing, what } = noticed;
-      const network = this.#model.kinds[this.#parts.kindAt[missing.link]];
+      const network = this.#model.variables[this.#parts.kindAt[missing.link]];
       const receiver = this.#ignored.receiverAt[missing.link];
-      const variable = this.#model.kinds[this.#parts.kindAt[receiver]];
+      const variable = this.#model.variables[this.#parts.kindAt[receiver]];
       const value = textOf(this.#parts.value(variable.ordinal, missing.value));
       const told = `but ${what}; so it is where ${variable.describe(receiver)} is ${value}`;
       return this.#refusal(network, receiver, missing.message, told).message;
@@ -461,7 +460,7 @@ export class IgnoredAudit {
     const read = chosen.get(receiver) ?? 0;
     const known = this.#chosen.viewsOf(kind, read);
     const view = known.of(ids[receiver]);
-    const sent = this.#sentTo(this.#model.kinds[this.#parts.kindAt[link]]).get(receiver) ?? [];
+    const sent = this.#sentTo(this.#model.variables[this.#parts.kindAt[link]]).get(receiver) ?? [];
     for (;;) {
       const asked = this.#ignored.positionsAsked(link);
       const key = `${link} ${read} ${view} ${asked}`;
@@ -485,8 +484,8 @@ export class IgnoredAudit {
 
   // --- common ----------------------------------------------------------------------------------------
 
-  #refusal(network: PartKind, receiver: number, message: number, what: string): RuleError {
-    const variable = this.#model.kinds[this.#parts.kindAt[receiver]].describe(receiver);
+  #refusal(network: StateVariable, receiver: number, message: number, what: string): RuleError {
+    const variable = this.#model.variables[this.#parts.kindAt[receiver]].describe(receiver);
     const text = textOf(this.#parts.message(network.ordinal, message));
     return new RuleError(
       `m.ignore(${network.name}) says that the owner of ${variable} ignores ${text}, now and for ever, ${what}. Leave such messages out of it`,

@@ -74,8 +74,8 @@ export class IgnoredDeliveries {
     this.#base = state.map((part, at) => (this.#kindAt(at).rules === null ? part : EMPTY_LINK));
   }
 
-  #kindAt(location: number): Model["kinds"][number] {
-    return this.#model.kinds[this.#parts.kindAt[location]];
+  #kindAt(slot: number): Model["variables"][number] {
+    return this.#model.variables[this.#parts.kindAt[slot]];
   }
 
   /**
@@ -90,16 +90,16 @@ export class IgnoredDeliveries {
     for (const instance of this.#transitions.receiversOf(link, message)) {
       const chosen = new Map<number, number>();
       const start = { message, receiver, ids, chosen, runCount: 0, isTaken: true };
-      const attempt = { ...start, instance: unhindered(instance), seen };
+      const attempt = { ...start, instance: withoutFaults(instance), seen };
       const what = this.#explore(attempt);
       seen = attempt.seen;
       if (what !== null) {
-        const where = [...chosen.keys()].map((location) => [location, ids[location]] as const);
+        const where = [...chosen.keys()].map((slot) => [slot, ids[slot]] as const);
         return { effect: `${instance.action.name} ${what}`, seen, isTaken, isAlwaysTaken, where };
       }
       isTaken ||= attempt.isTaken;
       if (!attempt.isTaken || isAlwaysTaken) continue;
-      isAlwaysTaken = instance.action.unhindered === undefined;
+      isAlwaysTaken = instance.action.withoutFaults === undefined;
       if (isAlwaysTaken) continue;
       const hindered = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
       isAlwaysTaken = this.#explore(hindered) === null && hindered.isTaken;
@@ -119,14 +119,14 @@ export class IgnoredDeliveries {
     const run = attempted(() => this.#transitions.observe(instance, message, ids));
     if (run === null) return "breaks a rule of specs with it";
     for (const read of run.reads) {
-      const { location } = read;
-      const kind = this.#parts.kindAt[location];
-      if (this.#ignored.receiverAt[location] >= 0)
-        return `looks into ${this.#model.kinds[kind].name} before it takes no notice of it`;
+      const { slot } = read;
+      const kind = this.#parts.kindAt[slot];
+      if (this.#ignored.receiverAt[slot] >= 0)
+        return `looks into ${this.#model.variables[kind].name} before it takes no notice of it`;
       const looked = this.#values.lookedAt(read, ids);
-      if (location === receiver) attempt.seen |= looked;
-      else if (!this.#values.isChosen(attempt, location, looked))
-        return this.#values.forAll(attempt, location, looked, () => this.#explore(attempt));
+      if (slot === receiver) attempt.seen |= looked;
+      else if (!this.#values.isChosen(attempt, slot, looked))
+        return this.#values.forAll(attempt, slot, looked, () => this.#explore(attempt));
     }
     if (run.error !== null) return "throws an error";
     let isTaken = false;
@@ -134,13 +134,13 @@ export class IgnoredDeliveries {
     for (const { steps } of run.outcomes) {
       const after = this.#after(attempt, steps, untried);
       if (after === "does something") return `does something with it in ${network.name}`;
-      if (after.isPossible && [...after.parts].some(([location, part]) => part !== ids[location]))
+      if (after.isPossible && [...after.parts].some(([slot, part]) => part !== ids[slot]))
         return "does something with it";
       isTaken ||= after.isPossible && after.isTaken;
     }
-    for (const [location, changed] of untried)
-      if (!this.#values.isChosen(attempt, location, changed))
-        return this.#values.forAll(attempt, location, changed, () => this.#explore(attempt));
+    for (const [slot, changed] of untried)
+      if (!this.#values.isChosen(attempt, slot, changed))
+        return this.#values.forAll(attempt, slot, changed, () => this.#explore(attempt));
     attempt.isTaken &&= isTaken;
     return null;
   }
@@ -156,28 +156,28 @@ export class IgnoredDeliveries {
     let isTaken = false;
     let isPossible = true;
     for (let n = 0; n < steps.length; n += 2) {
-      const location = steps[n];
+      const slot = steps[n];
       const code = steps[n + 1];
-      if (location === instance.location) {
+      if (slot === instance.slot) {
         // On its own link the delivery may only take the message, once.
         if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
         isTaken = true;
         continue;
       }
       const changed = code < 0 ? ALL : this.#parts.positionsChanged(code);
-      if (location === receiver) attempt.seen |= changed;
-      else untried.push([location, changed]);
-      const before = parts.get(location) ?? ids[location];
+      if (slot === receiver) attempt.seen |= changed;
+      else untried.push([slot, changed]);
+      const before = parts.get(slot) ?? ids[slot];
       const made = code < 0 ? -1 - code : attempted(() => this.#parts.apply(code, before));
       if (made === null || made < 0) isPossible = false;
-      else parts.set(location, made);
+      else parts.set(slot, made);
     }
     return { parts, isPossible, isTaken };
   }
 }
 
 /** Returns the instance without the faults that keep its node from running or the message from arriving. */
-function unhindered(instance: Instance): Instance {
-  const run = instance.action.unhindered;
+function withoutFaults(instance: Instance): Instance {
+  const run = instance.action.withoutFaults;
   return run === undefined ? instance : { ...instance, action: { ...instance.action, run } };
 }

@@ -86,7 +86,7 @@ export class IgnoredLooks {
   note(instance: Instance, message: number, ids: Int32Array, run: Run): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
-    const looks = run.reads.some(({ location }) => receiverAt[location] >= 0);
+    const looks = run.reads.some(({ slot }) => receiverAt[slot] >= 0);
     const look = { instance, message, ids };
     const isHarmless = !looks || this.#more(this.#attempt(look, run, null)) === null;
     if (isHarmless && this.#takenBy(run, message).length === 0) return false;
@@ -97,7 +97,7 @@ export class IgnoredLooks {
   #attempt({ instance, message, ids }: Look, run: Run, others: Attempt["others"]): Attempt {
     const chosen = new Map<number, number>();
     for (const read of run.reads)
-      chosen.set(read.location, (chosen.get(read.location) ?? 0) | this.#values.lookedAt(read, ids));
+      chosen.set(read.slot, (chosen.get(read.slot) ?? 0) | this.#values.lookedAt(read, ids));
     return { instance, message, ids: ids.slice(), chosen, run, others, runCount: 0 };
   }
 
@@ -163,7 +163,7 @@ export class IgnoredLooks {
       // nothing.
       if (!isKnown) return { because, isKnown };
       const unchosen = made?.reads.find(
-        (read) => !this.#values.isChosen(attempt, read.location, this.#values.lookedAt(read, attempt.ids)),
+        (read) => !this.#values.isChosen(attempt, read.slot, this.#values.lookedAt(read, attempt.ids)),
       );
       if (unchosen !== undefined)
         return others === null ? { because, isKnown: false } : this.#moreForAll(attempt, unchosen);
@@ -180,7 +180,7 @@ export class IgnoredLooks {
 
   #moreForAll(attempt: Attempt, read: Read): More | null {
     const looked = this.#values.lookedAt(read, attempt.ids);
-    return this.#values.forAll(attempt, read.location, looked, () => this.#more(attempt));
+    return this.#values.forAll(attempt, read.slot, looked, () => this.#more(attempt));
   }
 
   /**
@@ -205,13 +205,13 @@ export class IgnoredLooks {
     };
     const links = new Map<number, unknown>();
     const observed = this.#parts.observed(ids);
-    const value = (location: number): unknown => {
-      if (this.#ignored.receiverAt[location] < 0) return observed.value(location);
-      if (!links.has(location)) {
-        const link = observed.value(location) as Mailbox | Channel;
-        links.set(location, uncertainLink(link, others === null ? null : others(location), doubts));
+    const value = (slot: number): unknown => {
+      if (this.#ignored.receiverAt[slot] < 0) return observed.value(slot);
+      if (!links.has(slot)) {
+        const link = observed.value(slot) as Mailbox | Channel;
+        links.set(slot, uncertainLink(link, others === null ? null : others(slot), doubts));
       }
-      return links.get(location);
+      return links.get(slot);
     };
     const made = attempted(() =>
       this.#transitions.observeGiven(instance, message, ids, { ...observed, value }),

@@ -18,8 +18,8 @@ export class NamePattern {
   }
 
   /** Adds how names occur in a part. `salt`: a hash of the place where the part was found. */
-  addPart(kind: number, id: number, location: number, salt: number): void {
-    const nameless = this.#parts.addPattern(kind, id, location, salt, this.#sums);
+  addPart(kind: number, id: number, slot: number, salt: number): void {
+    const nameless = this.#parts.addPattern(kind, id, slot, salt, this.#sums);
     this.#nameless = (this.#nameless + nameless) | 0;
   }
 

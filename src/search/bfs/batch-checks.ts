@@ -28,7 +28,7 @@ export class BatchChecks {
   #otherBits = 0;
   #stepBits = 0;
   /** By word and bit of a state: the location that the bit belongs to. */
-  #locationAt = new Int32Array(0);
+  #slotAt = new Int32Array(0);
   /** The successors whose states are checked. */
   #listed = new Int32Array(0);
   /** The look-ups that wait, with their groups and successors. */
@@ -56,10 +56,10 @@ export class BatchChecks {
   /** Called after a barrier. */
   refresh(): void {
     const { wordOf, shiftOf, maskOf, wordCount } = this.#space.table;
-    if (this.#locationAt.length < 32 * wordCount) this.#locationAt = new Int32Array(32 * wordCount);
+    if (this.#slotAt.length < 32 * wordCount) this.#slotAt = new Int32Array(32 * wordCount);
     wordOf.forEach((word, at) => {
       const first = 32 * word + shiftOf[at];
-      this.#locationAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]));
+      this.#slotAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]));
     });
     this.#stateGroups.refresh();
     this.#stepGroups.refresh();
@@ -138,7 +138,7 @@ export class BatchChecks {
       const before = parentValues[from + word];
       const after = words[k * wordCount + word];
       for (let difference = before ^ after; difference !== 0; ) {
-        const at = this.#locationAt[32 * word + 31 - Math.clz32(difference)];
+        const at = this.#slotAt[32 * word + 31 - Math.clz32(difference)];
         const shift = shiftOf[at];
         const mask = maskOf[at];
         difference &= ~(mask << shift);
@@ -192,17 +192,17 @@ export class BatchChecks {
     const isOfStep = groups === this.#stepGroups;
     const known = this.#ofMembers;
     known.count = 0;
-    for (const { check, remembered } of checks)
-      if ((check.bit & concerned) !== 0 && remembered !== null) known.add(remembered, k, isOfStep);
+    for (const { check, memoized } of checks)
+      if ((check.bit & concerned) !== 0 && memoized !== null) known.add(memoized, k, isOfStep);
     known.readAhead();
     let isFine = true;
     let n = -1;
-    for (const { check, instances, remembered } of checks) {
-      if ((check.bit & concerned) === 0 || (remembered !== null && known.isKnown(++n)) || !check.active)
+    for (const { check, instances, memoized } of checks) {
+      if ((check.bit & concerned) === 0 || (memoized !== null && known.isKnown(++n)) || !check.active)
         continue;
       const { from, to } = this.#load(k);
       if (!this.#findings.checkInstances(check, instances, isOfStep ? from : to, to)) isFine = false;
-      else if (remembered !== null && groups.isCurrent) known.confirm(n);
+      else if (memoized !== null && groups.isCurrent) known.confirm(n);
     }
     return isFine;
   }

@@ -25,7 +25,7 @@ function keptOf({ width }: Sample, levelWidth: number): number {
 
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
-  readonly skipsIdle: boolean;
+  readonly skipsStuttering: boolean;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
   readonly #parts: PartStore;
@@ -76,7 +76,7 @@ export class BreadthFirst implements Pass {
   ) {
     this.#isFull = options.isFull;
     this.#onSteps = options.onSteps ?? null;
-    this.skipsIdle = this.#onSteps === null;
+    this.skipsStuttering = this.#onSteps === null;
     this.#space = space;
     this.#memory = memory;
     this.#parts = parts;
@@ -88,7 +88,7 @@ export class BreadthFirst implements Pass {
     const start = options.worker * memory.statsStride;
     this.#stats = memory.stats.subarray(start, start + memory.statsStride);
     this.#batchChecks = new BatchChecks(space, checks, findings);
-    this.#ids = new Int32Array(checks.locationCount);
+    this.#ids = new Int32Array(checks.slotCount);
   }
 
   /** After a barrier. */
@@ -131,7 +131,7 @@ export class BreadthFirst implements Pass {
     if (boundsHit === 0 || this.#transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
   }
 
-  onIdle(ids: Int32Array): void {
+  onStuttering(ids: Int32Array): void {
     if (this.#deadlock && !this.#checks.isFinal(ids)) this.#idle++;
   }
 

@@ -21,7 +21,7 @@ export class ContentHashes {
 
   constructor(engine: Engine) {
     this.#table = engine.space.table;
-    this.#parts = new PartHashes(engine.parts, engine.model.locationCount);
+    this.#parts = new PartHashes(engine.parts, engine.model.slotCount);
   }
 
   /** Returns a number from 0 to 2^32. */

@@ -10,7 +10,7 @@ import {
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Outcome, State } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 
 /**
@@ -19,20 +19,20 @@ import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.t
  */
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   const { model, parts, ignored } = engine;
-  const { kinds, initializers, locationCount, givenSteps } = model;
+  const { variables, initializers, slotCount, givenSteps } = model;
   // A search on whole values has audited the initial states before any variable is split.
   if (givenSteps.length > 0 || engine.values.isSplit)
     return givenStates(engine).map((values) => {
-      const ids = new Int32Array(locationCount);
-      for (const [location, value] of values.entries()) engine.values.put(ids, location, value);
-      parts.makeRoomIfCrowded();
+      const ids = new Int32Array(slotCount);
+      for (const [slot, value] of values.entries()) engine.values.put(ids, slot, value);
+      parts.resizeIfNeeded();
       return ids;
     });
-  const first = new Int32Array(locationCount);
-  for (const kind of kinds)
-    for (let n = 0; n < kind.locationCount; n++) {
-      const location = kind.firstLocation + n;
-      first[location] = intern(parts, kind, location, initialPart(kind, location));
+  const first = new Int32Array(slotCount);
+  for (const variable of variables)
+    for (let n = 0; n < variable.slotCount; n++) {
+      const slot = variable.firstSlot + n;
+      first[slot] = intern(parts, variable, slot, initialPart(variable, slot));
     }
   let states: Int32Array[] = [first];
   for (const make of initializers)
@@ -68,12 +68,12 @@ function givenStates({ values, checks }: Engine): Parts[] {
   });
 }
 
-function intern(parts: PartStore, kind: PartKind, location: number, value: unknown): number {
+function intern(parts: PartStore, variable: StateVariable, slot: number, value: unknown): number {
   return storing(
-    () => `initial state: ${kind.describe(location)}`,
+    () => `initial state: ${variable.describe(slot)}`,
     null,
-    () => parts.intern(kind.ordinal, value),
-    kind.place,
+    () => parts.intern(variable.ordinal, value),
+    variable.place,
   );
 }
 
@@ -88,15 +88,15 @@ function initialized(
   return runInitializer(make, partAt, (operations) => {
     const made = ids.slice();
     for (const operation of operations) {
-      const { location, kind, code, operand } = operation;
+      const { slot, kind, code, operand } = operation;
       const part =
         code === "assign"
-          ? intern(parts, kind, location, operand)
-          : parts.apply(parts.internOperation(location, code, operand), made[location]);
+          ? intern(parts, kind, slot, operand)
+          : parts.apply(parts.internOperation(slot, code, operand), made[slot]);
       if (part < 0) throw refusedInitially(operation);
-      made[location] = part;
+      made[slot] = part;
     }
-    parts.makeRoomIfCrowded();
+    parts.resizeIfNeeded();
     return made;
   });
 }

@@ -1,7 +1,7 @@
 /** Look-ups of whether checks are known to hold for successors of a batch. They are made together, so that cache misses overlap. */
 
 import type { KeySet } from "../../engine/key-set.ts";
-import type { Remembered } from "../../engine/properties/check-groups.ts";
+import type { Memoized } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 
 export class KnownAnswers {
@@ -22,21 +22,21 @@ export class KnownAnswers {
   }
 
   /** Adds the look-up for successor `k`, or for the step to it. */
-  add({ locations, views, isClosed, known }: Remembered, k: number, isOfStep: boolean): void {
+  add({ slots, views, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
     const { parentValues, parentOf, words, values, table } = this.#space;
     const { wordCount, valueCount, wordOf, shiftOf, maskOf } = table;
     const keys = this.#keys;
     const first = this.count * this.#stride;
-    const { length } = locations;
+    const { length } = slots;
     const isCanonical = !isOfStep && isClosed;
     const seen = isCanonical ? values : words;
     const base = k * (isCanonical ? valueCount : wordCount);
     for (let n = 0; n < length; n++) {
-      const at = locations[n];
+      const at = slots[n];
       keys[first + n] = views[n].of((seen[base + wordOf[at]] >> shiftOf[at]) & maskOf[at]);
     }
     for (let n = 0; isOfStep && n < length; n++) {
-      const at = locations[n];
+      const at = slots[n];
       const word = parentValues[parentOf[k] * valueCount + wordOf[at]];
       keys[first + length + n] = views[n].of((word >> shiftOf[at]) & maskOf[at]);
     }

@@ -6,19 +6,19 @@ export class PartHashes {
   /** By location and part; 0 where it was not asked for yet. */
   readonly #known: Int32Array[];
 
-  constructor(parts: PartStore, locationCount: number) {
+  constructor(parts: PartStore, slotCount: number) {
     this.#parts = parts;
-    this.#known = Array.from({ length: locationCount }, () => new Int32Array(64));
+    this.#known = Array.from({ length: slotCount }, () => new Int32Array(64));
   }
 
-  of(location: number, id: number): number {
-    let hashes = this.#known[location];
+  of(slot: number, id: number): number {
+    let hashes = this.#known[slot];
     if (id >= hashes.length) {
       const larger = new Int32Array(2 ** Math.ceil(Math.log2(id + 2)));
       larger.set(hashes);
-      this.#known[location] = hashes = larger;
+      this.#known[slot] = hashes = larger;
     }
-    if (hashes[id] === 0) hashes[id] = this.#parts.hashOfPart(location, id);
+    if (hashes[id] === 0) hashes[id] = this.#parts.hashOfPart(slot, id);
     return hashes[id];
   }
 }

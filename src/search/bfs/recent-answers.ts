@@ -35,12 +35,11 @@ export class RecentAnswers {
   }
 
   /** Returns the tag, and three pairs of a word and a mask; the first word of a step is of the state before it. */
-  #packed({ locations, views }: CheckGroup, isOfSteps: boolean): Int32Array | null {
+  #packed({ slots, views }: CheckGroup, isOfSteps: boolean): Int32Array | null {
     const { wordOf, shiftOf, maskOf } = this.#space.table;
-    if (locations.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;
+    if (slots.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;
     const masks = new Map<number, number>();
-    for (const at of locations)
-      masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
+    for (const at of slots) masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     if (masks.size > (isOfSteps ? 1 : WORDS)) return null;
     const packed = new Int32Array(1 + 2 * WORDS);
     packed.set([++this.#tag, ...(isOfSteps ? [...masks, ...masks] : [...masks]).flat()]);

@@ -6,7 +6,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
 import { finenessOf, type Plan, type Plans, planFor, UNSPLIT } from "../../engine/split/plan.ts";
 import { RuleError } from "../../spec/errors.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 
 /** A search that has stored more states does not begin anew. */
 export const STORED_MAX = 100_000;
@@ -36,20 +36,22 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   // The trials of ignored messages put values of their own choice into a state, part by part.
   if (level.width < least || model.ignores.length > 0) return null;
   /** Returns the variable, and those of its parts that belong to no id. */
-  const globalParts = (cell: PartKind): PartKind[] =>
-    model.kinds.filter((kind) => (kind.partOf ?? kind) === cell && kind.owners.length === 0);
-  const cells = values.declared.kinds.filter(
+  const globalParts = (cell: StateVariable): StateVariable[] =>
+    model.variables.filter(
+      (variable) => (variable.partOf ?? variable) === cell && variable.owners.length === 0,
+    );
+  const cells = values.declared.variables.filter(
     ({ role, takesEvents, ordinal }) =>
       role === "cell" && !takesEvents && values.plans[ordinal]?.by !== "nothing",
   );
-  const combinations = (some: readonly PartKind[]): number =>
+  const combinations = (some: readonly StateVariable[]): number =>
     some.flatMap(globalParts).reduce((count, { ordinal }) => count * parts.countOf(ordinal), 1);
   if (combinations(cells) < least) return null;
-  const finer = new Map<PartKind, Plan>();
+  const finer = new Map<StateVariable, Plan>();
   for (const cell of cells) {
     const samples = differingIn(level, globalParts(cell), Math.min(SAMPLES_MAX, combinations([cell])));
     const plan = planFor(
-      samples.map((ids) => values.whole(ids)(cell.firstLocation)),
+      samples.map((ids) => values.whole(ids)(cell.firstSlot)),
       model.idSets,
     );
     if (finenessOf(plan) > finenessOf(values.plans[cell.ordinal] ?? UNSPLIT)) finer.set(cell, plan);
@@ -81,11 +83,11 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
 }
 
 /** Returns states of a level that differ in the parts of these kinds, until there are `enough`. */
-function differingIn({ states }: Level, kinds: readonly PartKind[], enough: number): Int32Array[] {
+function differingIn({ states }: Level, variables: readonly StateVariable[], enough: number): Int32Array[] {
   const found = new Map<number, Int32Array>();
   for (const ids of states()) {
     let hash = 0;
-    for (const { firstLocation } of kinds) hash = avalanche(hash + 1) ^ ids[firstLocation];
+    for (const { firstSlot } of variables) hash = avalanche(hash + 1) ^ ids[firstSlot];
     if (!found.has(hash) && found.set(hash, ids.slice()).size >= enough) break;
   }
   return [...found.values()];

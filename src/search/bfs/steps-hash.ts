@@ -39,12 +39,12 @@ export class StepsHash {
 
   #ofState(ids: Int32Array, parts: PartStore): [low: number, high: number] {
     let [low, high] = [0, 0];
-    for (let location = 0; location < ids.length; location++) {
-      const kind = parts.kindAt[location];
+    for (let slot = 0; slot < ids.length; slot++) {
+      const kind = parts.kindAt[slot];
       this.#parts[kind] ??= [];
       const known = this.#parts[kind];
-      const at = 2 * ids[location];
-      if (known[at] === undefined) [known[at], known[at + 1]] = ofBytes(parts.bytesOf(kind, ids[location]));
+      const at = 2 * ids[slot];
+      if (known[at] === undefined) [known[at], known[at + 1]] = ofBytes(parts.bytesOf(kind, ids[slot]));
       low = avalanche(low ^ known[at]);
       high = avalanche(high + known[at + 1]);
     }

@@ -8,12 +8,12 @@
  * Single-threaded.
  */
 import { isCollection, isList, isRecord } from "immutable";
-import type { Channel, Mailbox, PartKind } from "../../spec/state/state-variable.ts";
+import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 
 /** The states of a search, as they are needed here. */
 export interface StoredStates {
-  readonly kinds: readonly PartKind[];
+  readonly variables: readonly StateVariable[];
   /** The depth of the last complete level. */
   readonly depth: number;
   /** Returns the number of states of a depth. */
@@ -63,7 +63,7 @@ export function growing(
   const looks = depths.map((depth) => greatestAt(states, depth, isExact));
   const steps = depths.slice(-TOLD).join(", ");
   const named: string[] = [];
-  for (const { ordinal } of states.kinds) {
+  for (const { ordinal } of states.variables) {
     if (named.length === NAMED_MAX) break;
     for (const what of looks[0][ordinal].keys()) {
       const values = looks.map((greatest) => greatest[ordinal].get(what) ?? 0);
@@ -88,22 +88,22 @@ function keepsGrowing(values: readonly number[]): boolean {
 
 /** Returns by part kind the greatest value of each quantity in the states of a depth. */
 function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<string, number>[] {
-  const variables = states.kinds.map(
-    (kind) => new Variable(kind, (part) => states.value(kind.ordinal, part)),
+  const variables = states.variables.map(
+    (variable) => new Variable(variable, (part) => states.value(variable.ordinal, part)),
   );
   const count = isExact ? Number.POSITIVE_INFINITY : SAMPLE;
   for (const parts of states.statesAt(depth, count)) for (const variable of variables) variable.look(parts);
   return variables.map(({ greatest }) => greatest);
 }
 
-function countedIn({ name, isBucket }: PartKind): string {
+function countedIn({ name, isBucket }: StateVariable): string {
   return `${isBucket ? "members of" : "messages in"} ${name}`;
 }
 
 /** The greatest values of the quantities in a variable. */
 class Variable {
   readonly greatest = new Map<string, number>();
-  readonly #kind: PartKind;
+  readonly #kind: StateVariable;
   readonly #decode: (part: number) => unknown;
   /** By part: the number of messages in it. */
   readonly #seen = new Map<number, number>();
@@ -113,11 +113,11 @@ class Variable {
    */
   readonly #measured = new Map<string, Set<unknown>>();
 
-  constructor(kind: PartKind, decode: (part: number) => unknown) {
-    this.#kind = kind;
+  constructor(variable: StateVariable, decode: (part: number) => unknown) {
+    this.#kind = variable;
     this.#decode = decode;
     // The message names the first quantity that grows, and for a network that is the number of messages.
-    if (kind.rules !== null) this.#put(countedIn(kind), 0);
+    if (variable.rules !== null) this.#put(countedIn(variable), 0);
   }
 
   #put(what: string, value: number): void {
@@ -125,10 +125,10 @@ class Variable {
   }
 
   look(parts: ArrayLike<number>): void {
-    const { role, rules, firstLocation, locationCount } = this.#kind;
+    const { role, rules, firstSlot, slotCount } = this.#kind;
     if (role === "budget") return;
     let messages = 0;
-    for (let at = firstLocation; at < firstLocation + locationCount; at++) {
+    for (let at = firstSlot; at < firstSlot + slotCount; at++) {
       const part = parts[at];
       if (!this.#seen.has(part)) this.#seen.set(part, this.#measurePart(this.#decode(part)));
       messages += this.#seen.get(part)!;

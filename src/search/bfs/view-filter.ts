@@ -14,9 +14,9 @@ import { compareByContent } from "../trace/counterexample.ts";
 /** Returns a text that is equal for states with equal views. */
 export function viewKey({ parts }: Pick<Engine, "parts">, view: View, ids: Int32Array): string {
   const { hidden } = view;
-  if (hidden !== null) return ids.filter((_, location) => !hidden.includes(location)).join();
+  if (hidden !== null) return ids.filter((_, slot) => !hidden.includes(slot)).join();
   try {
-    return look((location) => parts.value(parts.kindAt[location], ids[location]), view.keyOf);
+    return look((slot) => parts.value(parts.kindAt[slot], ids[slot]), view.keyOf);
   } catch (error) {
     throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
   }
@@ -61,7 +61,7 @@ export class ViewFilter {
   }
 
   #load(state: number): Int32Array {
-    const ids = new Int32Array(this.#engine.model.locationCount);
+    const ids = new Int32Array(this.#engine.model.slotCount);
     this.#engine.space.table.load(state, ids);
     return ids;
   }
@@ -72,11 +72,11 @@ export class ViewFilter {
     const ids = this.#load(state);
     if (hidden === null)
       return Int32Array.from(viewKey(this.#engine, this.#view, ids), (letter) => letter.codePointAt(0)!);
-    this.#blanks ??= hidden.map((location) => parts.intern(parts.kindAt[location], 0));
+    this.#blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = this.#blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;
     // Hidden parts had a say in the names under which the state is stored.
-    parts.makeRoomIfCrowded();
+    parts.resizeIfNeeded();
     return space.canonicalizer.representative(ids, memory.arena).slice();
   }
 }

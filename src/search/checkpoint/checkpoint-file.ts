@@ -24,7 +24,7 @@ import { crc32 } from "node:zlib";
 import { FORMATS } from "../../formats.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import { numberInName } from "../disk/state-files.ts";
-import { CheckpointError, type Kept, type StoredSearch } from "./checkpoint.ts";
+import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoint.ts";
 
 export const MANIFEST = "checkpoint.json";
 const WORDS = /^states-[\w-]+\.bin$/;
@@ -163,7 +163,7 @@ export function lastStateFile(directory: string): number {
  * Opens what a search goes on from. Throws a CheckpointError if any of it is not as it was written, or if the words are those of
  * a machine with another byte order.
  */
-export function openCheckpoint(directory: string): Kept {
+export function openCheckpoint(directory: string): Checkpoint {
   const manifest = readManifest(directory);
   if (manifest === null) throw new CheckpointError(`there is no checkpoint in ${directory}`);
   const { search, words } = manifest;

@@ -10,7 +10,7 @@ import { ENGINE, FORMATS } from "../../formats.ts";
 import { DirectoryWatch } from "../disk/directory-watch.ts";
 import { numberInName, StateFiles } from "../disk/state-files.ts";
 import type { CheckpointOptions } from "../result.ts";
-import { type Outline, storedSearch, storedWords } from "./checkpoint.ts";
+import { type CheckpointSchema, storedSearch, storedWords } from "./checkpoint.ts";
 import {
   isOurs,
   MANIFEST,
@@ -67,7 +67,7 @@ export class CheckpointWriter {
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
   /** Null until the first worker has told it. */
-  outline: Outline | null = null;
+  schema: CheckpointSchema | null = null;
   #directoryWatch: DirectoryWatch | null = null;
   #timer: NodeJS.Timeout | null = null;
   #dueAt: number;
@@ -121,7 +121,7 @@ export class CheckpointWriter {
   /** Whether there is a savepoint that was not written. */
   get #isNew(): boolean {
     const savepoint = this.#savepoint;
-    if (savepoint === null || this.outline === null || savepoint.version === 0) return false;
+    if (savepoint === null || this.schema === null || savepoint.version === 0) return false;
     return this.#written === null || !savepoint.isLast(this.#written);
   }
 
@@ -178,13 +178,13 @@ export class CheckpointWriter {
     const memory = this.#memory!;
     const savepoint = this.#savepoint!;
     const saved = savepoint.of(words);
-    const outline = this.outline!;
+    const schema = this.schema!;
     const seconds = this.#hooks.seconds();
     const stateFiles = await this.#syncStateFiles(saved.files);
     let crc = 0;
     let bytes = 0;
     const isDone = await this.#filed(file, async (handle) => {
-      for (const piece of piecesOf(storedWords(outline, memory, saved))) {
+      for (const piece of piecesOf(storedWords(schema, memory, saved))) {
         if (!savepoint.isValid(words) || this.#isOver) return false;
         crc = crc32(piece, crc);
         bytes += piece.length;
@@ -204,7 +204,7 @@ export class CheckpointWriter {
       seconds,
       about: this.#hooks.about,
       ...this.#marks,
-      search: storedSearch(outline, saved),
+      search: storedSearch(schema, saved),
     });
     const partial = `${MANIFEST}.${randomUUID()}`;
     await this.#filed(partial, (handle) => writeAll(handle, Buffer.from(text)));

@@ -12,17 +12,17 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import { layoutIn } from "../../engine/layout.ts";
-import { CODES, type KeptParts, type LastingKind, PartStore } from "../../engine/parts/part-store.ts";
+import { type CheckpointParts, CODES, PartStore, type PersistedKind } from "../../engine/parts/part-store.ts";
 import type { Plans } from "../../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { type KeptFiles, StateFiles } from "../disk/state-files.ts";
+import { type CheckpointFiles, StateFiles } from "../disk/state-files.ts";
 import type { SearchResult } from "../result.ts";
 
 /** Control words without which a search cannot go on, by the names that they have in a checkpoint. */
-const LASTING = {
+const PERSISTED = {
   levelStart: CONTROL.levelStart,
   levelEnd: CONTROL.levelEnd,
   levelNext: CONTROL.levelNext,
@@ -36,7 +36,7 @@ const LASTING = {
 const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "faultTerminal", "idle"] as const;
 
 /** What the numbers in a checkpoint speak of: two searches with the same outline understand each other's. */
-interface ModelOutline {
+interface ModelSchema {
   readonly sets: readonly (readonly [name: string, size: number, isRenamed: boolean])[];
   /** With their first locations, and how many they have. */
   readonly variables: readonly (readonly [name: string, role: string, first: number, count: number])[];
@@ -45,7 +45,7 @@ interface ModelOutline {
   readonly checks: readonly (readonly [kind: string, name: string, instances: number])[];
   /** Bounds and budgets, in the order of their bits. */
   readonly limits: readonly string[];
-  readonly kinds: readonly Pick<LastingKind, "kind" | "form" | "members">[];
+  readonly kinds: readonly Pick<PersistedKind, "kind" | "form" | "members">[];
   /** Left out where no variable is split. */
   readonly plans?: Plans;
   /** Left out where `m.ignore` is switched off on no network. */
@@ -53,24 +53,32 @@ interface ModelOutline {
 }
 
 /** What a thread without the model must know to write a checkpoint. */
-export interface Outline {
-  readonly model: ModelOutline;
+export interface CheckpointSchema {
+  readonly model: ModelSchema;
   readonly tables: readonly NamedWords[];
-  readonly kinds: readonly LastingKind[];
-  readonly locationCount: number;
+  readonly kinds: readonly PersistedKind[];
+  readonly slotCount: number;
 }
 
-export function outlineOf({ model, parts, checks, transitions, ignored, findings, values }: Engine): Outline {
+export function schemaOf({
+  model,
+  parts,
+  checks,
+  transitions,
+  ignored,
+  findings,
+  values,
+}: Engine): CheckpointSchema {
   const renamed = new Set(parts.names.sets);
-  const kinds = parts.lasting;
+  const kinds = parts.persisted;
   return {
     model: {
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),
-      variables: model.kinds.map(({ name, role, firstLocation, locationCount }) => [
+      variables: model.variables.map(({ name, role, firstSlot, slotCount }) => [
         name,
         role,
-        firstLocation,
-        locationCount,
+        firstSlot,
+        slotCount,
       ]),
       actions: model.actions.map(({ name }) => name),
       instances: transitions.instances.length,
@@ -80,15 +88,15 @@ export function outlineOf({ model, parts, checks, transitions, ignored, findings
       ...(Object.keys(values.plans).length > 0 && { plans: values.plans }),
       ...(model.ignoreOff.length > 0 && { ignoreOff: model.ignoreOff }),
     },
-    tables: [checks, ignored, transitions, findings].flatMap(({ lasting }) => lasting),
+    tables: [checks, ignored, transitions, findings].flatMap(({ persisted }) => persisted),
     kinds,
-    locationCount: model.locationCount,
+    slotCount: model.slotCount,
   };
 }
 
 /** The part of a checkpoint that is JSON. The words are those of parts, levels, inner pairs and root pairs. */
 export interface StoredSearch {
-  readonly model: ModelOutline;
+  readonly model: ModelSchema;
   readonly control: Readonly<Record<string, number>>;
   /** Whether no state of the last level had been expanded; and if some had, those that were passed over. */
   readonly isAtStart: boolean;
@@ -97,21 +105,21 @@ export interface StoredSearch {
   /** In how many states each action is enabled, and how many successors it gives. */
   readonly actions: readonly (readonly [enabled: number, generated: number])[];
   readonly tables: Readonly<Record<string, readonly number[]>>;
-  readonly parts: KeptParts;
+  readonly parts: CheckpointParts;
   readonly innerPairs: number;
   readonly rootPairs: number;
   /** Null where all states are in memory. */
-  readonly files: KeptFiles | null;
+  readonly files: CheckpointFiles | null;
 }
 
-export function storedSearch(outline: Outline, saved: Saved): StoredSearch {
-  const { model, tables, locationCount } = outline;
+export function storedSearch(schema: CheckpointSchema, saved: Saved): StoredSearch {
+  const { model, tables, slotCount } = schema;
   const { control, stats, files } = saved;
   return {
     model,
-    control: Object.fromEntries(Object.entries(LASTING).map(([name, at]) => [name, control[at]])),
+    control: Object.fromEntries(Object.entries(PERSISTED).map(([name, at]) => [name, control[at]])),
     isAtStart: saved.isAtStart,
-    putOff: [...saved.putOff],
+    putOff: [...saved.deferred],
     counted: Object.fromEntries(COUNTED.map((name) => [name, stats[STATS[name]]])),
     actions: model.actions.map((_, at) => [stats[STATS.first + 2 * at], stats[STATS.first + 2 * at + 1]]),
     tables: Object.fromEntries(
@@ -123,12 +131,16 @@ export function storedSearch(outline: Outline, saved: Saved): StoredSearch {
     },
     innerPairs: PairTable.countIn(headerOf(saved, "inner")),
     rootPairs: PairTable.countIn(headerOf(saved, "roots")),
-    files: control[CONTROL.onDisk] === 0 ? null : StateFiles.keptIn(files, locationCount),
+    files: control[CONTROL.onDisk] === 0 ? null : StateFiles.keptIn(files, slotCount),
   };
 }
 
 /** The words of a checkpoint, in order; an array may have other words when the next is asked for. */
-export function* storedWords({ kinds }: Outline, memory: SharedMemory, saved: Saved): Generator<Int32Array> {
+export function* storedWords(
+  { kinds }: CheckpointSchema,
+  memory: SharedMemory,
+  saved: Saved,
+): Generator<Int32Array> {
   yield* PartStore.contentsIn(memory, saved, kinds);
   yield beginningOf(memory.levels, 2 * saved.control[CONTROL.levelCount]);
   yield PairTable.storedIn(memory.inner, headerOf(saved, "inner"));
@@ -136,14 +148,14 @@ export function* storedWords({ kinds }: Outline, memory: SharedMemory, saved: Sa
 }
 
 /** What a search goes on from. */
-export interface Kept {
+export interface Checkpoint {
   readonly search: StoredSearch;
   /** Fills an array with the next words. */
   readonly fill: (into: Int32Array) => void;
 }
 
 /** Whether the numbers of a checkpoint mean the same here. */
-export function isUnderstood({ search }: Kept, { model, tables }: Outline): boolean {
+export function isUnderstood({ search }: Checkpoint, { model, tables }: CheckpointSchema): boolean {
   return (
     JSON.stringify(search.model) === JSON.stringify(model) &&
     tables.every(({ name, length }) => search.tables[name]?.length === length || isAdded(search, name))
@@ -156,20 +168,24 @@ function isAdded({ tables }: StoredSearch, name: string): boolean {
 }
 
 /** Serial, before the search: puts what another process had in its place, but for the states. */
-export function takeUp({ memory, parts, checks }: Engine, { tables }: Outline, { search, fill }: Kept): void {
+export function restore(
+  { memory, parts, checks }: Engine,
+  { tables }: CheckpointSchema,
+  { search, fill }: Checkpoint,
+): void {
   const { control, levels, stats } = memory;
-  for (const [name, at] of Object.entries(LASTING)) control[at] = search.control[name];
+  for (const [name, at] of Object.entries(PERSISTED)) control[at] = search.control[name];
   for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
   for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);
-  checks.takeUp();
-  if (search.files !== null) new StateFiles(memory).takeUp(search.files);
-  parts.takeUp(search.parts, wordsFrom(fill));
+  checks.restore();
+  if (search.files !== null) new StateFiles(memory).restore(search.files);
+  parts.restore(search.parts, wordsFrom(fill));
   fill(beginningOf(levels, 2 * search.control.levelCount));
 }
 
 /** Small numbers of words, each until the next are asked for. */
-function wordsFrom(fill: Kept["fill"]): (count: number) => Int32Array {
+function wordsFrom(fill: Checkpoint["fill"]): (count: number) => Int32Array {
   let words = new Int32Array(1024);
   return (count) => {
     if (count > words.length) words = new Int32Array(2 * count);
@@ -179,15 +195,19 @@ function wordsFrom(fill: Kept["fill"]): (count: number) => Int32Array {
   };
 }
 
-/** Serial, after `takeUp` and when the engine has a layout: its states. False if there is no room for them. */
-export function takeUpStates({ space, memory }: Engine, { search, fill }: Kept, slots: number): boolean {
+/** Serial, after `restore` and when the engine has a layout: its states. False if there is no room for them. */
+export function restoreStates(
+  { space, memory }: Engine,
+  { search, fill }: Checkpoint,
+  slots: number,
+): boolean {
   const { innerPairs, rootPairs, tables } = search;
   const inner = memory.inner.length < 2 * innerPairs ? null : beginningOf(memory.inner, 2 * innerPairs);
   const roots = memory.roots.length < 2 * rootPairs ? null : beginningOf(memory.roots, 2 * rootPairs);
   if (inner === null || roots === null) return false;
   fill(inner);
   fill(roots);
-  return space.table.takeUp(layoutIn(tables["layout of states"]), { innerPairs, rootPairs, slots });
+  return space.table.restore(layoutIn(tables["layout of states"]), { innerPairs, rootPairs, slots });
 }
 
 /** A checkpoint that is there but of no use; the message says why. */

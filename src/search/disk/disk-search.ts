@@ -23,7 +23,7 @@ export const SOURCE_SHARE = 0.35;
 const FILES_JOINED = 16;
 
 /** Marks states of the level that were put off. */
-const PUT_OFF = 1;
+const DEFERRED = 1;
 
 export class DiskSearch {
   readonly #disk: DiskStates;
@@ -70,9 +70,9 @@ export class DiskSearch {
     const count = end - start;
     marks.fill(0, start + Math.floor((count * rank) / size), start + Math.floor((count * (rank + 1)) / size));
     this.#barrier.meet(() => {});
-    for (const given of postponed.splice(0)) marks[given < 0 ? ~given : given] = PUT_OFF;
+    for (const given of postponed.splice(0)) marks[given < 0 ? ~given : given] = DEFERRED;
     this.#barrier.meet(() => {
-      const hasRest = next < end || marks.subarray(start, end).includes(PUT_OFF);
+      const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {
         files.order = disk.partsInOrder();
         files.add(HOLDS.states, 0, depth);
@@ -84,7 +84,7 @@ export class DiskSearch {
     const made = files.all().filter(({ number }) => number > before);
     for (const file of made) {
       if (file.holds === HOLDS.rest)
-        disk.write(file, start, end, (state) => state >= next || marks[state] === PUT_OFF, noLabel);
+        disk.write(file, start, end, (state) => state >= next || marks[state] === DEFERRED, noLabel);
       else if (file.holds === HOLDS.candidates)
         disk.write(file, end, table.roots.idCount, () => true, noLabel);
       else {

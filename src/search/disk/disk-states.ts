@@ -118,7 +118,7 @@ export class DiskStates {
     for (let state = 0; state < table.roots.idCount; state += step) {
       if (!table.has(state)) continue;
       table.load(state, ids);
-      for (const [location, part] of ids.entries()) seen[location].add(part);
+      for (const [slot, part] of ids.entries()) seen[slot].add(part);
     }
     return Int32Array.from([...ids.keys()].sort((a, b) => seen[a].size - seen[b].size));
   }

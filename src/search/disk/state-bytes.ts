@@ -17,8 +17,8 @@ const ID_BYTES_MAX = 5;
 export const PARTITIONS = 128;
 
 /** Bytes that a state with so many parts takes at most. */
-export function stateBytesMax(locationCount: number): number {
-  return locationCount * ID_BYTES_MAX;
+export function stateBytesMax(slotCount: number): number {
+  return slotCount * ID_BYTES_MAX;
 }
 
 /** Writes a state from `at` on, its parts in a given order; where it ends. */
@@ -53,16 +53,15 @@ export function encodeState(ids: Int32Array, order: Int32Array, bytes: Uint8Arra
 export function decodeState(bytes: Uint8Array, order: Int32Array, at: number, ids: Int32Array): number {
   let end = at;
   for (let n = 0; n < order.length; n++) {
-    const location = order[n];
+    const slot = order[n];
     const first = bytes[end++];
-    if (first < 0x80) ids[location] = first;
-    else if (first < 0xc0) ids[location] = ONE + (((first & 0x3f) << 8) | bytes[end++]);
-    else if (first < 0xe0)
-      ids[location] = TWO + (((first & 0x1f) << 16) | (bytes[end++] << 8) | bytes[end++]);
+    if (first < 0x80) ids[slot] = first;
+    else if (first < 0xc0) ids[slot] = ONE + (((first & 0x3f) << 8) | bytes[end++]);
+    else if (first < 0xe0) ids[slot] = TWO + (((first & 0x1f) << 16) | (bytes[end++] << 8) | bytes[end++]);
     else {
       const top = first < 0xf0 ? first & 0x0f : bytes[end++];
       const rest = (top << 24) | (bytes[end++] << 16) | (bytes[end++] << 8) | bytes[end++];
-      ids[location] = first < 0xf0 ? THREE + rest : rest;
+      ids[slot] = first < 0xf0 ? THREE + rest : rest;
     }
   }
   return end;

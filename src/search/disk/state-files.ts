@@ -23,7 +23,7 @@ type Holds = (typeof HOLDS)[keyof typeof HOLDS];
 const HOLD_NAMES = Object.keys(HOLDS) as readonly (keyof typeof HOLDS)[];
 
 /** A state file as a checkpoint describes it. `partitions`: of each the numbers in SEGMENT. */
-export interface KeptFile {
+export interface CheckpointStateFile {
   readonly number: number;
   readonly holds: keyof typeof HOLDS;
   readonly depthFirst: number;
@@ -34,10 +34,10 @@ export interface KeptFile {
 }
 
 /** `last`: the greatest number that a file has had. `order`: see DiskStates.partsInOrder. */
-export interface KeptFiles {
+export interface CheckpointFiles {
   readonly last: number;
   readonly order: readonly number[];
-  readonly files: readonly KeptFile[];
+  readonly files: readonly CheckpointStateFile[];
 }
 
 /** Before the files: the number of the next, and how much the tables have of the base; see disk-marks.ts. */
@@ -80,7 +80,7 @@ export class StateFile {
     this.#numbers = numbers;
   }
 
-  get kept(): KeptFile {
+  get kept(): CheckpointStateFile {
     const { number, depthFirst, depthLast, isSource, isJoined } = this;
     const holds = HOLD_NAMES.find((name) => HOLDS[name] === this.holds)!;
     const partitions = Array.from({ length: PARTITIONS }, (_, partition) => {
@@ -90,7 +90,15 @@ export class StateFile {
     return { number, holds, depthFirst, depthLast, isSource, isJoined, partitions };
   }
 
-  takeUp({ number, holds, depthFirst, depthLast, isSource, isJoined, partitions }: KeptFile): void {
+  restore({
+    number,
+    holds,
+    depthFirst,
+    depthLast,
+    isSource,
+    isJoined,
+    partitions,
+  }: CheckpointStateFile): void {
     this.#numbers.fill(0);
     this.#numbers.set([number, HOLDS[holds], depthFirst, depthLast, isSource ? 1 : 0, isJoined ? 1 : 0]);
     for (const [partition, numbers] of partitions.entries()) this.#numbers.set(numbers, this.#at(partition));
@@ -213,8 +221,8 @@ export class StateFiles {
   }
 
   /** The words that they take, for states of so many parts. */
-  static words(locationCount: number): number {
-    return 2 * (HEADER.end + FILES_MAX * FILE_NUMBERS + locationCount);
+  static words(slotCount: number): number {
+    return 2 * (HEADER.end + FILES_MAX * FILE_NUMBERS + slotCount);
   }
 
   /** The order in which all files have the parts of a state. */
@@ -309,23 +317,23 @@ export class StateFiles {
   }
 
   /**
-   * What another process needs to know of the files in a copy that a savepoint has made. `locationCount`: of how many parts a
+   * What another process needs to know of the files in a copy that a savepoint has made. `slotCount`: of how many parts a
    * state consists.
    */
-  static keptIn(files: Int32Array, locationCount: number): KeptFiles {
+  static keptIn(files: Int32Array, slotCount: number): CheckpointFiles {
     const copy = new StateFiles({ files: files.slice() });
     return {
       last: copy.next,
-      order: [...copy.#order.subarray(0, locationCount)],
+      order: [...copy.#order.subarray(0, slotCount)],
       files: copy.all().map((file) => file.kept),
     };
   }
 
   /** Serial, before the search: the files of another process are there. */
-  takeUp({ last, order, files }: KeptFiles): void {
+  restore({ last, order, files }: CheckpointFiles): void {
     this.beginAfter(last);
     this.#order.set(order);
-    for (const [at, file] of files.entries()) new StateFile(this.#place(at)).takeUp(file);
+    for (const [at, file] of files.entries()) new StateFile(this.#place(at)).restore(file);
   }
 
   /** Numbers of the files in a copy that a savepoint has made, and of the next. */

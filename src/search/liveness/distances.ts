@@ -39,7 +39,7 @@ export class Distances extends TemporalPass {
     }
     this.#open.fill(0, at, at + instances.length);
     // Which of the nodes that are one under other names has the promise depends on the way: if one has, all are looked at.
-    if (!instances.some(({ ordinal }) => nodes.isPromised(property, state, ordinal))) return false;
+    if (!instances.some(({ ordinal }) => nodes.isPending(property, state, ordinal))) return false;
     space.table.load(state, this.#ids);
     let isOpen = false;
     for (const instance of instances) {

@@ -9,7 +9,7 @@
 import type { TemporalDecision } from "../../engine/properties/findings.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { NameTable } from "../../engine/symmetry/permutation.ts";
+import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { FairComponents, type FairGraph } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
@@ -35,7 +35,7 @@ export function nodeOf({ check }: TemporalProperty, state: number, value: number
   return state * check.instances.length + value;
 }
 
-export class Judge {
+export class FairSccCheck {
   readonly #space: StateSpace;
   readonly #memory: SharedMemory;
   readonly #nodes: Nodes;
@@ -46,7 +46,13 @@ export class Judge {
   /** States in which nobody fair can go on, with what refuses somebody, as bits. */
   #stops: ReadonlyMap<number, number> | null = null;
 
-  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, steps: FairSteps, names: NameTable) {
+  constructor(
+    space: StateSpace,
+    memory: SharedMemory,
+    nodes: Nodes,
+    steps: FairSteps,
+    names: ScalarsetMembers,
+  ) {
     this.#space = space;
     this.#memory = memory;
     this.#nodes = nodes;
@@ -71,14 +77,14 @@ export class Judge {
         componentOf: this.#componentsUnderAllNames(property, components),
       };
     }
-    const verdict = this.#isEverPromised(property) ? "holds" : "vacuous";
+    const verdict = this.#isEverPending(property) ? "holds" : "vacuous";
     return { verdict, refusedBy: 0, ends: new Set(), componentOf: new Map() };
   }
 
-  #isEverPromised(property: TemporalProperty): boolean {
+  #isEverPending(property: TemporalProperty): boolean {
     const { idCount } = this.#space.table.roots;
     for (let state = 0; state < idCount; state++)
-      if (property.check.instances.some(({ ordinal }) => this.#nodes.isPromised(property, state, ordinal)))
+      if (property.check.instances.some(({ ordinal }) => this.#nodes.isPending(property, state, ordinal)))
         return true;
     return false;
   }
@@ -151,7 +157,7 @@ export class Judge {
   /** Whether what was promised in a node has not happened there. */
   #isOpen(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
     return (
-      this.#nodes.isPromised(property, state, value) &&
+      this.#nodes.isPending(property, state, value) &&
       !this.#nodes.isTrue(property.check, property.check.instances[value], ids)
     );
   }

@@ -84,7 +84,7 @@ export class FairSteps {
       if (process !== NOBODY) refused.set(process, (refused.get(process) ?? 0) | by);
     };
     for (const instance of this.#transitions.instances) {
-      if (instance.location >= 0 && ids[instance.location] === EMPTY_LINK) continue;
+      if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
       for (const run of this.#transitions.knownRunsOf(instance, ids)) {
         if (run.isRangeBounded && this.#fairness[ordinal] !== null)

@@ -10,7 +10,7 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import type { EndlessPath, View } from "../../spec/model/front-end.ts";
+import type { GraphLasso, View } from "../../spec/model/front-end.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { takeRange } from "../bfs/levels.ts";
@@ -28,7 +28,7 @@ export class FormulaSearch {
   readonly #view: View | null;
   readonly #checks: readonly Check[];
   /** By the name of the property; only in the worker that has decided. */
-  readonly #found = new Map<string, { readonly path: EndlessPath } & ReturnType<WholeGraph["follow"]>>();
+  readonly #found = new Map<string, { readonly path: GraphLasso } & ReturnType<WholeGraph["follow"]>>();
 
   constructor(engine: Engine, view: View | null) {
     this.#engine = engine;
@@ -66,21 +66,21 @@ export class FormulaSearch {
 
   start(): void {
     const { memory } = this.#engine;
-    memory.control[CONTROL.phase] = PHASE.judge;
+    memory.control[CONTROL.phase] = PHASE.fairScc;
     takeRange(memory, 0, 0);
   }
 
   /** Returns the phase after one; null when all is decided, or shown. */
   next(phase: number): number | null {
-    return phase === PHASE.aim ? PHASE.show : null;
+    return phase === PHASE.target ? PHASE.lasso : null;
   }
 
   /** Does a worker's share of a phase. Returns the violation, if the phase shows one. */
   work(phase: number, rank: number, target: Finding | null, context: () => TraceContext): Violation | null {
     if (rank !== 0) return null;
-    if (phase === PHASE.show) return this.#show(target!, context());
+    if (phase === PHASE.lasso) return this.#show(target!, context());
     try {
-      if (phase === PHASE.judge) this.#judge();
+      if (phase === PHASE.fairScc) this.#judge();
     } catch (error) {
       if (!(error instanceof Ended)) throw error;
     }

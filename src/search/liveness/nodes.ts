@@ -10,7 +10,7 @@
 import { productOf } from "../../engine/evaluation/instances.ts";
 import type { Check, CheckInstance, Checks } from "../../engine/properties/checks.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { NameTable } from "../../engine/symmetry/permutation.ts";
+import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { EvaluationError, rangesNotClosed } from "../../spec/errors.ts";
 import { isTemporal, type TemporalKind } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -26,7 +26,7 @@ export interface TemporalProperty {
 }
 
 /** Whether what is to happen is promised by some states only. */
-function isPromised(kind: string): boolean {
+function isPending(kind: string): boolean {
   return kind === "eventually" || kind === "leadsTo";
 }
 
@@ -40,7 +40,7 @@ export class Nodes {
   readonly stride: number;
   readonly bitWords: number;
   readonly #checks: Checks;
-  readonly #names: NameTable;
+  readonly #names: ScalarsetMembers;
   readonly #moved = new Map<number, Int32Array[]>();
 
   /** Words that a model needs for each state. */
@@ -48,11 +48,11 @@ export class Nodes {
     const temporal = properties.filter(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal.length === 0) return 0;
     const counts = temporal.map(({ bindings }) => productOf(bindings).length);
-    const bits = counts.reduce((sum, count, at) => sum + (isPromised(temporal[at].kind) ? count : 0), 0);
+    const bits = counts.reduce((sum, count, at) => sum + (isPending(temporal[at].kind) ? count : 0), 0);
     return 1 + Math.ceil(bits / 32) + Math.max(...counts);
   }
 
-  constructor(model: Model, checks: Checks, names: NameTable, memory: SharedMemory) {
+  constructor(model: Model, checks: Checks, names: ScalarsetMembers, memory: SharedMemory) {
     this.#checks = checks;
     this.#names = names;
     this.words = memory.nodes;
@@ -62,7 +62,7 @@ export class Nodes {
       const { kind, name } = check;
       if (!isTemporal(kind)) return [];
       const trigger = checks.all.find((other) => other.kind === "premise" && other.name === name) ?? null;
-      const firstBit = isPromised(kind) ? bits : -1;
+      const firstBit = isPending(kind) ? bits : -1;
       if (firstBit >= 0) bits += check.instances.length;
       return [{ kind, check, trigger, firstBit }];
     });
@@ -85,7 +85,7 @@ export class Nodes {
   }
 
   /** Whether something was promised in a node, whether or not it has happened there. */
-  isPromised({ firstBit }: TemporalProperty, state: number, value: number): boolean {
+  isPending({ firstBit }: TemporalProperty, state: number, value: number): boolean {
     if (firstBit < 0) return true;
     const bit = firstBit + value;
     return (this.words[this.bitsAt(state) + (bit >>> 5)] & (1 << (bit & 31))) !== 0;

@@ -7,8 +7,8 @@ import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
-export class Promises extends TemporalPass {
-  readonly #promised: readonly TemporalProperty[];
+export class Obligations extends TemporalPass {
+  readonly #pending: readonly TemporalProperty[];
   readonly #ids: Int32Array;
   /** By slot: bits of what has been promised and has not happened. */
   #open = new Int32Array(0);
@@ -17,7 +17,7 @@ export class Promises extends TemporalPass {
 
   constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes) {
     super(space, memory, nodes);
-    this.#promised = nodes.properties.filter(({ firstBit }) => firstBit >= 0);
+    this.#pending = nodes.properties.filter(({ firstBit }) => firstBit >= 0);
     this.#ids = new Int32Array(space.from.length);
   }
 
@@ -35,14 +35,14 @@ export class Promises extends TemporalPass {
     const ids = this.#ids;
     space.table.load(state, ids);
     let isOpen = false;
-    for (const property of this.#promised) {
+    for (const property of this.#pending) {
       const { check, trigger, firstBit } = property;
       for (const instance of check.instances) {
         const value = instance.ordinal;
-        const isPromised =
-          nodes.isPromised(property, state, value) ||
+        const isPending =
+          nodes.isPending(property, state, value) ||
           (trigger !== null && nodes.isTrue(trigger, trigger.instances[value], ids));
-        if (!isPromised) continue;
+        if (!isPending) continue;
         const bit = firstBit + value;
         // For whoever looks at the state later: it may end here.
         nodes.promise(property, state, value);
@@ -81,7 +81,7 @@ export class Promises extends TemporalPass {
   /** A word of what is open in a state, under the names of a successor's representative. */
   #moved(from: number, word: number, rank: number): number {
     let bits = 0;
-    for (const property of this.#promised) {
+    for (const property of this.#pending) {
       const { firstBit } = property;
       const moved = this.nodes.moved(property, rank);
       for (let value = 0; value < moved.length; value++) {

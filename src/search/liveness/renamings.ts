@@ -1,11 +1,11 @@
 /** How renamings act on each other, on processes and on the values of a property's parameters; remembered. */
-import type { NameTable, Permutation } from "../../engine/symmetry/permutation.ts";
+import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import type { Renamings } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 
 export class KnownRenamings {
-  readonly #names: NameTable;
+  readonly #names: ScalarsetMembers;
   readonly #steps: FairSteps;
   readonly #nodes: Nodes;
   readonly #permutations = new Map<number, Permutation>();
@@ -13,7 +13,7 @@ export class KnownRenamings {
   readonly #composed = new Map<number, Map<number, number>>();
   readonly #processes = new Map<number, Map<number, number>>();
 
-  constructor(names: NameTable, steps: FairSteps, nodes: Nodes) {
+  constructor(names: ScalarsetMembers, steps: FairSteps, nodes: Nodes) {
     this.#names = names;
     this.#steps = steps;
     this.#nodes = nodes;
@@ -24,7 +24,7 @@ export class KnownRenamings {
       composed: (first, second) => {
         if (first === 0) return second;
         if (second === 0) return first;
-        return remembered(this.#composed, first, second, () => {
+        return memoized(this.#composed, first, second, () => {
           const both = this.#names.composed(this.#permutation(first), this.#permutation(second));
           this.#permutations.set(both.rank, both);
           return both.rank;
@@ -34,7 +34,7 @@ export class KnownRenamings {
       process: (process, rank) =>
         rank === 0
           ? process
-          : remembered(this.#processes, rank, process, () =>
+          : memoized(this.#processes, rank, process, () =>
               this.#steps.renamed(process, this.#permutation(rank)),
             ),
       values: (rank) => this.#nodes.moved(property, rank),
@@ -63,7 +63,7 @@ export class KnownRenamings {
   }
 }
 
-function remembered(
+function memoized(
   all: Map<number, Map<number, number>>,
   first: number,
   second: number,

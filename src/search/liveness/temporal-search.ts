@@ -21,7 +21,7 @@ import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { type EndlessRun, endingOf } from "../../walk/fair-run.ts";
+import { endingOf, type LassoTrace } from "../../walk/fair-run.ts";
 import { boundText } from "../../walk/step-text.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
@@ -29,12 +29,12 @@ import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import { PHASE } from "../phase.ts";
 import { markedPath, type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { AT_END, Distances, STEP_COST } from "./distances.ts";
-import { type Decision, Judge } from "./fair-scc-check.ts";
+import { type Decision, FairSccCheck } from "./fair-scc-check.ts";
 import { FairSteps } from "./fair-steps.ts";
 import { InDegrees } from "./in-degrees.ts";
 import { LassoSearch } from "./lasso.ts";
 import { Nodes, type TemporalProperty } from "./nodes.ts";
-import { Promises } from "./obligations.ts";
+import { Obligations } from "./obligations.ts";
 import { Trimming } from "./trimming.ts";
 
 /** The worker that does what is not done by all. */
@@ -47,7 +47,7 @@ export class TemporalSearch {
   readonly #findings: Findings;
   readonly #nodes: Nodes;
   readonly #steps: FairSteps;
-  readonly #judge: Judge;
+  readonly #judge: FairSccCheck;
   readonly #distances: Distances;
   readonly #passes: ReadonlyMap<number, Pass>;
   readonly #decisions = new Map<TemporalProperty, Decision>();
@@ -74,13 +74,13 @@ export class TemporalSearch {
     this.#findings = findings;
     this.#nodes = new Nodes(model, checks, parts.names, memory);
     this.#steps = new FairSteps(model, parts, transitions, checks);
-    this.#judge = new Judge(space, memory, this.#nodes, this.#steps, parts.names);
+    this.#judge = new FairSccCheck(space, memory, this.#nodes, this.#steps, parts.names);
     this.#distances = new Distances(space, memory, this.#nodes);
     this.#passes = new Map<number, Pass>([
       [PHASE.count, new InDegrees(space, memory, this.#nodes, model)],
       [PHASE.trim, new Trimming(space, memory, this.#nodes)],
-      [PHASE.follow, new Promises(space, memory, this.#nodes)],
-      [PHASE.near, this.#distances],
+      [PHASE.follow, new Obligations(space, memory, this.#nodes)],
+      [PHASE.distances, this.#distances],
     ]);
   }
 
@@ -122,22 +122,22 @@ export class TemporalSearch {
         takeRange(this.#memory, 0, count);
         return PHASE.trim;
       case PHASE.trim:
-        if (this.#nodes.bitWords === 0) return PHASE.judge;
+        if (this.#nodes.bitWords === 0) return PHASE.fairScc;
         takeRange(this.#memory, 0, count);
         return PHASE.follow;
       case PHASE.follow:
-        return PHASE.judge;
-      case PHASE.aim:
+        return PHASE.fairScc;
+      case PHASE.target:
         if (this.#propertyOf(target!).firstBit < 0) return PHASE.begin;
         control[CONTROL.gotNearer] = 0;
         takeLevel(this.#memory, control[CONTROL.levelCount] - 1, count);
-        return PHASE.near;
-      case PHASE.near: {
+        return PHASE.distances;
+      case PHASE.distances: {
         const depth = control[CONTROL.depth];
         if (depth === 0 && control[CONTROL.gotNearer] === 0) return PHASE.begin;
         if (depth === 0) control[CONTROL.gotNearer] = 0;
         takeLevel(this.#memory, depth === 0 ? control[CONTROL.levelCount] - 1 : depth - 1, count);
-        return PHASE.near;
+        return PHASE.distances;
       }
       default:
         return null;
@@ -148,7 +148,7 @@ export class TemporalSearch {
 
   /** The pass over states of a phase; null for what one worker does. */
   passOf(phase: number, target: Finding | null): Pass | null {
-    if (phase === PHASE.near) this.#distances.property = this.#propertyOf(target!);
+    if (phase === PHASE.distances) this.#distances.property = this.#propertyOf(target!);
     return this.#passes.get(phase) ?? null;
   }
 
@@ -191,7 +191,7 @@ export class TemporalSearch {
     const { marks, control } = this.#memory;
     const count = this.#space.table.roots.idCount;
     marks.fill(0, 0, count);
-    const ids = new Int32Array(this.#model.locationCount);
+    const ids = new Int32Array(this.#model.slotCount);
     let least = Number.POSITIVE_INFINITY;
     let chosen: number[] = [];
     let chosenDepth = 0;
@@ -247,7 +247,7 @@ export class TemporalSearch {
     const states = [start, ...steps.map(({ to }) => to)];
     const stepper = new Stepper(context.transitions.values.declared);
     const { trace, values } = traceOf(context, stepper, states, steps);
-    const run: EndlessRun = {
+    const run: LassoTrace = {
       states: values,
       steps: steps.map((step) => ({
         instance: stepper.instances[step.instance.declared],

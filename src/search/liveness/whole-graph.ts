@@ -10,7 +10,7 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { EvaluationError, messageOf, UnsupportedError } from "../../spec/errors.ts";
 import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import type { EndlessPath, StateGraph, View } from "../../spec/model/front-end.ts";
+import type { GraphLasso, StateGraph, View } from "../../spec/model/front-end.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKey } from "../bfs/view-filter.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
@@ -43,7 +43,7 @@ export class WholeGraph {
   constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
     this.#engine = engine;
     this.#view = view;
-    this.#width = engine.model.locationCount;
+    this.#width = engine.model.slotCount;
     const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
     let [levels, levelEnd] = [0, 0];
     for (let state = 0; state < this.#standsFor.length; state++) {
@@ -68,8 +68,7 @@ export class WholeGraph {
   /** Returns the graph for a property. Errors of tests are reported under its name. */
   graphFor(property: PropertyDefinition): StateGraph {
     const { parts, transitions } = this.#engine;
-    const partAt = (state: number, location: number): number =>
-      this.#ids.items[state * this.#width + location];
+    const partAt = (state: number, slot: number): number => this.#ids.items[state * this.#width + slot];
     const of = { ...property };
     return {
       initial: this.#initial,
@@ -82,9 +81,9 @@ export class WholeGraph {
       heed: () => this.#heed(),
       ask: (test, before, after, onRead) => {
         this.#heed();
-        const source = (state: number, side: number) => (location: number) => {
-          onRead?.(location, side);
-          return parts.value(parts.kindAt[location], partAt(state, location));
+        const source = (state: number, side: number) => (slot: number) => {
+          onRead?.(slot, side);
+          return parts.value(parts.kindAt[slot], partAt(state, slot));
         };
         of.step = (from, to) => test(from, to);
         const answer = ask({ kind: "step", of }, {}, source(before, 0), source(after, 1));
@@ -95,7 +94,7 @@ export class WholeGraph {
   }
 
   /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
-  follow(path: EndlessPath): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
+  follow(path: GraphLasso): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
     const view = this.#view;
     const keyOf = (ids: Int32Array): string =>
       view === null ? ids.join() : viewKey(this.#engine, view, ids);
@@ -139,7 +138,7 @@ export class WholeGraph {
         this.#made.push(made);
         this.#by.push(instance.ordinal);
       }
-    parts.makeRoomIfCrowded();
+    parts.resizeIfNeeded();
     tree.makeRoom();
     tree.refresh();
   }

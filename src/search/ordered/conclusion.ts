@@ -11,7 +11,7 @@ const PRINTED_STATES_MAX = 100_000;
 
 export function concluded(engine: Engine, options: SearchOptions, searched: Outcomes): Outcomes {
   const { model } = engine;
-  if (model.dialect === null) return searched;
+  if (model.frontEnd === null) return searched;
   let outcomes = printed(engine, options, searched);
   const { generated, distinct, queued, depth, stop, actions } = outcomes;
   const steps = Object.values(actions).reduce((sum, one) => sum + one.generated, 0);
@@ -24,7 +24,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
     // As in TLC, a postcondition is evaluated after a violation, too, but only for its effects.
     const isDue =
       (stop === (options.walks ? STOP.sample : STOP.none) || isViolated) && outcomes.failure === undefined;
-    const message = isDue ? model.dialect.run.conclude(property, counts) : null;
+    const message = isDue ? model.frontEnd.run.conclude(property, counts) : null;
     const verdict = !isDue || isViolated ? "undecided" : message === null ? "holds" : "violated";
     outcomes = {
       ...outcomes,
@@ -48,7 +48,7 @@ function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Ou
     distinct <= PRINTED_STATES_MAX && [STOP.none, STOP.depth, STOP.states].some((one) => one === stop);
   if (others.length === specWarnings.length || !isSmall) return outcomes;
   const given = orderedOptions(model, options);
-  model.dialect!.run.search({
+  model.frontEnd!.run.search({
     ...given,
     properties: given.properties.filter(({ decide }) => decide === undefined),
     // The audit has accepted the symmetry.

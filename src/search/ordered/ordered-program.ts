@@ -18,11 +18,11 @@ const STATES_MAX = 15_000_000;
 
 /** Returns what needs the ordered search, or null. */
 export function orderOf(
-  { dialect }: Model,
+  { frontEnd }: Model,
   { walks, dump }: SearchOptions,
 ): { readonly name: string; readonly location: SourceLocation | null } | null {
   const name = walks ? "-simulate" : dump && "-dump";
-  return name ? { name, location: null } : (dialect?.run.order ?? null);
+  return name ? { name, location: null } : (frontEnd?.run.order ?? null);
 }
 
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
@@ -31,9 +31,9 @@ export function orderedOptions(model: Model, options: SearchOptions): Omit<Order
     properties: model.checkedProperties(options.properties),
     walks,
     dump: dump && { ...dump, open: dumpFile },
-    deadlock: options.deadlock && model.dialect!.checksDeadlock,
+    deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
     keepGoing: options.keepGoing,
-    usesView: appliedView(model.dialect, options.trustsView) !== null,
+    usesView: appliedView(model.frontEnd, options.trustsView) !== null,
     symmetry: options.trustsSymmetry ? "trusted" : !walks && options.symmetry,
     sample: options.sample ?? null,
   };
@@ -45,7 +45,7 @@ export function searchInOrder(
 ): { outcomes: Outcomes; violations: Violation[] } {
   const { model, memory, findings } = engine;
   const { control, stats } = memory;
-  const { search } = model.dialect!.run;
+  const { search } = model.frontEnd!.run;
   const [order, walks] = [orderOf(model, options), options.walks];
   const mustStop = ({ generated, distinct, queue }: Counts, depth: number | null): boolean => {
     stats[STATS.generated] = generated;
@@ -79,7 +79,7 @@ export function searchInOrder(
     storedBytes: 0,
     isOnDisk: false,
     audit: null,
-    lookedAgain: null,
+    crossChecked: null,
   });
   const verdictOf = ({ name, kind }: PropertyResult): PropertyResult["verdict"] => {
     if (found.findings.some(({ property }) => property === name)) return "violated";

@@ -173,12 +173,12 @@ export class Way {
     if (last === undefined) return () => 0;
     const encoded = (message: unknown): string => this.#context.parts.codec.encode(message).join();
     const sent = new Set(
-      sentBy(this.#context, last).map(({ location, message }) => `${location} ${encoded(message)}`),
+      sentBy(this.#context, last).map(({ slot, message }) => `${slot} ${encoded(message)}`),
     );
     const here = nodeOf(last);
     return (step) => {
       const { instance, outcome } = step;
-      if (instance.action.receive !== null && sent.has(`${instance.location} ${encoded(outcome.argument)}`))
+      if (instance.action.receive !== null && sent.has(`${instance.slot} ${encoded(outcome.argument)}`))
         return 0;
       const node = nodeOf(step);
       return node === here ? 1 : this.#nodes.has(node) ? 2 : 3;
@@ -224,7 +224,7 @@ export function compareByContent(
   a: Int32Array,
   b: Int32Array,
 ): number {
-  for (let at = 0; at < values.declared.locationCount; at++) {
+  for (let at = 0; at < values.declared.slotCount; at++) {
     if (a[at] === b[at] && !values.isSplitAt(at)) continue;
     const order = compareBytes(values.bytesAt(a, at), values.bytesAt(b, at));
     if (order !== 0) return order;
@@ -339,7 +339,7 @@ export function traceOf(
       values[at + 1],
     );
   });
-  const aliases = stepper.model.dialect?.run.aliases(values) ?? [];
+  const aliases = stepper.model.frontEnd?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({
     ...traceStep(stepper, at, at === 0 ? null : made[at - 1], value),
     ...(aliases[at] && { alias: aliases[at] }),
@@ -381,11 +381,11 @@ function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, t
 
 /** What a step sent, and on which links. */
 function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
-  const sent: { location: number; message: unknown }[] = [];
+  const sent: { slot: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
     if (outcome.steps[n + 1] < 0) continue;
     const { code, operand } = parts.describeOperation(outcome.steps[n + 1]);
-    if (SENDING.has(code)) sent.push({ location: outcome.steps[n], message: operand });
+    if (SENDING.has(code)) sent.push({ slot: outcome.steps[n], message: operand });
   }
   return sent;
 }

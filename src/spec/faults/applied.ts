@@ -1,5 +1,5 @@
 /** What a fault was applied to: a report names it, so that a reader sees what a verdict does not speak about. */
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 
 export interface AppliedFault {
   /** The name of its budget. */
@@ -29,6 +29,6 @@ export interface AppliedFault {
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
-export function namesOf(kinds: readonly PartKind[]): string[] {
-  return kinds.map(({ name }) => name);
+export function namesOf(variables: readonly StateVariable[]): string[] {
+  return variables.map(({ name }) => name);
 }

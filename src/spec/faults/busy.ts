@@ -7,7 +7,7 @@
  * A node that may give up waiting passes this test, and is then assumed to give up within the tick (docs/LIMITS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { RuleError, takeBrokenRule, takeFailedAssertion } from "../errors.ts";
+import { RuleError, takeFailedAssertion, takeSpecError } from "../errors.ts";
 import type { ActionDefinition, Receive } from "../model/definitions.ts";
 import { type Outcome, State, type StateView } from "../state/state.ts";
 import type { Addressed, Cell, Network } from "../state/variables.ts";
@@ -43,7 +43,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
 }
 
 function canFinish(s: State, i: Id, busy: Busy, environment: Environment): boolean {
-  const actions = environment.surroundings.actions.filter(({ fault }) => fault === null);
+  const actions = environment.context.actions.filter(({ fault }) => fault === null);
   const finishesBy = (some: readonly ActionDefinition[]): boolean => {
     const queue = [s];
     const seen = ImmutableSet([changesOf(s)]).asMutable();
@@ -65,8 +65,8 @@ function canFinish(s: State, i: Id, busy: Busy, environment: Environment): boole
 /** Returns the operations on each part since its last assignment. States for which these are equal are equal. */
 function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   return State.operationsOf(s).reduce(
-    (all, { location, code, operand }) =>
-      all.update(location, List(), (before) => (code === "assign" ? List() : before).push(code, operand)),
+    (all, { slot, code, operand }) =>
+      all.update(slot, List(), (before) => (code === "assign" ? List() : before).push(code, operand)),
     ImmutableMap<number, List<unknown>>(),
   );
 }
@@ -75,8 +75,8 @@ function changesOf(s: State): ImmutableMap<number, List<unknown>> {
 function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environment): State[] {
   const { receive, by } = action;
   if (by?.length === 0) return [];
-  const { surroundings } = environment;
-  const sets = [...endsOf(surroundings), surroundings.clocks!.owners];
+  const { context } = environment;
+  const sets = [...endsOf(context), context.clocks!.owners];
   const isEnd = (id: unknown): id is Id => isId(id) && sets.some((set) => set.has(id));
   const given = receive === null ? bindingsOf(s, action) : deliverable(s, i, receive, environment);
   return given.flatMap((argument) => {
@@ -97,7 +97,7 @@ function tried(s: State, finishes: () => boolean): boolean {
   } catch {
     return true;
   } finally {
-    takeBrokenRule();
+    takeSpecError();
     takeFailedAssertion();
     source.discarded = discarded;
   }

@@ -7,7 +7,7 @@ import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
 export function declareClockJump(m: Declares, environment: Environment, budget: Budget): void {
-  const { owners, shown, jump } = environment.surroundings.clocks!;
+  const { owners, shown, jump } = environment.context.clocks!;
   const sizes = Array.from({ length: jump }, (_, at) => [at + 1, -at - 1]).flat();
   m.action(
     "JumpClock",

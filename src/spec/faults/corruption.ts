@@ -15,19 +15,19 @@ import {
   List,
 } from "immutable";
 import type { State } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
 import { downOf } from "./crash.ts";
 import type { Declares } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
-import type { Environment, Surroundings } from "./environment.ts";
+import type { Environment, FaultContext } from "./environment.ts";
 import { at, type Crashed, partOf, partsOf, scopeOfRestart, waysToRestart, whatPersists } from "./restart.ts";
 
 /** A persistent field of a variable, or a variable that is persistent as a whole. */
 interface Item {
   readonly name: string;
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly field: string | null;
 }
 
@@ -37,7 +37,7 @@ type AnyRecord = ImmutableRecord<{ [field: string]: unknown }>;
 
 const WHOLE_DISK = "the whole disk";
 
-export function storedItems({ variables }: Surroundings): readonly Item[] {
+export function storedItems({ variables }: FaultContext): readonly Item[] {
   return variables.flatMap(({ kind }): Item[] =>
     kind.survives === true || kind.afterCrash !== null
       ? [{ name: kind.name, kind, field: null }]
@@ -46,8 +46,8 @@ export function storedItems({ variables }: Surroundings): readonly Item[] {
 }
 
 export function declareCorruption(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
-  const items = storedItems(environment.surroundings);
+  const { nodes } = environment.context;
+  const items = storedItems(environment.context);
   const names = items.map(({ name }) => name);
   const copies = m.perNode("old copies", nodes, List<Copy>());
   m.action(
@@ -87,7 +87,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
 }
 
 export function declareDetectedCorruption(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
+  const { nodes } = environment.context;
   const down = downOf(m, environment);
   const damaged = m.cell("damaged", ImmutableSet<Id>());
   environment.damaged = damaged;
@@ -110,7 +110,7 @@ export function declareDetectedCorruption(m: Declares, environment: Environment,
     limit: budget.limit,
     nodes: nodes.name,
     status: "damaged",
-    ...stoppedBy(environment.surroundings),
+    ...stoppedBy(environment.context),
   });
 }
 
@@ -129,7 +129,7 @@ function stored(s: State, { kind, field }: Item, i: Id): unknown {
 function putBack(s: State, { kind, field }: Item, i: Id, copied: unknown): State {
   return partsOf(kind, i).reduce((next, owners) => {
     const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]);
-    const write = (state: State, target: PartKind): State =>
+    const write = (state: State, target: StateVariable): State =>
       field === null
         ? state.set(partOf(target), ...at(owners), old)
         : state.update(partOf(target), ...at(owners), (part) => (part as AnyRecord).set(field, old));

@@ -10,7 +10,7 @@ import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
 
 export function declareCrash(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
+  const { nodes } = environment.context;
   const down = downOf(m, environment);
   m.action(
     "Crash",
@@ -25,7 +25,7 @@ export function declareCrash(m: Declares, environment: Environment, budget: Budg
     name: budget.kind.name,
     limit: budget.limit,
     nodes: nodes.name,
-    ...stoppedBy(environment.surroundings),
+    ...stoppedBy(environment.context),
   });
 }
 

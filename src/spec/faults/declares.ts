@@ -2,7 +2,7 @@
 
 import type { OneOfEach, Ranges } from "../model/ranges.ts";
 import type { Outcome, State } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { FaultKind } from "./kinds.ts";
@@ -12,7 +12,7 @@ export interface Declares {
   /** A variable about each node that is not the node's own: no restart changes it. */
   perNode<T>(name: string, owners: IdSet, initial: T): PerNode<Id, T>;
   /** A variable with the owners and the initial values of another. */
-  copyOf(kind: PartKind, name: string): PartKind;
+  copyOf(variable: StateVariable, name: string): StateVariable;
   /** Returns the name that the action got. */
   action<R extends Ranges>(
     name: string,

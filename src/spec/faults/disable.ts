@@ -18,7 +18,7 @@ import type { Addressed } from "../state/variables.ts";
 import { type Id, isId } from "../values/ids.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { AppliedFault } from "./applied.ts";
-import { assumedOfTime, type Environment, endsOf, type Surroundings } from "./environment.ts";
+import { assumedOfTime, type Environment, endsOf, type FaultContext } from "./environment.ts";
 import type { FaultKind } from "./kinds.ts";
 
 const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
@@ -30,10 +30,10 @@ const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
 ]);
 
 /** The action, which does not happen while its node is down, or while what it receives cannot get through. */
-export function unlessHindered(action: ActionDefinition, environment: Environment): ActionDefinition {
+export function unlessDisabled(action: ActionDefinition, environment: Environment): ActionDefinition {
   if (action.transport !== null || BY_THE_NETWORK.has(action.fault)) return action;
-  const ends = endsOf(environment.surroundings);
-  const isNode = (id: unknown): id is Id => isId(id) && environment.surroundings.nodes.has(id);
+  const ends = endsOf(environment.context);
+  const isNode = (id: unknown): id is Id => isId(id) && environment.context.nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
   const getsThrough = (s: State, message: Addressed): boolean => {
     const { from, to } = message;
@@ -48,7 +48,7 @@ export function unlessHindered(action: ActionDefinition, environment: Environmen
     environment.cuts && nodes.some((i) => nodes.some((j) => i !== j && environment.isCut(s, i, j)));
   return {
     ...action,
-    unhindered: action.run,
+    withoutFaults: action.run,
     run: (s, argument) => {
       const actors = actorsOf(action, argument, isEnd, environment.stops);
       if (actors.some((actor) => isNode(actor) && !environment.runs(s, actor))) return undefined;
@@ -88,7 +88,7 @@ export function unlessHindered(action: ActionDefinition, environment: Environmen
         if (far !== undefined) throw unclear(operations, far, "which a partition keeps from the others");
       }
       if (made.length > 0 && action.by === undefined && action.receive === null) {
-        const asked = othersRead(action, argument, read, environment.surroundings, actors);
+        const asked = othersRead(action, argument, read, environment.context, actors);
         const dead = isAsked.down ? undefined : asked.find(({ node }) => environment.isDown(s, node));
         if (dead !== undefined) throw unclearRead(dead, "which is down");
         const still = isAsked.paused ? undefined : asked.find(({ node }) => environment.isPaused(s, node));
@@ -120,7 +120,7 @@ function othersRead(
   { bindings, computed }: ActionDefinition,
   argument: unknown,
   read: ReadonlySet<number>,
-  { nodes, variables }: Surroundings,
+  { nodes, variables }: FaultContext,
   actors: readonly Id[],
 ): readonly OtherRead[] {
   const given = argument as Readonly<Record<string, unknown>>;
@@ -129,10 +129,7 @@ function othersRead(
     if (!isId(node) || !nodes.has(node) || actors.includes(node)) return [];
     const found = variables.find(({ kind }) =>
       [...read].some(
-        (at) =>
-          at >= kind.firstLocation &&
-          at < kind.firstLocation + kind.locationCount &&
-          kind.ownerIds(at)[0] === node,
+        (at) => at >= kind.firstSlot && at < kind.firstSlot + kind.slotCount && kind.ownerIds(at)[0] === node,
       ),
     );
     return found === undefined ? [] : [{ node, variable: found.kind.name, parameter }];
@@ -149,11 +146,9 @@ function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError
  * The actions that a crashed node does not take, and those that no crash stops, as none of their arguments can be a node.
  * What a computed range holds is not known before.
  */
-export function stoppedBy(
-  surroundings: Surroundings,
-): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
-  const { actions, nodes } = surroundings;
-  const ends = endsOf(surroundings);
+export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
+  const { actions, nodes } = context;
+  const ends = endsOf(context);
   const isNode = (id: unknown): id is Id => isId(id) && nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
   const own = actions.filter(({ transport, fault }) => transport === null && !BY_THE_NETWORK.has(fault));
@@ -167,7 +162,7 @@ export function stoppedBy(
     );
   };
   return {
-    ...assumedOfTime(surroundings),
+    ...assumedOfTime(context),
     stops: own.filter(isStopped).map(({ name }) => name),
     spares: own
       .filter((action) => !isStopped(action))
@@ -217,8 +212,8 @@ function nodesIn(value: unknown, isNode: (id: unknown) => id is Id): readonly Id
 }
 
 /** The node in whose place an operation does something: whose variable it changes, or who it says has sent a message. */
-function nodeTouched({ kind, location, code, operand }: Operation): unknown {
-  if (kind.role === "perNode") return kind.ownerIds(location)[0];
+function nodeTouched({ kind, slot, code, operand }: Operation): unknown {
+  if (kind.role === "perNode") return kind.ownerIds(slot)[0];
   return SENDING.has(code) ? (operand as Addressed).from : null;
 }
 

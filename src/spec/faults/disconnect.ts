@@ -5,7 +5,7 @@
  */
 
 import type { State } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { namesOf } from "./applied.ts";
@@ -13,24 +13,24 @@ import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
 export function declareDisconnect(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes, networks } = environment.surroundings;
+  const { nodes, networks } = environment.context;
   const among = networks.filter(({ owners }) => owners.every((set) => set === nodes));
   const fault = { fault: "disconnect" } as const;
-  for (const kinds of connectionsIn(networks)) {
-    const [one, other] = kinds[0].owners as readonly [IdSet, IdSet];
+  for (const variables of connectionsIn(networks)) {
+    const [one, other] = variables[0].owners as readonly [IdSet, IdSet];
     const name =
-      among.length === 1 && among[0] === kinds[0]
+      among.length === 1 && among[0] === variables[0]
         ? "Disconnect"
-        : `Disconnect ${namesOf(kinds).join(" and ")}`;
+        : `Disconnect ${namesOf(variables).join(" and ")}`;
     if (one === other)
       m.action(
         name,
         { ends: one.subsets(2) },
         (s, { ends }) => {
-          const links: [PartKind, Id, Id][] = [];
+          const links: [StateVariable, Id, Id][] = [];
           for (const i of membersOf(one))
             for (const j of membersOf(one))
-              if (i !== j && ends.has(i) && ends.has(j)) links.push([kinds[0], i, j]);
+              if (i !== j && ends.has(i) && ends.has(j)) links.push([variables[0], i, j]);
           return broken(s, budget, links);
         },
         fault,
@@ -43,7 +43,11 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
           broken(
             s,
             budget,
-            kinds.map((kind) => [kind, ends[kind.owners[0].name], ends[kind.owners[1].name]]),
+            variables.map((variable) => [
+              variable,
+              ends[variable.owners[0].name],
+              ends[variable.owners[1].name],
+            ]),
           ),
         fault,
       );
@@ -59,16 +63,16 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
 }
 
 /** FIFO networks that are the same connections. */
-function connectionsIn(networks: readonly PartKind[]): readonly (readonly PartKind[])[] {
-  const connections: PartKind[][] = [];
-  for (const kind of networks.filter(({ role }) => role === "channel")) {
-    const [one, other] = kind.owners;
+function connectionsIn(networks: readonly StateVariable[]): readonly (readonly StateVariable[])[] {
+  const connections: StateVariable[][] = [];
+  for (const variable of networks.filter(({ role }) => role === "channel")) {
+    const [one, other] = variable.owners;
     const same = connections.find(
       ([there, back]) =>
         one !== other && back === undefined && there.owners[0] === other && there.owners[1] === one,
     );
-    if (same === undefined) connections.push([kind]);
-    else same.push(kind);
+    if (same === undefined) connections.push([variable]);
+    else same.push(variable);
   }
   return connections;
 }
@@ -76,7 +80,7 @@ function connectionsIn(networks: readonly PartKind[]): readonly (readonly PartKi
 function broken(
   s: State,
   budget: Budget,
-  links: readonly (readonly [PartKind, Id, Id])[],
+  links: readonly (readonly [StateVariable, Id, Id])[],
 ): State | undefined {
   if (links.every(([kind, from, to]) => s.channel({ kind }, from, to).isEmpty())) return;
   return links.reduce((next, [kind, from, to]) => next.clear({ kind }, from, to), s.spend(budget));

@@ -2,7 +2,7 @@
 import type { Set as ImmutableSet } from "immutable";
 import type { ActionDefinition } from "../model/definitions.ts";
 import type { State, StateView } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
@@ -10,7 +10,7 @@ import type { AppliedFault } from "./applied.ts";
 
 /** A variable that has a value for each node, or for each pair whose first member is one: then it is that node's. */
 export interface OwnVariable {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   /** The values with which it may start. */
   readonly startsOf: (owners: readonly Id[]) => readonly unknown[];
 }
@@ -26,18 +26,18 @@ export interface Clocks {
 }
 
 /** What a model has of what faults happen to. */
-export interface Surroundings {
+export interface FaultContext {
   readonly nodes: IdSet;
   /** Whether the spec names them, with m.faults(). */
   readonly areNodesNamed: boolean;
   /** Variables of other id sets of which something is persistent. */
-  readonly storedElsewhere: readonly PartKind[];
+  readonly storedElsewhere: readonly StateVariable[];
   /** The steps of m.startAfter(). */
   readonly givenSteps: readonly string[];
   /** The variables of these nodes. */
   readonly variables: readonly OwnVariable[];
   /** All networks, whoever is at their ends. */
-  readonly networks: readonly PartKind[];
+  readonly networks: readonly StateVariable[];
   /** The actions of the spec. */
   readonly actions: readonly ActionDefinition[];
   readonly clocks: Clocks | null;
@@ -47,9 +47,9 @@ export type Link = Value<{ readonly from: Id; readonly to: Id }>;
 
 export class Environment {
   /** Known when all is declared. */
-  surroundings!: Surroundings;
+  context!: FaultContext;
   /** Adds the loss or duplication of messages on a network. */
-  readonly transport: (does: "loss" | "duplication", network: PartKind, budget: Budget) => void;
+  readonly transport: (does: "loss" | "duplication", network: StateVariable, budget: Budget) => void;
   /** Nodes that have crashed and not come back; null if none can. */
   down: Cell<ImmutableSet<Id>> | null = null;
   /** Of these, the nodes that found their stored data corrupt; null if none can. @internal */
@@ -70,7 +70,7 @@ export class Environment {
   }
 
   /** Whether anything can keep an action from happening. */
-  get hinders(): boolean {
+  get disablers(): boolean {
     return this.stops || this.cuts;
   }
 
@@ -120,11 +120,11 @@ export class Environment {
 }
 
 /** The id sets at the ends of the networks, the nodes first. */
-export function endsOf({ nodes, networks }: Surroundings): readonly IdSet[] {
+export function endsOf({ nodes, networks }: FaultContext): readonly IdSet[] {
   return [...new Set([nodes, ...networks.flatMap(({ owners }) => owners)])];
 }
 
 /** Returns what the report of a fault that lasts must say about time. */
-export function assumedOfTime({ clocks }: Surroundings): Pick<AppliedFault, "waitsForBusy"> {
+export function assumedOfTime({ clocks }: FaultContext): Pick<AppliedFault, "waitsForBusy"> {
   return clocks?.hasBusy === true ? { waitsForBusy: true } : {};
 }

@@ -14,7 +14,7 @@ import { declareCrash } from "./crash.ts";
 import type { Declares } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import { declareDisconnect } from "./disconnect.ts";
-import type { Environment, Surroundings } from "./environment.ts";
+import type { Environment, FaultContext } from "./environment.ts";
 import { declareIsolation, declareOneWayPartition, declarePartition } from "./partition.ts";
 import { declarePause } from "./pause.ts";
 import { declareAmnesia, declarePowerLoss, declareRestart } from "./restart.ts";
@@ -23,14 +23,14 @@ export interface StandardFault {
   /** One line, for `dscheck describe`. */
   readonly meaning: string;
   /** What a model must have for it and lacks; null if it lacks nothing. */
-  readonly lacks: (surroundings: Surroundings) => string | null;
+  readonly lacks: (context: FaultContext) => string | null;
   readonly declare: (m: Declares, environment: Environment, budget: Budget) => void;
 }
 
 export const STANDARD_FAULTS = {
   crash: {
     meaning: "nodes that crash, and take no step unless they restart",
-    lacks: (surroundings) => (surroundings.networks.length > 0 ? null : withoutSteps(surroundings)),
+    lacks: (context) => (context.networks.length > 0 ? null : withoutSteps(context)),
     declare: declareCrash,
   },
   restart: {
@@ -53,7 +53,7 @@ export const STANDARD_FAULTS = {
   },
   corruption: {
     meaning: "restarts with older values of stored data, which the node does not notice",
-    lacks: (surroundings) => withoutStoredData(surroundings) ?? withoutPast(surroundings),
+    lacks: (context) => withoutStoredData(context) ?? withoutPast(context),
     declare: declareCorruption,
   },
   detectedCorruption: {
@@ -63,8 +63,8 @@ export const STANDARD_FAULTS = {
   },
   pause: {
     meaning: "nodes that stand still for a while, and go on with all that they knew",
-    lacks: (surroundings) =>
-      withoutChoice(surroundings, surroundings.clocks?.owners, "has a clock") ?? withoutSteps(surroundings),
+    lacks: (context) =>
+      withoutChoice(context, context.clocks?.owners, "has a clock") ?? withoutSteps(context),
     declare: declarePause,
   },
   clockJump: {
@@ -126,17 +126,15 @@ export function isStandardFault(name: string): name is StandardFaultName {
   return Object.hasOwn(STANDARD_FAULTS, name);
 }
 
-function withoutNetwork({ networks }: Surroundings): string | null {
+function withoutNetwork({ networks }: FaultContext): string | null {
   return networks.length > 0 ? null : "it has no network";
 }
 
-function withoutSteps(surroundings: Surroundings): string | null {
-  return stoppedBy(surroundings).stops!.length > 0
-    ? null
-    : `no action is a step of a ${surroundings.nodes.name}`;
+function withoutSteps(context: FaultContext): string | null {
+  return stoppedBy(context).stops!.length > 0 ? null : `no action is a step of a ${context.nodes.name}`;
 }
 
-function withoutDisk({ nodes, variables }: Surroundings): string | null {
+function withoutDisk({ nodes, variables }: FaultContext): string | null {
   return variables.some(
     ({ kind }) => kind.persistent.length > 0 || kind.survives !== null || kind.afterCrash !== null,
   )
@@ -144,15 +142,15 @@ function withoutDisk({ nodes, variables }: Surroundings): string | null {
     : `it does not say what of a ${nodes.name} survives a crash; see the option persistent of m.perNode`;
 }
 
-function withoutStoredData(surroundings: Surroundings): string | null {
-  return storedItems(surroundings).length > 0
-    ? withoutChoice(surroundings, surroundings.storedElsewhere[0]?.owners[0], "stores data")
-    : `a ${surroundings.nodes.name} stores nothing; see the option persistent of m.perNode`;
+function withoutStoredData(context: FaultContext): string | null {
+  return storedItems(context).length > 0
+    ? withoutChoice(context, context.storedElsewhere[0]?.owners[0], "stores data")
+    : `a ${context.nodes.name} stores nothing; see the option persistent of m.perNode`;
 }
 
 /** For a fault that may as well be meant for another id set. */
 function withoutChoice(
-  { nodes, areNodesNamed }: Surroundings,
+  { nodes, areNodesNamed }: FaultContext,
   other: IdSet | undefined,
   why: string,
 ): string | null {
@@ -160,7 +158,7 @@ function withoutChoice(
   return `it would happen to a ${nodes.name} and not to a ${other.name}, which ${why}; name the nodes with m.faults()`;
 }
 
-function withoutPast({ givenSteps }: Surroundings): string | null {
+function withoutPast({ givenSteps }: FaultContext): string | null {
   if (givenSteps.length === 0 || givenSteps.some((step) => step.startsWith("CopyDisk"))) return null;
   return "data from before the end of m.startAfter() could not come back; put CopyDisk(node) among its steps, or start at the beginning";
 }
@@ -172,14 +170,14 @@ function transport(
 ): StandardFault {
   return {
     meaning,
-    lacks: (surroundings) => {
-      const { networks } = surroundings;
+    lacks: (context) => {
+      const { networks } = context;
       if (networks.length === 0 || networks.some(({ rules }) => rules![refusal] === null))
-        return withoutNetwork(surroundings);
+        return withoutNetwork(context);
       return `${networks[0].name} is a ${networks[0].network}: ${networks[0].rules![refusal]}`;
     },
     declare: (_, environment, budget) => {
-      const { networks } = environment.surroundings;
+      const { networks } = environment.context;
       const concerned = networks.filter(({ rules }) => rules![refusal] === null);
       for (const network of concerned) environment.transport(does, network, budget);
       environment.applied.push({

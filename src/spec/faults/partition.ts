@@ -14,8 +14,8 @@ import { type Declares, rangesOver } from "./declares.ts";
 import { assumedOfTime, type Environment, endsOf, type Link } from "./environment.ts";
 
 export function declarePartition(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
-  const ends = endsOf(environment.surroundings);
+  const { nodes } = environment.context;
+  const ends = endsOf(environment.context);
   const others = ends.filter((set) => set !== nodes);
   const half = Math.floor(nodes.size / 2);
   // Without others, a side with no node is none.
@@ -35,8 +35,8 @@ export function declarePartition(m: Declares, environment: Environment, budget: 
 }
 
 export function declareIsolation(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
-  const ends = endsOf(environment.surroundings);
+  const { nodes } = environment.context;
+  const ends = endsOf(environment.context);
   const cut = sidesOf(m, environment);
   m.action("Isolate", { i: nodes }, (s, { i }) => split(s, ends, (j) => j === i, cut, budget), {
     fault: "partition",
@@ -45,7 +45,7 @@ export function declareIsolation(m: Declares, environment: Environment, budget: 
 }
 
 export function declareOneWayPartition(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes, networks } = environment.surroundings;
+  const { nodes, networks } = environment.context;
   const cut = m.cell("cut", ImmutableSet<Link>());
   environment.cut = cut;
   const names = new Set<string>();
@@ -93,11 +93,11 @@ function sidesOf(m: Declares, environment: Environment): Cell<ImmutableSet<Immut
   return sides;
 }
 
-function tell({ applied, surroundings }: Environment, { kind, limit }: Budget): void {
+function tell({ applied, context }: Environment, { kind, limit }: Budget): void {
   applied.push({
     name: kind.name,
     limit,
-    networks: namesOf(surroundings.networks),
-    ...assumedOfTime(surroundings),
+    networks: namesOf(context.networks),
+    ...assumedOfTime(context),
   });
 }

@@ -10,7 +10,7 @@ import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
 
 export function declarePause(m: Declares, environment: Environment, budget: Budget): void {
-  const { nodes } = environment.surroundings;
+  const { nodes } = environment.context;
   const paused = m.cell("paused", ImmutableSet<Id>());
   environment.paused = paused;
   m.action(
@@ -27,6 +27,6 @@ export function declarePause(m: Declares, environment: Environment, budget: Budg
     limit: budget.limit,
     nodes: nodes.name,
     status: "paused",
-    ...stoppedBy(environment.surroundings),
+    ...stoppedBy(environment.context),
   });
 }

@@ -9,7 +9,7 @@
 import { is } from "immutable";
 import { persistentPart } from "../state/restart.ts";
 import type { State } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, PerNode } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { type AppliedFault, namesOf } from "./applied.ts";
@@ -26,7 +26,7 @@ export function declareAmnesia(m: Declares, environment: Environment, budget: Bu
 
 /** What was synced last is left, and of variables that are not synced what any crash leaves. */
 export function declarePowerLoss(m: Declares, environment: Environment, budget: Budget): void {
-  const synced = environment.surroundings.variables.filter(({ kind }) => kind.synced);
+  const synced = environment.context.variables.filter(({ kind }) => kind.synced);
   for (const { kind } of synced) kind.disk = m.copyOf(kind, `${kind.name} on disk`);
   // A node starts with what is on its disk, whatever the spec makes of the initial state.
   m.initial((s) =>
@@ -57,7 +57,7 @@ type Change = (next: State) => State;
 
 /** A part of a variable when its node crashes. `start`: a value with which it may start. */
 export interface Crashed {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly owners: readonly Id[];
   readonly before: unknown;
   readonly start: unknown;
@@ -75,7 +75,7 @@ function declare(
   name: RestartName,
   after: (crashed: Crashed) => unknown,
 ): void {
-  const { nodes } = environment.surroundings;
+  const { nodes } = environment.context;
   m.action(
     name,
     { i: nodes },
@@ -104,7 +104,7 @@ export function waysToRestart(
   after = whatPersists,
   isDiskLost = false,
 ): readonly (readonly Change[])[] {
-  const { variables } = environment.surroundings;
+  const { variables } = environment.context;
   let ways: readonly (readonly Change[])[] = [[]];
   const change = (...choices: readonly Change[]): void => {
     ways = ways.flatMap((way) => choices.map((choice) => [...way, choice]));
@@ -138,16 +138,16 @@ export function waysToRestart(
   return ways;
 }
 
-function channelsOf({ surroundings: { nodes, networks } }: Environment): readonly PartKind[] {
+function channelsOf({ context: { nodes, networks } }: Environment): readonly StateVariable[] {
   return networks.filter(({ role, owners }) => role === "channel" && owners.includes(nodes));
 }
 
 export function scopeOfRestart(environment: Environment, budget: Budget, name: RestartName): AppliedFault {
-  const { nodes, variables, clocks, storedElsewhere } = environment.surroundings;
+  const { nodes, variables, clocks, storedElsewhere } = environment.context;
   const kinds = variables.map(({ kind }) => kind);
-  const spares = storedElsewhere.map((kind) => ({
-    name: kind.name,
-    because: `a ${kind.owners[0].name} has it`,
+  const spares = storedElsewhere.map((variable) => ({
+    name: variable.name,
+    because: `a ${variable.owners[0].name} has it`,
   }));
   return {
     name: budget.kind.name,
@@ -158,7 +158,7 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
         ({ survives, afterCrash }) => name === "LoseDisk" || (survives !== true && afterCrash === null),
       ),
     ),
-    keeps: name === "LoseDisk" ? [] : kinds.flatMap((kind) => kept(kind, name === "LosePower")),
+    keeps: name === "LoseDisk" ? [] : kinds.flatMap((variable) => kept(variable, name === "LosePower")),
     networks: namesOf(channelsOf(environment)),
     ...(spares.length === 0 ? {} : { spares }),
     ...(clocks === null ? {} : { instant: true }),
@@ -166,14 +166,17 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
 }
 
 /** What of a variable survives, as reports name it. */
-function kept({ name, survives, persistent, synced, afterCrash }: PartKind, isPowerLost: boolean): string[] {
+function kept(
+  { name, survives, persistent, synced, afterCrash }: StateVariable,
+  isPowerLost: boolean,
+): string[] {
   if (afterCrash !== null) return [`${name} as its function says`];
   const all = survives === true ? [name] : persistent.map((field) => `${name}.${field}`);
   return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
 }
 
 /** The owners of the parts of a variable, or of those that belong to one node. */
-export function partsOf({ owners: [nodes, others] }: PartKind, node?: Id): readonly (readonly Id[])[] {
+export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): readonly (readonly Id[])[] {
   const first = node === undefined ? membersOf(nodes) : [node];
   return others === undefined
     ? first.map((i) => [i])
@@ -181,7 +184,7 @@ export function partsOf({ owners: [nodes, others] }: PartKind, node?: Id): reado
 }
 
 /** The links of a network at whose ends a node is. */
-function linksOf({ owners }: PartKind, node: Id): readonly (readonly [Id, Id])[] {
+function linksOf({ owners }: StateVariable, node: Id): readonly (readonly [Id, Id])[] {
   const [senders, receivers] = owners as readonly [IdSet, IdSet];
   return [
     ...(senders.has(node) ? membersOf(receivers).map((to) => [node, to] as const) : []),
@@ -194,5 +197,5 @@ function linksOf({ owners }: PartKind, node: Id): readonly (readonly [Id, Id])[]
 }
 
 /** Variables are read and set by their part kind; the types know those of one owner. */
-export const partOf = (kind: PartKind): PerNode<Id, unknown> => ({ kind }) as PerNode<Id, unknown>;
+export const partOf = (kind: StateVariable): PerNode<Id, unknown> => ({ kind }) as PerNode<Id, unknown>;
 export const at = (owners: readonly Id[]): [Id] => owners as [Id];

@@ -3,7 +3,7 @@ import type { SourceLocation } from "../call-site.ts";
 import type { UnsupportedError } from "../errors.ts";
 import type { FaultKind } from "../faults/kinds.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
-import type { PartKind } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type { Call, Decide } from "./front-end.ts";
 
 export type { SourceLocation };
@@ -22,7 +22,7 @@ export interface ComputedBinding {
 
 /** The one computed range of an action, where it selects from a collection that a search has split into buckets. */
 export interface MemberRange {
-  readonly buckets: readonly PartKind[];
+  readonly buckets: readonly StateVariable[];
   /** Returns the key of an entry if it is in the range, else nothing. `isWhole`: the state gives whole values. */
   readonly range: (
     state: State,
@@ -33,7 +33,7 @@ export interface MemberRange {
 }
 
 export interface Receive {
-  readonly network: PartKind;
+  readonly network: StateVariable;
   /** Handle only messages whose `type` is this; null for all. */
   readonly type: string | null;
   /** Leave the message in the network. */
@@ -45,14 +45,14 @@ export interface Receive {
 /** What a network does to one of its messages by itself: the faults that loss and duplication budgets allow. */
 export interface Transport {
   readonly does: "loss" | "duplication";
-  readonly network: PartKind;
+  readonly network: StateVariable;
 }
 
 /** Which messages their receiver ignores, now and for ever. */
 export interface IgnoreDefinition {
-  readonly network: PartKind;
+  readonly network: StateVariable;
   /** The variable of each node that decides it. */
-  readonly by: PartKind;
+  readonly by: StateVariable;
   readonly test: (receiver: unknown, message: unknown) => boolean;
   readonly location: SourceLocation | null;
 }
@@ -78,7 +78,7 @@ export interface ActionDefinition {
   /** Called with the bindings by name, or with the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
   /** The same without the question whether a fault keeps it from happening, where one can; else left out. */
-  readonly unhindered?: ActionDefinition["run"];
+  readonly withoutFaults?: ActionDefinition["run"];
   /** How a step is printed, if not by the name and the bindings as they are. */
   readonly call?: (bound: Readonly<Record<string, unknown>>) => Call;
   readonly location: SourceLocation | null;

@@ -12,7 +12,7 @@ export const SEED = "random-seed";
 /** A value in ITF's encoding. */
 export type Shown = null | boolean | number | string | readonly Shown[] | { readonly [field: string]: Shown };
 
-export interface Dialect {
+export interface FrontEnd {
   /** The names of model values. Reports print them without quotes. */
   readonly modelValues: readonly string[];
   /** The spec's own variables. `owners` names the id set that is the domain of one, if any is. */
@@ -24,12 +24,9 @@ export interface Dialect {
     readonly members: readonly string[];
   }[];
   /** Returns the values of the spec's own variables. */
-  readonly stateOf: (partAt: (location: number) => unknown) => Readonly<Record<string, Shown>>;
+  readonly stateOf: (partAt: (slot: number) => unknown) => Readonly<Record<string, Shown>>;
   /** Returns the name and the value of the part at a location; null if it belongs to no variable of the spec. */
-  readonly partOf: (
-    partAt: (location: number) => unknown,
-    location: number,
-  ) => { what: string; value: Shown } | null;
+  readonly partOf: (partAt: (slot: number) => unknown, slot: number) => { what: string; value: Shown } | null;
   /** Compiles an expression that a user asks about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
@@ -78,15 +75,15 @@ export interface View {
 }
 
 /** Returns the view that a search applies, or null. */
-export function appliedView(dialect: Dialect | null, isTrusted = false): View | null {
-  const view = dialect?.view ?? null;
+export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
+  const view = frontEnd?.view ?? null;
   return view !== null && (view.doubt === null || isTrusted) ? view : null;
 }
 
 /** The same, but it also leaves out the level of a state, if the spec asks for that. */
-export function searchedView(dialect: Dialect | null, isTrusted = false): View | null {
-  const view = appliedView(dialect, isTrusted);
-  const level = dialect?.run.level ?? null;
+export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
+  const view = appliedView(frontEnd, isTrusted);
+  const level = frontEnd?.run.level ?? null;
   if (level === null || view?.hidden === null) return view;
   const { name, location, at } = level;
   return { name, location, doubt: null, keyOf: () => "", ...view, hidden: [...(view?.hidden ?? []), at] };
@@ -121,20 +118,20 @@ export interface StateGraph {
     readonly bound: Readonly<Record<string, unknown>>;
   }[];
   /** Returns a number that is equal for equal parts at a location. */
-  readonly partAt: (state: number, location: number) => number;
+  readonly partAt: (state: number, slot: number) => number;
   /** Runs a test. `onRead` is called with each location that it reads, and 0 or 1 for the state. Throws what the test throws. */
   readonly ask: (
     test: StepTest,
     before: number,
     after: number,
-    onRead?: (location: number, side: number) => void,
+    onRead?: (slot: number, side: number) => void,
   ) => boolean;
   /** Throws if the search must end. */
   readonly heed: () => void;
 }
 
 /** A run that goes on for ever: it repeats the steps from `loopTo` on, or stutters if there are none. */
-export interface EndlessPath {
+export interface GraphLasso {
   readonly start: number;
   readonly steps: readonly number[];
   readonly loopTo: number;
@@ -151,4 +148,4 @@ export interface EndlessPath {
 }
 
 /** Decides a temporal formula. `vacuous`: no run of the graph is fair. */
-export type Decide = (graph: StateGraph) => EndlessPath | "holds" | "vacuous";
+export type Decide = (graph: StateGraph) => GraphLasso | "holds" | "vacuous";

@@ -9,8 +9,8 @@ import { didYouMean } from "../did-you-mean.ts";
 import { ParameterError, RuleError, SpecError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
 import type { Declares } from "../faults/declares.ts";
-import { unlessHindered } from "../faults/disable.ts";
-import { type Clocks, Environment, type OwnVariable, type Surroundings } from "../faults/environment.ts";
+import { unlessDisabled } from "../faults/disable.ts";
+import { type Clocks, Environment, type FaultContext, type OwnVariable } from "../faults/environment.ts";
 import {
   FAULT_ACTIONS,
   STANDARD_FAULT_NAMES,
@@ -21,7 +21,7 @@ import { FAULT_KINDS, type FaultKind } from "../faults/kinds.ts";
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "../networks/index.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
-import { PartKind, type PartKindOptions } from "../state/state-variable.ts";
+import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
 import type {
   Addressed,
   Bound,
@@ -62,7 +62,7 @@ import {
   type TemporalKind,
   type Transport,
 } from "./definitions.ts";
-import type { Dialect } from "./front-end.ts";
+import type { FrontEnd } from "./front-end.ts";
 import type { Answers, Question } from "./lookahead.ts";
 import {
   type CellRanges,
@@ -174,7 +174,7 @@ export class Model {
   /** @internal */
   readonly idSets: IdSet[] = [];
   /** @internal */
-  readonly kinds: PartKind[] = [];
+  readonly variables: StateVariable[] = [];
   /** @internal */
   readonly bounds: Bound[] = [];
   /** @internal */
@@ -202,8 +202,8 @@ export class Model {
   /** The sets that initial states have arranged, once those are made. @internal */
   readonly arrangedSets = new Set<IdSet>();
   /** Null unless the spec is written in TLA+. @internal */
-  dialect: Dialect | null = null;
-  #locationCount = 0;
+  frontEnd: FrontEnd | null = null;
+  #slotCount = 0;
   #picksByOrder = false;
   /** Set when the spec's model function has returned. */
   #sealed = false;
@@ -224,8 +224,18 @@ export class Model {
   } | null = null;
 
   /** @internal */
+  get slotCount(): number {
+    return this.#slotCount;
+  }
+
+  /** `slotCount` under the name that released types expose. @internal */
   get locationCount(): number {
-    return this.#locationCount;
+    return this.#slotCount;
+  }
+
+  /** `variables` under the name that released types expose. @internal */
+  get kinds(): StateVariable[] {
+    return this.variables;
   }
 
   /**
@@ -302,7 +312,7 @@ export class Model {
       owners: [owners],
       initial: ([owner]) => startsOf(initial, owner)[0],
       starts: ([owner]) => startsOf(initial, owner),
-      persistent: options.persistent as PartKindOptions["persistent"],
+      persistent: options.persistent as StateVariableOptions["persistent"],
       synced: options.synced,
     });
     const initialOf = (owner?: Id): T => {
@@ -345,7 +355,7 @@ export class Model {
       role: "perNode",
       owners,
       initial: ([first, second]) => (typeof initial === "function" ? make(first, second) : initial),
-      persistent: options.persistent as PartKindOptions["persistent"],
+      persistent: options.persistent as StateVariableOptions["persistent"],
       synced: options.synced,
     });
     this.#owned.push({ kind, startsOf: (pair) => [kind.initial(pair)] });
@@ -363,7 +373,7 @@ export class Model {
     make: (value: T, given: Given) => NoInfer<T>,
   ): Change<[Owner], Given>;
   change(
-    { kind }: { readonly kind: PartKind },
+    { kind }: { readonly kind: StateVariable },
     make: (value: never, given: never) => unknown,
   ): Change<never, never> {
     return { kind, ordinal: kind.addChange(make as (value: unknown, given: unknown) => unknown, callSite()) };
@@ -486,7 +496,7 @@ export class Model {
     this.#environment ??= {
       nodes,
       limits: new Map(),
-      told: new Environment((does, kind, budget) => this.#addTransport(does, kind, budget)),
+      told: new Environment((does, variable, budget) => this.#addTransport(does, variable, budget)),
     };
     for (const [name, limit] of Object.entries(budgets))
       this.#environment.limits.set(name as StandardFaultName, limit);
@@ -495,14 +505,14 @@ export class Model {
 
   /** What whoever checks the model adds to its faults, when all else is declared. Throws a ParameterError. @internal */
   addFaults(spec: string, budgets: Readonly<Partial<Record<StandardFaultName, number>>>): void {
-    if (this.dialect !== null)
+    if (this.frontEnd !== null)
       throw new ParameterError(
         `${spec} cannot have the fault ${Object.keys(budgets)[0]}: a spec in TLA+ has its faults as actions; write one, and bound it with a constant`,
       );
     const nodes = this.#nodes();
     for (const name of Object.keys(budgets) as StandardFaultName[]) {
       const lack =
-        nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(this.#surroundings(nodes));
+        nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(this.#faultContext(nodes));
       if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
     }
     // What the spec says of ignored messages is said of a node that forgets nothing by these faults.
@@ -513,9 +523,9 @@ export class Model {
   /** The faults that can be added to the model. @internal */
   possibleFaults(): StandardFaultName[] {
     const nodes = this.#nodes();
-    if (nodes === null || this.dialect !== null) return [];
-    const surroundings = this.#surroundings(nodes);
-    return STANDARD_FAULT_NAMES.filter((name) => STANDARD_FAULTS[name].lacks(surroundings) === null);
+    if (nodes === null || this.frontEnd !== null) return [];
+    const context = this.#faultContext(nodes);
+    return STANDARD_FAULT_NAMES.filter((name) => STANDARD_FAULTS[name].lacks(context) === null);
   }
 
   /** What each fault was applied to. @internal */
@@ -529,9 +539,9 @@ export class Model {
    * receive messages, else the first that have a variable.
    */
   #nodes(): IdSet | null {
-    const networks = this.kinds.filter(({ rules }) => rules !== null);
+    const networks = this.variables.filter(({ rules }) => rules !== null);
     const ends = networks.flatMap(({ owners }) => owners);
-    const isSaid = ({ persistent, survives, afterCrash }: PartKind): boolean =>
+    const isSaid = ({ persistent, survives, afterCrash }: StateVariable): boolean =>
       persistent.length > 0 || survives !== null || afterCrash !== null;
     return (
       this.#environment?.nodes ??
@@ -544,20 +554,20 @@ export class Model {
     );
   }
 
-  #surroundings(nodes: IdSet): Surroundings {
+  #faultContext(nodes: IdSet): FaultContext {
     return {
       nodes,
       areNodesNamed: this.#environment !== null,
       storedElsewhere: this.#owned
         .map(({ kind }) => kind)
         .filter(
-          (kind) =>
-            kind.owners[0] !== nodes &&
-            (kind.survives === true || kind.afterCrash !== null || kind.persistent.length > 0),
+          (variable) =>
+            variable.owners[0] !== nodes &&
+            (variable.survives === true || variable.afterCrash !== null || variable.persistent.length > 0),
         ),
       givenSteps: this.givenSteps,
       variables: this.#owned.filter(({ kind }) => kind.owners[0] === nodes),
-      networks: this.kinds.filter(({ rules }) => rules !== null),
+      networks: this.variables.filter(({ rules }) => rules !== null),
       actions: [...this.actions],
       clocks: this.#clocks,
     };
@@ -594,7 +604,7 @@ export class Model {
     if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
       throw new SpecError(`m.ignore(${kind.name}) needs a variable of the nodes that receive its messages`);
     if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) needs a function`);
-    if (kind.rules.order === "none" && kind.rules.remembers)
+    if (kind.rules.order === "none" && kind.rules.memoizes)
       throw new SpecError(
         `${kind.name}: a ${kind.network} remembers what was sent; nothing on it can be ignored`,
       );
@@ -614,7 +624,7 @@ export class Model {
   /** Keeps the ignored messages of some networks. Call it on a sealed model, before a search or a walk. @internal */
   switchIgnoreOff(networks: readonly IgnoreOff[] = []): this {
     for (const off of networks) {
-      const ignoring = this.kinds.find(({ name }) => name === off.network)?.ignoring;
+      const ignoring = this.variables.find(({ name }) => name === off.network)?.ignoring;
       if (ignoring == null) continue;
       ignoring.isApplied = false;
       this.ignoreOff.push(off);
@@ -943,7 +953,7 @@ export class Model {
     question === "hasProperty"
       ? this.properties.some((one) => one.name === name && (one.kind === "invariant" || one.kind === "step"))
       : (this.#environment?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
-        this.kinds.some((kind) => kind.fault && kind.name === name && kind.limit > 0);
+        this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0);
 
   /** Answers for the finished model; see lookahead.ts. @internal */
   lookahead: Answers = this.declared;
@@ -1021,7 +1031,7 @@ export class Model {
       throw new SpecError(
         `${this.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
       );
-    for (const kind of this.kinds) checkPersistent(kind);
+    for (const variable of this.variables) checkPersistent(variable);
     for (const property of this.properties)
       for (const name of [...property.except, ...(property.only ?? [])])
         if (!this.actions.some((action) => action.name === name) && !this.#isLeftOut(name))
@@ -1118,7 +1128,7 @@ export class Model {
 
   /** Bounds and budgets are told apart by name when they are reported, and by a bit each while searching. */
   #claimBoundName(name: string): void {
-    const names = [...this.bounds, ...this.kinds.filter((kind) => kind.role === "budget")].map(
+    const names = [...this.bounds, ...this.variables.filter((variable) => variable.role === "budget")].map(
       (bound) => bound.name,
     );
     if (names.includes(name)) throw new SpecError(`two bounds or budgets are named ${name}`);
@@ -1130,26 +1140,26 @@ export class Model {
   #declareFaults(): void {
     if (this.#environment === null) return;
     const { nodes, limits, told } = this.#environment;
-    const surroundings = this.#surroundings(nodes);
-    told.surroundings = surroundings;
+    const context = this.#faultContext(nodes);
+    told.context = context;
     // A node that loses stored data forgets why it ignores a message.
     if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) this.#forgets = true;
     const own = this.actions.length;
     for (const [name, limit] of limits) {
       if (limit === 0) continue;
-      const lack = STANDARD_FAULTS[name].lacks(surroundings);
+      const lack = STANDARD_FAULTS[name].lacks(context);
       if (lack !== null) throw new SpecError(`the fault ${name} has no effect on the model: ${lack}`);
       STANDARD_FAULTS[name].declare(this.#declares(), told, this.faultBudget(this.#freeName(name), limit));
     }
     this.#applied.push(...told.applied);
-    if (!told.hinders) return;
+    if (!told.disablers) return;
     for (const [at, action] of this.actions.entries())
-      if (at < own) this.actions[at] = unlessHindered(action, told);
+      if (at < own) this.actions[at] = unlessDisabled(action, told);
   }
 
   /** Whether an action is one of a fault that has no budget, so that neither it nor another of the fault is there. */
   #isLeftOut(action: string): boolean {
-    const names = [...this.kinds, ...this.idSets].map(({ name }) => name);
+    const names = [...this.variables, ...this.idSets].map(({ name }) => name);
     return FAULT_ACTIONS.some((base) => {
       const isOfBase = (name: string): boolean => name === base || name.startsWith(`${base} `);
       const rest = action.slice(base.length).split(/ and | from | to | /);
@@ -1188,24 +1198,24 @@ export class Model {
 
   /** A name for what a fault declares, which the spec may have taken. */
   #freeName(name: string): string {
-    const isTaken = [...this.kinds, ...this.bounds, ...this.actions].some((one) => one.name === name);
+    const isTaken = [...this.variables, ...this.bounds, ...this.actions].some((one) => one.name === name);
     return isTaken ? this.#freeName(`${name} fault`) : name;
   }
 
-  #addKind(options: Omit<PartKindOptions, "place" | "feature">): PartKind {
+  #addKind(options: Omit<StateVariableOptions, "place" | "feature">): StateVariable {
     this.#expectDeclaring(`the variable ${options.name}`);
     checkName(options.name);
     if (options.role === "budget") this.#claimBoundName(options.name);
-    if (this.kinds.some((kind) => kind.name === options.name))
+    if (this.variables.some((variable) => variable.name === options.name))
       throw new SpecError(`two state variables are named ${options.name}`);
-    const kind = new PartKind(this.kinds.length, this.#locationCount, {
+    const variable = new StateVariable(this.variables.length, this.#slotCount, {
       ...options,
       feature: this.#feature,
       place: callSite(),
     });
-    this.kinds.push(kind);
-    this.#locationCount += kind.locationCount;
-    return kind;
+    this.variables.push(variable);
+    this.#slotCount += variable.slotCount;
+    return variable;
   }
 
   #addAction(definition: Omit<ActionDefinition, "ordinal" | "transport" | "feature">): void {
@@ -1245,13 +1255,13 @@ export class Model {
     });
   }
 
-  #addTransport(does: "loss" | "duplication", kind: PartKind, budget: Budget): void {
+  #addTransport(does: "loss" | "duplication", kind: StateVariable, budget: Budget): void {
     if (does === "loss") this.#addLoss({ kind }, budget);
     else this.#addDuplication({ kind }, budget);
   }
 
   /** The first one needs no name of its network. A network may have a budget of its own beside that of all. */
-  #transportName(does: "Lose" | "Duplicate", { name }: PartKind): string {
+  #transportName(does: "Lose" | "Duplicate", { name }: StateVariable): string {
     return this.actions.some((action) => action.name === does) ? this.#freeName(`${does} ${name}`) : does;
   }
 
@@ -1370,15 +1380,15 @@ function checkBudget(name: string, limit: number): void {
 }
 
 /** A field that no record has would be forgotten without a sign. */
-function checkPersistent(kind: PartKind): void {
-  if (kind.persistent.length === 0) return;
-  const record = kind.initial(kind.ownerIds(kind.firstLocation));
+function checkPersistent(variable: StateVariable): void {
+  if (variable.persistent.length === 0) return;
+  const record = variable.initial(variable.ownerIds(variable.firstSlot));
   if (!isRecord(record))
-    throw new SpecError(`${kind.name} has persistent fields, but its values are no records`);
-  for (const field of kind.persistent)
+    throw new SpecError(`${variable.name} has persistent fields, but its values are no records`);
+  for (const field of variable.persistent)
     if (!record.has(field))
       throw new SpecError(
-        `${kind.name} has no field ${field}, which is named persistent${didYouMean(field, Object.keys(record.toObject()))}`,
+        `${variable.name} has no field ${field}, which is named persistent${didYouMean(field, Object.keys(record.toObject()))}`,
       );
 }
 
@@ -1401,7 +1411,10 @@ function names(set: string, size: number): string[] {
 
 function bindingsOf(declared: string, ranges: Ranges): Binding[] {
   return Object.entries(ranges).map(([name, values]) => {
-    if (!(values instanceof Unordered) && (values as { readonly kind?: unknown })?.kind instanceof PartKind)
+    if (
+      !(values instanceof Unordered) &&
+      (values as { readonly kind?: unknown })?.kind instanceof StateVariable
+    )
       throw new SpecError(
         `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
       );

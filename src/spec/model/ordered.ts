@@ -2,7 +2,7 @@
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import type { PropertyDefinition } from "./definitions.ts";
-import type { Call, EndlessPath, Shown } from "./front-end.ts";
+import type { Call, GraphLasso, Shown } from "./front-end.ts";
 
 export type ShownState = Readonly<Record<string, Shown>>;
 
@@ -98,7 +98,7 @@ export interface OrderedFinding {
   readonly instance: string;
   readonly message: string;
   readonly location: SourceLocation | null;
-  readonly ending?: Pick<EndlessPath, "loopTo" | "fair">;
+  readonly ending?: Pick<GraphLasso, "loopTo" | "fair">;
   readonly steps: readonly {
     readonly call: Call | null;
     readonly location: SourceLocation | null;

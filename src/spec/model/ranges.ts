@@ -1,7 +1,7 @@
 /** What parameters of actions and properties range over. */
 import { type Map as ImmutableMap, isMap } from "immutable";
 import { SpecError } from "../errors.ts";
-import { PartKind } from "../state/state-variable.ts";
+import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
 import type { ComputedBinding } from "./definitions.ts";
 
@@ -37,7 +37,7 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
 export function isCell(range: unknown): range is Cell<Range<unknown>> {
   if (typeof range !== "object" || range === null || !Object.hasOwn(range, "kind")) return false;
   const { kind } = range as { readonly kind: unknown };
-  return kind instanceof PartKind && kind.role === "cell";
+  return kind instanceof StateVariable && kind.role === "cell";
 }
 
 function membersIn(collection: Range<unknown>): Range<unknown> {

@@ -3,7 +3,7 @@ import type { UnorderedRules } from "./rules.ts";
 
 export const BAG: UnorderedRules = {
   order: "none",
-  remembers: false,
+  memoizes: false,
   sent: (count) => count + 1,
   taken: (count) => count - 1,
   lossless: null,

@@ -16,7 +16,7 @@ interface CommonRules {
 export interface UnorderedRules extends CommonRules {
   readonly order: "none";
   /** Messages stay known, at count 0, when the last copy has been taken: specs that send once ask for them. */
-  readonly remembers: boolean;
+  readonly memoizes: boolean;
   /** The count after sending; 0 before the first time. */
   readonly sent: (count: number) => number;
   /** The count, above 0, after a delivery. */

@@ -2,4 +2,4 @@
 import { BAG } from "./bag.ts";
 import type { UnorderedRules } from "./rules.ts";
 
-export const SENT_BAG: UnorderedRules = { ...BAG, remembers: true };
+export const SENT_BAG: UnorderedRules = { ...BAG, memoizes: true };

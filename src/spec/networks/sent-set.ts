@@ -3,7 +3,7 @@ import type { UnorderedRules } from "./rules.ts";
 
 export const SENT_SET: UnorderedRules = {
   order: "none",
-  remembers: true,
+  memoizes: true,
   sent: () => 1,
   taken: (count) => count,
   lossless: "a message need never be delivered",

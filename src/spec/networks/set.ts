@@ -3,7 +3,7 @@ import type { UnorderedRules } from "./rules.ts";
 
 export const SET: UnorderedRules = {
   order: "none",
-  remembers: false,
+  memoizes: false,
   sent: () => 1,
   taken: () => 0,
   lossless: null,

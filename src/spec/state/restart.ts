@@ -1,7 +1,7 @@
 /** Crash and restart: what a node keeps on disk and what it forgets. */
 import type { Record as ImmutableRecord } from "immutable";
 import type { Id } from "../values/ids.ts";
-import type { PartKind } from "./state-variable.ts";
+import type { StateVariable } from "./state-variable.ts";
 import type { PerNode } from "./variables.ts";
 
 /** What any record has. From a type with fields, TypeScript would infer those that hold collections as unknown. */
@@ -31,14 +31,15 @@ export function restarted<Owner extends Id, T extends AnyRecord>(
  * What is left of a value after a crash: what is persistent as it was, and all else as in `start`, a value with which the
  * variable may start there.
  */
-export function persistentPart(kind: PartKind, before: unknown, start: unknown): unknown {
-  if (kind.survives === true) return before;
-  if (kind.afterCrash !== null) return kind.afterCrash(before);
-  return kind.persistent.length === 0 ? start : withFields(kind, start, before);
+export function persistentPart(variable: StateVariable, before: unknown, start: unknown): unknown {
+  if (variable.survives === true) return before;
+  if (variable.afterCrash !== null) return variable.afterCrash(before);
+  return variable.persistent.length === 0 ? start : withFields(variable, start, before);
 }
 
-function withFields(kind: PartKind, start: unknown, before: unknown): unknown {
+function withFields(variable: StateVariable, start: unknown, before: unknown): unknown {
   let next = start as ImmutableRecord<{ [field: string]: unknown }>;
-  for (const field of kind.persistent) next = next.set(field, (before as typeof next).get(field, undefined));
+  for (const field of variable.persistent)
+    next = next.set(field, (before as typeof next).get(field, undefined));
   return next;
 }

@@ -42,8 +42,8 @@ export const SENDING: ReadonlySet<string> = new Set<OperationCode>(["send", "sen
 /** The answer of an operation that cannot be done: the outcome does not exist. */
 export class Disabled {
   /** The exhausted budget that disabled the outcome, or null when a rule of the protocol did. */
-  readonly budget: PartKind | null;
-  constructor(budget: PartKind | null) {
+  readonly budget: StateVariable | null;
+  constructor(budget: StateVariable | null) {
     this.budget = budget;
   }
 }
@@ -54,7 +54,7 @@ const NOT_POSSIBLE = new Disabled(null);
 export type Mailbox = ImmutableMap<unknown, number>;
 export type Channel = List<unknown>;
 
-export interface PartKindOptions {
+export interface StateVariableOptions {
   readonly name: string;
   readonly role: Role;
   readonly owners: readonly IdSet[];
@@ -71,7 +71,7 @@ export interface PartKindOptions {
   readonly limit?: number | undefined;
   readonly fault?: boolean | undefined;
   /** The variable of which a search has split it off. */
-  readonly partOf?: PartKind | undefined;
+  readonly partOf?: StateVariable | undefined;
   /** The feature that declared it, or null. */
   readonly feature: string | null;
   /** Where it is declared. */
@@ -84,15 +84,15 @@ export interface ChangeEvent {
   readonly given: unknown;
 }
 
-export class PartKind {
+export class StateVariable {
   readonly name: string;
   readonly role: Role;
   readonly owners: readonly IdSet[];
   /** Position among the part kinds of the model. */
   readonly ordinal: number;
   /** Location of the first owner; the others follow in the order of their ids. */
-  readonly firstLocation: number;
-  readonly locationCount: number;
+  readonly firstSlot: number;
+  readonly slotCount: number;
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
@@ -102,14 +102,14 @@ export class PartKind {
   readonly afterCrash: ((before: unknown) => unknown) | null;
   readonly synced: boolean;
   /** What was synced, where power can be lost. */
-  disk: PartKind | null = null;
+  disk: StateVariable | null = null;
   readonly network: NetworkKind | null;
   /** How a network holds messages; null for others. */
   readonly rules: NetworkRules | null;
   /** Of a network: what `m.ignore` declares about it, once the model is sealed; null if nothing. */
-  ignoring: Ignoring<PartKind> | null = null;
+  ignoring: Ignoring<StateVariable> | null = null;
   /** Of a network: the budgets that its losses and duplicates spend. */
-  readonly faultBudgets: PartKind[] = [];
+  readonly faultBudgets: StateVariable[] = [];
   readonly limit: number;
   /** Whether a budget counts on below 0, as it does where a log is checked. */
   isLifted = false;
@@ -117,7 +117,7 @@ export class PartKind {
   readonly feature: string | null;
   readonly place: SourceLocation | null;
   /** The variable of which a search has split it off (engine/split); null if it is declared. */
-  readonly partOf: PartKind | null;
+  readonly partOf: StateVariable | null;
   /** Whether its parts hold entries of a Set or Map that is split. They are stored as the links of a network are. */
   readonly isBucket: boolean;
   readonly #append: ((history: unknown, event: unknown) => unknown) | null;
@@ -130,14 +130,14 @@ export class PartKind {
   readonly #members: readonly (readonly Id[])[];
   #holdsUndefined: boolean | null = null;
 
-  constructor(ordinal: number, firstLocation: number, options: PartKindOptions) {
+  constructor(ordinal: number, firstSlot: number, options: StateVariableOptions) {
     this.name = options.name;
     this.role = options.role;
     this.owners = options.owners;
     this.#members = options.owners.map((set) => [...membersOf(set)]);
     this.ordinal = ordinal;
-    this.firstLocation = firstLocation;
-    this.locationCount = options.owners.reduce((n, set) => n * set.size, 1);
+    this.firstSlot = firstSlot;
+    this.slotCount = options.owners.reduce((n, set) => n * set.size, 1);
     this.initial = options.initial;
     const { persistent } = options;
     this.persistent = typeof persistent === "object" ? persistent : [];
@@ -164,8 +164,8 @@ export class PartKind {
     this.#starts = options.starts ?? ((owners) => [options.initial(owners)]);
   }
 
-  get locations(): number[] {
-    return Array.from({ length: this.locationCount }, (_, offset) => this.firstLocation + offset);
+  get slots(): number[] {
+    return Array.from({ length: this.slotCount }, (_, offset) => this.firstSlot + offset);
   }
 
   /** Whether events are recorded in it: it is a history, or changes were declared that do not read it. */
@@ -191,8 +191,8 @@ export class PartKind {
    * and every comparison with it is false, so that properties hold.
    */
   get holdsUndefined(): boolean {
-    this.#holdsUndefined ??= Array.from({ length: this.locationCount }).some((_, n) =>
-      this.#starts(this.ownerIds(this.firstLocation + n)).includes(undefined),
+    this.#holdsUndefined ??= Array.from({ length: this.slotCount }).some((_, n) =>
+      this.#starts(this.ownerIds(this.firstSlot + n)).includes(undefined),
     );
     return this.#holdsUndefined;
   }
@@ -220,12 +220,12 @@ export class PartKind {
         throw new RuleError(`${this.name} is indexed by ${set.name}, not by ${describeId(id)}`);
       offset = offset * members.length + indexOfId(id);
     }
-    return this.firstLocation + offset;
+    return this.firstSlot + offset;
   }
 
   /** The owners of a location, as positions in their sets. */
-  ownersAt(location: number): number[] {
-    let offset = location - this.firstLocation;
+  ownersAt(slot: number): number[] {
+    let offset = slot - this.firstSlot;
     const positions: number[] = [];
     for (let at = this.owners.length - 1; at >= 0; at--) {
       const size = this.#members[at].length;
@@ -235,13 +235,13 @@ export class PartKind {
     return positions;
   }
 
-  ownerIds(location: number): Id[] {
-    return this.ownersAt(location).map((position, at) => membersOf(this.owners[at])[position]);
+  ownerIds(slot: number): Id[] {
+    return this.ownersAt(slot).map((position, at) => membersOf(this.owners[at])[position]);
   }
 
   /** `server[n1]`, `net[n1->n2]`, `elections`; a mailbox of messages without a sender is `net[n2]`. */
-  describe(location: number): string {
-    const all = this.ownerIds(location).map(nameOfId);
+  describe(slot: number): string {
+    const all = this.ownerIds(slot).map(nameOfId);
     const names = this.role === "mailbox" && all[0] === all[1] ? all.slice(1) : all;
     return names.length === 0 ? this.name : `${this.name}[${names.join("->")}]`;
   }
@@ -280,7 +280,7 @@ function applyToMailbox(
   if (code === "remove") {
     if (count === undefined || count === 0) return NOT_POSSIBLE;
     const left = rules.taken(count);
-    return left === 0 && !rules.remembers ? mailbox.delete(message) : mailbox.set(message, left);
+    return left === 0 && !rules.memoizes ? mailbox.delete(message) : mailbox.set(message, left);
   }
   if (code === "sendOnce" && count !== undefined) return NOT_POSSIBLE;
   if (code === "sendIfNew" && count !== undefined) return mailbox;

@@ -17,8 +17,8 @@ import {
   type ChangeEvent,
   Disabled,
   type OperationCode,
-  type PartKind,
   type Role,
+  type StateVariable,
 } from "./state-variable.ts";
 import { joinedUncertain } from "./uncertain-link.ts";
 import type {
@@ -35,8 +35,8 @@ import type {
 
 /** One change of one part: an `assign`, or an operation that does not read the part. */
 export interface Operation {
-  readonly location: number;
-  readonly kind: PartKind;
+  readonly slot: number;
+  readonly kind: StateVariable;
   readonly code: OperationCode;
   readonly operand: unknown;
 }
@@ -44,9 +44,9 @@ export interface Operation {
 /** Where a State's parts come from, and who is told of reads. One for each run of a spec function. */
 export interface Source {
   /** The value of a whole part. */
-  read(location: number): unknown;
+  read(slot: number): unknown;
   /** Called when a function asks for the messages of a network, ignored ones included. */
-  noteListed?(network: PartKind): void;
+  noteListed?(network: StateVariable): void;
   /** Called when a state-derived bound refused something. */
   hitBound(bound: Bound): void;
   /** Throws when the run is over. */
@@ -56,11 +56,11 @@ export interface Source {
   /** The states that calls returned to code which ignores the result; null if there are none. */
   discarded: readonly Call[] | null;
   /** Told where a part is read, while `readsOf` runs. */
-  onRead: ((location: number) => void) | null;
+  onRead: ((slot: number) => void) | null;
   /** The calls that made states, by the operation that each added, in a run that looks for the line of a mistake: it is slow. */
   readonly calls: Map<Operation, Call> | null;
   /** The message that the run handles; it has left the network. Null where it is none, or stays there. */
-  received: { readonly network: PartKind; readonly message: Addressed } | null;
+  received: { readonly network: StateVariable; readonly message: Addressed } | null;
   /** Whether the run asked for the messages among which that one was. */
   looksForReceived: boolean;
 }
@@ -126,7 +126,7 @@ export class State implements StateView {
   get<T, Event>(variable: History<T, Event>): never;
   get<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): T;
   get<A extends Id, B extends Id, T>(variable: PerPair<A, B, T>, first: NoInfer<A>, second: NoInfer<B>): T;
-  get(variable: { readonly kind: PartKind }, ...owners: readonly Id[]): unknown {
+  get(variable: { readonly kind: StateVariable }, ...owners: readonly Id[]): unknown {
     expectRole(variable.kind, VARIABLES_READ, "get");
     if (variable.kind.role === "history" && !this.#source.isProperty)
       throw new RuleError(`reads the history ${variable.kind.name}; actions may only append to it`);
@@ -135,7 +135,7 @@ export class State implements StateView {
 
   left(budget: Budget): number {
     expectRole(budget.kind, BUDGETS, "left");
-    return this.#read(budget.kind, budget.kind.firstLocation) as number;
+    return this.#read(budget.kind, budget.kind.firstSlot) as number;
   }
 
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
@@ -166,16 +166,16 @@ export class State implements StateView {
   sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
     const { kind } = network;
     expectRole(kind, NETWORKS, "sent");
-    if (kind.rules!.order === "fifo" || !kind.rules!.remembers)
+    if (kind.rules!.order === "fifo" || !kind.rules!.memoizes)
       throw new RuleError(
         `asks what was sent on ${kind.name}; a ${kind.network} forgets what it has delivered: use mailbox(), or a sent-bag`,
       );
     return this.#messages(network, to, from, true);
   }
 
-  #noteLook(kind: PartKind, to: unknown, from: unknown): void {
+  #noteLook(variable: StateVariable, to: unknown, from: unknown): void {
     const { received } = this.#source;
-    if (received?.network !== kind || received.message.to !== to) return;
+    if (received?.network !== variable || received.message.to !== to) return;
     if (from === undefined || from === received.message.from) this.#source.looksForReceived = true;
   }
 
@@ -186,7 +186,7 @@ export class State implements StateView {
     from: End<M> | undefined,
     delivered: boolean,
   ): ImmutableMap<M, number> {
-    const forgets = kind.rules!.order === "fifo" || !kind.rules!.remembers;
+    const forgets = kind.rules!.order === "fifo" || !kind.rules!.memoizes;
     const linkFrom = (sender: Id): ImmutableMap<M, number> => {
       const link = this.#read(kind, kind.locate([sender, to])) as ImmutableMap<M, number> | List<M>;
       if (isList(link)) return link.countBy((message) => message).toMap();
@@ -219,7 +219,7 @@ export class State implements StateView {
     second: NoInfer<B>,
     value: NoInfer<T>,
   ): State;
-  set({ kind }: { readonly kind: PartKind }, ...rest: readonly unknown[]): State {
+  set({ kind }: { readonly kind: StateVariable }, ...rest: readonly unknown[]): State {
     expectRole(kind, VARIABLES_SET, "set");
     return this.#with(kind, kind.locate(rest.slice(0, -1) as Id[]), "assign", rest.at(-1));
   }
@@ -237,14 +237,14 @@ export class State implements StateView {
     second: NoInfer<B>,
     change: (value: T) => NoInfer<T>,
   ): State;
-  update({ kind }: { readonly kind: PartKind }, ...rest: readonly unknown[]): State {
+  update({ kind }: { readonly kind: StateVariable }, ...rest: readonly unknown[]): State {
     expectRole(kind, VARIABLES_SET, "update");
-    const location = kind.locate(rest.slice(0, -1) as Id[]);
+    const slot = kind.locate(rest.slice(0, -1) as Id[]);
     const change = rest.at(-1) as (value: unknown) => unknown;
-    const made = change(this.#read(kind, location));
+    const made = change(this.#read(kind, slot));
     if (made === undefined && !kind.holdsUndefined)
       throw new RuleError(`updates ${kind.name} by a function that returns nothing; did you forget return?`);
-    return this.#with(kind, location, "assign", made);
+    return this.#with(kind, slot, "assign", made);
   }
 
   /**
@@ -270,11 +270,11 @@ export class State implements StateView {
     first: NoInfer<A>,
     second: NoInfer<B>,
   ): State;
-  sync({ kind }: { readonly kind: PartKind }, ...owners: readonly Id[]): State {
+  sync({ kind }: { readonly kind: StateVariable }, ...owners: readonly Id[]): State {
     if (!kind.synced) throw new RuleError(`syncs ${kind.name}, which is not declared with synced: true`);
-    const location = kind.locate(owners);
+    const slot = kind.locate(owners);
     if (kind.disk === null) return this;
-    const now = persistentPart(kind, this.#read(kind, location), kind.initial(owners));
+    const now = persistentPart(kind, this.#read(kind, slot), kind.initial(owners));
     return this.#with(kind.disk, kind.disk.locate(owners), "assign", now);
   }
 
@@ -334,13 +334,13 @@ export class State implements StateView {
       throw new RuleError(
         `spends ${amount} of ${budget.kind.name}; spend a whole number from 0 to ${AMOUNT_MAX}`,
       );
-    return this.#with(budget.kind, budget.kind.firstLocation, "spend", amount);
+    return this.#with(budget.kind, budget.kind.firstSlot, "spend", amount);
   }
 
   /** Appends to a history, without reading it. A literal is made a value object. */
   record<T, Event>(history: History<T, Event>, event: NoInfer<Event>): State {
     expectRole(history.kind, HISTORIES, "record");
-    return this.#with(history.kind, history.kind.firstLocation, "record", asValue(event));
+    return this.#with(history.kind, history.kind.firstSlot, "record", asValue(event));
   }
 
   /** Whether a value is within a bound. A false answer is noted: the bound then cut the search off here. */
@@ -364,19 +364,19 @@ export class State implements StateView {
     return "(a state: print what you want to see of it, such as s.get(variable))";
   }
 
-  #sendAll(kind: PartKind, code: OperationCode, messages: readonly Sent<Addressed>[]): State {
-    expectRole(kind, NETWORKS, code);
+  #sendAll(variable: StateVariable, code: OperationCode, messages: readonly Sent<Addressed>[]): State {
+    expectRole(variable, NETWORKS, code);
     let next: State = this;
     for (const message of messages.flatMap(messagesIn))
-      next = next.#with(kind, locateMessage(kind, message), code, asValue(message));
+      next = next.#with(variable, locateMessage(variable, message), code, asValue(message));
     return next;
   }
 
-  #with(kind: PartKind, location: number, code: OperationCode, operand: unknown): State {
+  #with(kind: StateVariable, slot: number, code: OperationCode, operand: unknown): State {
     this.#source.assertOpen();
     if (this.#source.isProperty)
       throw new RuleError(`changes ${kind.name}; a property looks at a state and cannot change it`);
-    return this.#make({ operation: { location, kind, code, operand }, before: this.#last }, this.#fault);
+    return this.#make({ operation: { slot, kind, code, operand }, before: this.#last }, this.#fault);
   }
 
   #make(last: Made, fault: FaultKind | null): State {
@@ -392,7 +392,7 @@ export class State implements StateView {
     this.#isUsed = true;
   }
 
-  #read(kind: PartKind, location: number): unknown {
+  #read(variable: StateVariable, slot: number): unknown {
     this.#source.assertOpen();
     this.#use();
     const pending: Operation[] = [];
@@ -400,7 +400,7 @@ export class State implements StateView {
     let known = false;
     for (let change = this.#last; change !== null; change = change.before) {
       const { operation } = change;
-      if (operation.location !== location) continue;
+      if (operation.slot !== slot) continue;
       if (operation.code === "assign") {
         base = operation.operand;
         known = true;
@@ -408,13 +408,13 @@ export class State implements StateView {
       }
       pending.push(operation);
     }
-    if (!known) this.#source.onRead?.(location);
-    let part = known ? base : this.#source.read(location);
+    if (!known) this.#source.onRead?.(slot);
+    let part = known ? base : this.#source.read(slot);
     for (let at = pending.length - 1; at >= 0; at--) {
-      const next = kind.apply(part, pending[at].code, pending[at].operand);
-      if (next === undefined && !kind.holdsUndefined)
+      const next = variable.apply(part, pending[at].code, pending[at].operand);
+      if (next === undefined && !variable.holdsUndefined)
         throw new RuleError(
-          `reads ${kind.name} after a change of it whose function returns nothing; did you forget return?`,
+          `reads ${variable.name} after a change of it whose function returns nothing; did you forget return?`,
         );
       // A disabled operation removes the outcome when the run ends; until then reads see the part as it was.
       if (!(next instanceof Disabled)) part = next;
@@ -433,7 +433,7 @@ export class State implements StateView {
   static readsOf<T>(state: State, run: () => T): { readonly made: T; readonly read: ReadonlySet<number> } {
     const source = state.#source;
     const read = new Set<number>();
-    source.onRead = (location) => read.add(location);
+    source.onRead = (slot) => read.add(slot);
     try {
       return { made: run(), read };
     } finally {
@@ -489,15 +489,15 @@ function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
 type End<M extends Addressed> = NonNullable<M["from"]>;
 
 /** The link on which a message stands; see part-kind.ts. */
-export function locateMessage(kind: PartKind, message: Addressed): number {
-  if (message?.to === undefined) throw new RuleError(`a message on ${kind.name} has no "to"`);
+export function locateMessage(variable: StateVariable, message: Addressed): number {
+  if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no "to"`);
   const { from } = message;
-  if (kind.role === "channel") {
-    if (from === undefined) throw new RuleError(`a message on ${kind.name} has no "from"`);
-    return kind.locate([from, message.to]);
+  if (variable.role === "channel") {
+    if (from === undefined) throw new RuleError(`a message on ${variable.name} has no "from"`);
+    return variable.locate([from, message.to]);
   }
-  const isNode = from !== undefined && kind.owners[0].has(from);
-  return kind.locate([isNode ? from : message.to, message.to]);
+  const isNode = from !== undefined && variable.owners[0].has(from);
+  return variable.locate([isNode ? from : message.to, message.to]);
 }
 
 /**
@@ -571,9 +571,9 @@ const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
 };
 
 /** Types are not checked when a spec runs; what no type allows would break what the engine relies on. */
-function expectRole(kind: PartKind, roles: readonly Role[], method: string): void {
-  if (!roles.includes(kind.role))
-    throw new RuleError(`${method}() is not for ${kind.name}, which is ${ROLE_IN_WORDS[kind.role]}`);
+function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
+  if (!roles.includes(variable.role))
+    throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);
 }
 
 function asValue(message: unknown): unknown {

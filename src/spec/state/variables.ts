@@ -1,10 +1,10 @@
 /** What a model declares of its state: handles by which actions and properties name it. */
 import type { Id } from "../values/ids.ts";
-import type { PartKind } from "./state-variable.ts";
+import type { StateVariable } from "./state-variable.ts";
 
 /** A variable with one value in the whole system. */
 export interface Cell<T> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly initialValue: T;
   /** Never set: what the compiler tells variables apart by. */
   readonly role?: "cell";
@@ -12,7 +12,7 @@ export interface Cell<T> {
 
 /** A variable with one value for each member of an id set. */
 export interface PerNode<Owner extends Id, T> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly owner: Owner["set"];
   /** The value at the start; of which member must be said if they start differently. */
   readonly initialOf: (owner?: Id) => T;
@@ -22,7 +22,7 @@ export interface PerNode<Owner extends Id, T> {
 
 /** A variable with one value for each pair of members of two id sets: `nextIndex` of each server for each other. */
 export interface PerPair<First extends Id, Second extends Id, T> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly owners: readonly [First["set"], Second["set"]];
   /** Never set. */
   readonly role?: "perPair";
@@ -32,7 +32,7 @@ export interface PerPair<First extends Id, Second extends Id, T> {
 
 /** A declared change of a variable, which an action makes without reading it. */
 export interface Change<Owners extends readonly Id[], Given> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly ordinal: number;
   /** Never set: what the change is made of. */
   readonly takes?: readonly [...Owners, Given];
@@ -40,7 +40,7 @@ export interface Change<Owners extends readonly Id[], Given> {
 
 /** How often something may still happen in this behaviour. */
 export interface Budget {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly limit: number;
 }
 
@@ -53,7 +53,7 @@ export interface Bound {
 
 /** What happened so far, for properties: actions append to it and cannot read it. */
 export interface History<T, Event> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly initialValue: T;
   readonly append: (history: T, event: Event) => T;
   /** Never set. */
@@ -67,7 +67,7 @@ export interface Addressed {
 }
 
 export interface Network<M extends Addressed> {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   /** Never set: carries the message type. */
   readonly message?: M;
   /** Never set. */

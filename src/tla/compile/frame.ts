@@ -142,7 +142,7 @@ export class Frame {
   }
 
   /** Returns the value of a definition that depends on this state alone. */
-  remembered(code: { run(frame: Frame): Result }): Result {
+  memoized(code: { run(frame: Frame): Result }): Result {
     if (this.load === null) return code.run(this);
     this.known ??= new Map();
     const value = this.known.get(code) ?? code.run(this);

@@ -4,7 +4,7 @@ import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
@@ -27,7 +27,7 @@ import { Division } from "./division.ts";
 import type { Piece } from "./pieces.ts";
 import { SlipTable } from "./slips.ts";
 import { columnsOf } from "./split.ts";
-import { type Survey, surveyOf } from "./survey.ts";
+import { profileOf, type SamplingProfile } from "./survey.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
 export interface DeclareOptions {
@@ -58,20 +58,20 @@ class Declaration implements TlaModel {
     this.model = model;
     this.program = program;
     this.slips = new SlipTable(program);
-    const survey = surveyOf(program);
-    this.actions = survey.actions;
+    const profile = profileOf(program);
+    this.actions = profile.actions;
     const sets = program.orbits.map((orbit) =>
       model.namedIds(`{${orbit.map(textOf).join(", ")}}`, orbit.map(textOf), false),
     );
     const shapes = new Map(
-      program.variables.map((one) => [one, cut && !apart?.has(one) ? survey.shapes[one.index] : WHOLE]),
+      program.variables.map((one) => [one, cut && !apart?.has(one) ? profile.shapes[one.index] : WHOLE]),
     );
     this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
     const level = useOf(searchedIn(program), ["level"]);
     if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
-    this.level = level && { ...level, at: this.#layout.level!.kind.firstLocation };
+    this.level = level && { ...level, at: this.#layout.level!.kind.firstSlot };
     this.#division = Division.of(program, this.#layout.cuts, cut);
-    this.#initial(survey);
+    this.#initial(profile);
     for (const action of this.actions) placing(action.place, () => this.#action(action));
     for (const { name, term, place } of program.invariants) this.invariant(name, term, place);
     for (const constraint of program.constraints)
@@ -127,18 +127,18 @@ class Declaration implements TlaModel {
     return this.#layout.store.decode(stored);
   }
 
-  join(partAt: (location: number) => unknown): Value[] {
+  join(partAt: (slot: number) => unknown): Value[] {
     return joined(this.#layout, partAt);
   }
 
-  kindsOf(variable: Variable): PartKind[] {
-    const { parts, cuts, misfits } = this.#layout;
+  kindsOf(variable: Variable): StateVariable[] {
+    const { parts, cuts, fallbacks } = this.#layout;
     const own = new Set(parts.filter((part) => part.variable === variable).map(({ kind }) => kind));
-    return cuts[variable.index].kind === "whole" ? [...own] : [...own, misfits!.kind];
+    return cuts[variable.index].kind === "whole" ? [...own] : [...own, fallbacks!.kind];
   }
 
-  pathAt(location: number): Part | null {
-    return this.#layout.byLocation.get(location) ?? null;
+  pathAt(slot: number): Part | null {
+    return this.#layout.bySlot.get(slot) ?? null;
   }
 
   #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
@@ -159,8 +159,8 @@ class Declaration implements TlaModel {
     return result;
   }
 
-  #initial(survey: Survey): void {
-    this.model.initial((blank) => initialStates(this.#layout, blank, asserting(survey.initialStates)));
+  #initial(profile: SamplingProfile): void {
+    this.model.initial((blank) => initialStates(this.#layout, blank, asserting(profile.initialStates)));
   }
 
   #action(action: TlaAction): void {

@@ -1,12 +1,12 @@
 /** The pieces of formulas with their code. A thread declares its model twice, and divides each formula once. */
 import type { Compiled, Solver } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
-import type { Cut } from "../split/views.ts";
+import type { Split } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
 import { Estimates } from "./judge.ts";
 import { Divider, type Piece } from "./pieces.ts";
 import { ONE_ROW } from "./split.ts";
-import { surveyOf } from "./survey.ts";
+import { profileOf } from "./survey.ts";
 import type { TlaAction } from "./tla-model.ts";
 
 type Pieces<Code> = readonly (Piece & { readonly run: Code })[];
@@ -20,7 +20,7 @@ export class Division {
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
   /** Each variable is whole in `cuts`, or has the shape of the survey. */
-  static of(program: Program, cuts: readonly Cut[], divides: boolean): Division {
+  static of(program: Program, cuts: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
     const key = [divides, ...cuts.map(({ kind }) => kind)].join();
     const division = known.get(key) ?? new Division(program, cuts, divides);
@@ -28,8 +28,8 @@ export class Division {
     return division;
   }
 
-  constructor(program: Program, cuts: readonly Cut[], divides: boolean) {
-    const estimates = divides ? new Estimates(program, cuts, surveyOf(program).sample) : null;
+  constructor(program: Program, cuts: readonly Split[], divides: boolean) {
+    const estimates = divides ? new Estimates(program, cuts, profileOf(program).sample) : null;
     this.#program = program;
     this.#divider = (kind) => new Divider(program, cuts, estimates?.judge(kind) ?? (() => false));
   }

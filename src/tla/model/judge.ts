@@ -5,7 +5,7 @@
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import type { Program } from "../program.ts";
-import { addWrites, type Cut, viewOf, type Write } from "../split/views.ts";
+import { addWrites, type Split, viewOf, type Write } from "../split/views.ts";
 import { codeOf } from "../values/code.ts";
 import type { Value } from "../values/value.ts";
 import type { Judge, Piece } from "./pieces.ts";
@@ -23,16 +23,16 @@ const INSTANCE_COST = 100;
 
 export class Estimates {
   readonly #program: Program;
-  readonly #cuts: readonly Cut[];
+  readonly #splits: readonly Split[];
   /** Some states, as the values of their parts. */
   readonly #states: ReadonlyMap<number, Value>[];
   /** By state of the sample and by part: a number for its value. */
   readonly #numbers: readonly (readonly number[])[];
   readonly #costs = new WeakMap<Piece, number>();
 
-  constructor(program: Program, cuts: readonly Cut[], sample: readonly Values[]) {
+  constructor(program: Program, cuts: readonly Split[], sample: readonly Values[]) {
     this.#program = program;
-    this.#cuts = cuts;
+    this.#splits = cuts;
     const all = sample.map((state) => {
       const writes: Write[] = [];
       for (const [index, cut] of cuts.entries()) addWrites(cut, state[index], null, writes);
@@ -75,10 +75,10 @@ export class Estimates {
       for (const state of this.#states) {
         const parts = { read: (part: number) => read.add(part) && state.get(part)! };
         const write = ({ values }: Frame): boolean =>
-          !this.#cuts.every(
+          !this.#splits.every(
             (cut, index) => values[index] === KEPT || addWrites(cut, values[index]!, parts, []),
           );
-        const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#cuts[index], parts)));
+        const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#splits[index], parts)));
         attempt(() => run(frame, row, write), false);
       }
       const inputs = this.#inputs([...read]);

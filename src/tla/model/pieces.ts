@@ -7,7 +7,7 @@
 
 import type { Program } from "../program.ts";
 import type { Buckets } from "../split/buckets.ts";
-import { type Cut, slice } from "../split/views.ts";
+import { type Split, slice } from "../split/views.ts";
 import { fieldsOf } from "../terms/forms.ts";
 import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
@@ -34,13 +34,13 @@ const VISITS_MAX = 1000;
 /** Divides one formula. */
 export class Divider {
   readonly #program: Program;
-  readonly #cuts: readonly Cut[];
+  readonly #splits: readonly Split[];
   readonly #isWorth: Judge;
   #visits = 0;
 
-  constructor(program: Program, cuts: readonly Cut[], isWorth: Judge) {
+  constructor(program: Program, cuts: readonly Split[], isWorth: Judge) {
     this.#program = program;
-    this.#cuts = cuts;
+    this.#splits = cuts;
     this.#isWorth = isWorth;
   }
 
@@ -61,7 +61,7 @@ export class Divider {
         .slice(0, at)
         .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), kept);
       // Each way to satisfy the conjunct counts only as long as some variable has no value.
-      if (at >= 0 && before < this.#cuts.length)
+      if (at >= 0 && before < this.#splits.length)
         return this.action(
           term.args[at],
           table,
@@ -142,7 +142,7 @@ export class Divider {
       return inner && { ...inner, set: { ...set, bounds: [{ ...set.bounds[0], set: inner.set }] } };
     }
     const isDomain = isOperation(set, "DOMAIN") || (set.kind === "native" && set.native.name === "BagToSet");
-    const cut = this.#cutOf(isDomain ? set.args[0] : set);
+    const cut = this.#splitOf(isDomain ? set.args[0] : set);
     if (cut?.kind !== "sorted") return null;
     const { buckets } = cut;
     const native = {
@@ -154,10 +154,10 @@ export class Divider {
   }
 
   /** Returns how the value of a term is likely to be cut. */
-  #cutOf(written: Term): Cut | null {
+  #splitOf(written: Term): Split | null {
     const term = unfolded(written);
-    if (term.kind === "variable") return this.#cuts[term.variable.index];
-    const outer = isOperation(term, "apply") ? this.#cutOf(term.args[0]) : null;
+    if (term.kind === "variable") return this.#splits[term.variable.index];
+    const outer = isOperation(term, "apply") ? this.#splitOf(term.args[0]) : null;
     return outer?.kind === "keyed" ? (outer.children.find(({ kind }) => kind !== "whole") ?? null) : null;
   }
 
@@ -189,7 +189,7 @@ export class Divider {
     if (operator === "\\subseteq") return forAll(a, (member) => op("\\in", member, b));
     const set = unfolded(b);
     if (isOperation(set, "SUBSET")) return op("\\subseteq", a, set.args[0]);
-    if (this.#cutOf(a)?.kind !== "keyed") return null;
+    if (this.#splitOf(a)?.kind !== "keyed") return null;
     const isIn = (key: Term, range: Term): Term => op("\\in", op("apply", a, key), range);
     if (isOperation(set, "functions"))
       return op(

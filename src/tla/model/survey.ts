@@ -10,7 +10,7 @@ import { sampleOf, type Values, valuesIn } from "./sample.ts";
 import { splitActions } from "./split.ts";
 import type { TlaAction } from "./tla-model.ts";
 
-export interface Survey {
+export interface SamplingProfile {
   readonly actions: readonly TlaAction[];
   readonly sample: readonly Values[];
   /** By variable. */
@@ -22,9 +22,9 @@ export interface Survey {
 /** Walks begin among so many initial states. */
 const STARTS_MAX = 2000;
 
-const surveys = new WeakMap<Program, Survey>();
+const profiles = new WeakMap<Program, SamplingProfile>();
 
-export function surveyOf(program: Program): Survey {
+export function profileOf(program: Program): SamplingProfile {
   const { init, next } = program;
   if (init === null || next === null)
     return {
@@ -34,7 +34,7 @@ export function surveyOf(program: Program): Survey {
 
       initialStates: () => [[]],
     };
-  const known = surveys.get(program);
+  const known = profiles.get(program);
   if (known !== undefined) return known;
   const solve = program.compiler.solver(init, [], "initial");
   const first = (count: number): Values[] => {
@@ -53,7 +53,7 @@ export function surveyOf(program: Program): Survey {
     ...new Set([...sample, ...(starts ?? [])].map((state) => state[index])),
   ]);
   const shaper = new Shaper(columns, program.symmetry, usageIn(next));
-  const survey: Survey = {
+  const profile: SamplingProfile = {
     actions,
     sample,
     shapes: columns.map((values) => shaper.shapeOf(values)),
@@ -62,8 +62,8 @@ export function surveyOf(program: Program): Survey {
       return all;
     },
   };
-  surveys.set(program, survey);
-  return survey;
+  profiles.set(program, profile);
+  return profile;
 }
 
 /** A comparison by order, as `m.term > t`, leaves out too few members to sort by its field. */

@@ -2,7 +2,7 @@
 import type { Model } from "../../spec/model/model.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
@@ -49,9 +49,9 @@ export interface TlaModel {
   toStored(value: Value): unknown;
   fromStored(stored: unknown): Value;
   /** Returns the values of all variables in a state, by their index. */
-  join(partAt: (location: number) => unknown): Value[];
+  join(partAt: (slot: number) => unknown): Value[];
   /** Returns the part kinds that hold a variable. Variables share a kind only if both or neither are `apart`. */
-  kindsOf(variable: Variable): readonly PartKind[];
+  kindsOf(variable: Variable): readonly StateVariable[];
   /** Returns the variable and the keys within it that a location belongs to; null for a location of several. */
-  pathAt(location: number): { readonly variable: Variable; readonly keys: readonly Value[] } | null;
+  pathAt(slot: number): { readonly variable: Variable; readonly keys: readonly Value[] } | null;
 }

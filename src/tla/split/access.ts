@@ -13,12 +13,12 @@ import { BeyondLimits, NoValue } from "../errors.ts";
 import { force, type Result } from "../values/lazy.ts";
 import { tolerantly } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
-import { type Layout, type Misfits, misfitsOf, type Part } from "./layout.ts";
+import { type Fallbacks, fallbacksOf, type Layout, type Part } from "./layout.ts";
 import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
 
 /** Returns the stored values of a state. */
 interface Reader {
-  read(location: number): unknown;
+  read(slot: number): unknown;
 }
 
 /** A state that nothing was assigned in is read from its source, which saves finding each location from its owners. */
@@ -29,27 +29,27 @@ export function readerOf(layout: Layout, state: StateView): Reader {
   }
   const untyped = state as { get(part: Pick<Part, "kind">, ...owners: readonly Id[]): unknown };
   return {
-    read(location) {
-      const part = layout.byLocation.get(location);
-      if (location === layout.level?.kind.firstLocation) return state.get(layout.level);
-      return part === undefined ? state.get(layout.misfits!) : untyped.get(part, ...part.owners);
+    read(slot) {
+      const part = layout.bySlot.get(slot);
+      if (slot === layout.level?.kind.firstSlot) return state.get(layout.level);
+      return part === undefined ? state.get(layout.fallbacks!) : untyped.get(part, ...part.owners);
     },
   };
 }
 
-/** The changes of one step. `misfits` is null if the cell stays as it is. */
+/** The changes of one step. `fallbacks` is null if the cell stays as it is. */
 export interface Step {
   readonly writes: readonly Write[];
-  readonly misfits: readonly unknown[] | null;
+  readonly fallbacks: readonly unknown[] | null;
 }
 
-const MISFIT = new Error("a variable does not have its shape");
+const FALLBACK = new Error("a variable does not have its shape");
 
 export class Access implements Parts {
   declare readonly frame: Frame;
   declare readonly layout: Layout;
   declare readonly state: Reader;
-  declare readonly misfits: Misfits;
+  declare readonly fallbacks: Fallbacks;
   /** By part. */
   declare readonly known: (Value | undefined)[];
   /** The variables that are supposed to fit; -1 for all of them. */
@@ -61,25 +61,25 @@ export class Access implements Parts {
     this.state = state;
     this.known = [];
     this.supposed = [];
-    this.misfits = isCareful ? this.readMisfits() : null;
+    this.fallbacks = isCareful ? this.readFallbacks() : null;
   }
 
-  readMisfits(): Misfits {
-    const cell = this.layout.misfits;
-    return cell && (this.state.read(cell.kind.firstLocation) as Misfits);
+  readFallbacks(): Fallbacks {
+    const cell = this.layout.fallbacks;
+    return cell && (this.state.read(cell.kind.firstSlot) as Fallbacks);
   }
 
   get wasRight(): boolean {
-    return this.supposed.length === 0 || this.readMisfits() === null;
+    return this.supposed.length === 0 || this.readFallbacks() === null;
   }
 
   load(index: number): Result {
     if (index === LEVEL_INDEX) {
-      if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstLocation) as number;
+      if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstSlot) as number;
       throw new BeyondLimits('TLCGet("level") is not known here, because no formula of the spec uses it');
     }
-    const misfit = this.misfits?.get(index) ?? null;
-    if (misfit !== null) return this.layout.store.decode(misfit);
+    const fallback = this.fallbacks?.get(index) ?? null;
+    if (fallback !== null) return this.layout.store.decode(fallback);
     const cut = this.layout.cuts[index];
     if (cut.kind !== "whole" && !this.supposed.includes(index)) this.supposed.push(index);
     return viewOf(cut, this);
@@ -89,8 +89,8 @@ export class Access implements Parts {
     const known = this.known[number];
     if (known !== undefined) return known;
     const part = this.layout.parts[number];
-    const stored = this.state.read(part.location);
-    if (stored === null) throw MISFIT;
+    const stored = this.state.read(part.slot);
+    if (stored === null) throw FALLBACK;
     const at = this.supposed.indexOf(part.variable.index);
     if (at >= 0) {
       this.supposed[at] = this.supposed.at(-1)!;
@@ -106,22 +106,22 @@ export class Access implements Parts {
     const { cuts, store } = this.layout;
     if (!this.supposed.includes(-1)) this.supposed.push(-1);
     const writes: Write[] = [];
-    let misfits = this.misfits?.toArray() ?? null;
+    let fallbacks = this.fallbacks?.toArray() ?? null;
     for (let index = 0; index < cuts.length; index++) {
       const value = values[index]!;
       if (value === KEPT) continue;
       const count = writes.length;
       if (addWrites(cuts[index], value, this, writes)) {
-        if (misfits !== null) misfits[index] = null;
+        if (fallbacks !== null) fallbacks[index] = null;
       } else {
         writes.length = count;
-        misfits ??= cuts.map(() => null);
-        misfits[index] = store.encode(force(value));
+        fallbacks ??= cuts.map(() => null);
+        fallbacks[index] = store.encode(force(value));
       }
     }
     // Under symmetry the audit compares writes, and other names may read other parts.
-    if (store.sets.length > 0) return { writes, misfits };
-    return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), misfits };
+    if (store.sets.length > 0) return { writes, fallbacks };
+    return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
   }
 }
 
@@ -146,12 +146,12 @@ export function assigned(
 }
 
 /** Returns the state after a step. */
-export function taken(layout: Layout, from: State, { writes, misfits }: Step): State {
-  if (misfits === null) return assigned(layout, from, writes);
+export function taken(layout: Layout, from: State, { writes, fallbacks }: Step): State {
+  if (fallbacks === null) return assigned(layout, from, writes);
   const emptied = layout.parts.flatMap(({ variable }, part) =>
-    misfits[variable.index] === null ? [] : [[part, null] as const],
+    fallbacks[variable.index] === null ? [] : [[part, null] as const],
   );
-  return assigned(layout, from, [...writes, ...emptied]).set(layout.misfits!, misfitsOf(misfits));
+  return assigned(layout, from, [...writes, ...emptied]).set(layout.fallbacks!, fallbacksOf(fallbacks));
 }
 
 /** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */
@@ -169,33 +169,32 @@ export function accessing<T>(
       const result = run(first);
       if (isCareful || (first.wasRight && second?.wasRight !== false)) return result;
     } catch (error) {
-      if (isCareful || (error !== MISFIT && !(error instanceof NoValue))) throw error;
+      if (isCareful || (error !== FALLBACK && !(error instanceof NoValue))) throw error;
     }
   }
 }
 
 /** The search tells a step property which parts the step leaves as they are, and remembers its answer under that. */
 interface StepSource {
-  isKept?(location: number): boolean;
+  isKept?(slot: number): boolean;
 }
 
 /** Returns the next state as changes to the first one, so that UNCHANGED need not read; null if they are not known. */
 function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
   const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
-  const { cuts, parts, misfits } = first.layout;
-  if (source.isKept === undefined || (misfits !== null && !source.isKept(misfits.kind.firstLocation)))
+  const { cuts, parts, fallbacks } = first.layout;
+  if (source.isKept === undefined || (fallbacks !== null && !source.isKept(fallbacks.kind.firstSlot)))
     return null;
   const changed = (part: number): Value | undefined =>
-    source.isKept!(parts[part].location) ? undefined : second.read(part);
+    source.isKept!(parts[part].slot) ? undefined : second.read(part);
   const next = new Frame((index) => changedView(cuts[index], first, changed)!);
   next.before = first.frame;
   for (const _ of cuts) next.values.push(KEPT);
-  for (const { location, variable } of parts)
-    if (!source.isKept(location)) next.values[variable.index] = undefined;
+  for (const { slot, variable } of parts) if (!source.isKept(slot)) next.values[variable.index] = undefined;
   return next;
 }
 
-export function joined(layout: Layout, partAt: (location: number) => unknown): Value[] {
+export function joined(layout: Layout, partAt: (slot: number) => unknown): Value[] {
   const access = new Access(layout, { read: partAt }, true);
   return tolerantly(() => layout.cuts.map((_, index) => force(access.load(index))));
 }

@@ -8,7 +8,7 @@
 import { List } from "immutable";
 import { placing } from "../../spec/call-site.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { PartKind } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell } from "../../spec/state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
 import type { Variable } from "../terms/term.ts";
@@ -16,36 +16,36 @@ import { textOf } from "../values/text.ts";
 import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";
 import { type Shape, symmetricIn } from "./shape.ts";
 import type { Store } from "./stored.ts";
-import type { Cut } from "./views.ts";
+import type { Split } from "./views.ts";
 
 export interface Part {
-  readonly kind: PartKind;
+  readonly kind: StateVariable;
   readonly owners: readonly Id[];
-  readonly location: number;
+  readonly slot: number;
   readonly variable: Variable;
   /** The keys that lead to it. Of a bucket: to its collection. */
   readonly keys: readonly Value[];
 }
 
 /** The stored values of misfits by the index of their variables, with null for the others; null if there is no misfit. */
-export type Misfits = List<unknown> | null;
+export type Fallbacks = List<unknown> | null;
 
-export function misfitsOf(values: readonly unknown[]): Misfits {
+export function fallbacksOf(values: readonly unknown[]): Fallbacks {
   return values.every((one) => one === null) ? null : List(values);
 }
 
 export class Layout {
   readonly store: Store;
   readonly parts: Part[] = [];
-  readonly byLocation: ReadonlyMap<number, Part>;
+  readonly bySlot: ReadonlyMap<number, Part>;
   /** By variable. */
-  readonly cuts: readonly Cut[];
+  readonly cuts: readonly Split[];
   /** Null if no variable is cut. */
-  readonly misfits: Cell<Misfits> | null;
+  readonly fallbacks: Cell<Fallbacks> | null;
   /** The level of the state; null unless a formula asks for it. */
   level: Cell<number> | null = null;
   readonly #model: Model;
-  readonly #kinds = new Map<string, PartKind>();
+  readonly #kinds = new Map<string, StateVariable>();
   readonly #idSets = new Map<string, IdSet>();
 
   constructor(model: Model, store: Store, plan: ReadonlyMap<Variable, Shape>) {
@@ -54,15 +54,15 @@ export class Layout {
     this.cuts = [...plan].map(([variable, shape]) =>
       placing(variable.place, () => this.#cut(variable, shape, [], null)),
     );
-    this.byLocation = new Map(this.parts.map((part) => [part.location, part]));
+    this.bySlot = new Map(this.parts.map((part) => [part.slot, part]));
     const isCut = this.cuts.some(({ kind }) => kind !== "whole");
-    this.misfits = isCut
-      ? placing(this.parts[0].variable.place, () => model.cell("#misfits", misfitsOf([])))
+    this.fallbacks = isCut
+      ? placing(this.parts[0].variable.place, () => model.cell("#misfits", fallbacksOf([])))
       : null;
   }
 
   /** `domain`: of the first key. */
-  #cut(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Cut {
+  #cut(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
       return {
@@ -98,7 +98,7 @@ export class Layout {
     }
     const fields = label === null ? "" : `{${label instanceof Mapping ? keysOf(label).map(textOf) : "..."}}`;
     const kind = this.#kind(`${variable.name}${texts.map((text) => `[${text}]`).join("")}${fields}`, sets);
-    return this.parts.push({ kind, owners, location: kind.locate(owners), variable, keys }) - 1;
+    return this.parts.push({ kind, owners, slot: kind.locate(owners), variable, keys }) - 1;
   }
 
   #idSet(names: readonly string[]): IdSet {
@@ -108,9 +108,9 @@ export class Layout {
   }
 
   /** A location of the kind that no part uses stays null. */
-  #kind(name: string, [first, second]: readonly IdSet[]): PartKind {
+  #kind(name: string, [first, second]: readonly IdSet[]): StateVariable {
     const m = this.#model;
-    const kind =
+    const variable =
       this.#kinds.get(name) ??
       (first === undefined
         ? m.cell(name, null)
@@ -118,8 +118,8 @@ export class Layout {
           ? m.perNode(name, first, null)
           : m.perPair(name, [first, second], null)
       ).kind;
-    this.#kinds.set(name, kind);
-    return kind;
+    this.#kinds.set(name, variable);
+    return variable;
   }
 }
 

@@ -14,7 +14,7 @@ import { setOf } from "../values/order.ts";
 import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 
 /** The texts whose values are remembered have at most so many characters, in each of two generations. */
-const REMEMBERED_MAX = 2 ** 23;
+const MEMOIZED_MAX = 2 ** 23;
 const ENTRY_SIZE = 32;
 
 export class Store {
@@ -52,7 +52,7 @@ export class Store {
     }
     const text = codeOf(value);
     // The text of the first equal value is the one that the engine knows, and finds without comparing characters.
-    value.code = codeOf(this.#young.get(text) ?? this.#remember(text, value));
+    value.code = codeOf(this.#young.get(text) ?? this.#memoize(text, value));
     return value.code;
   }
 
@@ -60,7 +60,7 @@ export class Store {
     if (typeof stored === "string")
       return (
         this.#young.get(stored) ??
-        this.#remember(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
+        this.#memoize(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
       );
     if (typeof stored !== "object") return stored as number | boolean;
     if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)];
@@ -106,9 +106,9 @@ export class Store {
     return fromEntries(entries);
   }
 
-  #remember(text: string, value: Value): Value {
+  #memoize(text: string, value: Value): Value {
     this.#size += text.length + ENTRY_SIZE;
-    if (this.#size > REMEMBERED_MAX) [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
+    if (this.#size > MEMOIZED_MAX) [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
     this.#young.set(text, value);
     return value;
   }

@@ -11,12 +11,12 @@ import type { Buckets } from "./buckets.ts";
 import { type Collection, hasKeysOf, isCount } from "./shape.ts";
 
 /** A shape whose parts have numbers. */
-export type Cut = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
+export type Split = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
 
 interface Keyed {
   readonly kind: "keyed";
   readonly example: Mapping;
-  readonly children: readonly Cut[];
+  readonly children: readonly Split[];
 }
 
 interface Sorted {
@@ -36,7 +36,7 @@ export type Write = readonly [part: number, value: Value];
 
 const UNCHANGED: readonly never[] = [];
 
-export function viewOf(cut: Cut, parts: Parts): Result {
+export function viewOf(cut: Split, parts: Parts): Result {
   if (cut.kind === "whole") return parts.read(cut.part);
   if (cut.kind === "keyed") return new KeyedView(cut, parts, UNCHANGED);
   return collectionOf(new Contents(cut, parts, UNCHANGED));
@@ -48,7 +48,7 @@ function collectionOf(contents: Contents): Result {
 
 /** Returns a value of the next state as changes to the parts of this one; undefined if `changed` gives none. */
 export function changedView(
-  cut: Cut,
+  cut: Split,
   parts: Parts,
   changed: (part: number) => Value | undefined,
 ): Result | undefined {
@@ -64,7 +64,7 @@ export function changedView(
 }
 
 /** Adds the writes that turn `parts` into a value. Returns false if the value does not have the shape. */
-export function addWrites(cut: Cut, value: Result, parts: Parts | null, writes: Write[]): boolean {
+export function addWrites(cut: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
   if (cut.kind === "whole") return writes.push([cut.part, force(value)]) > 0;
   if (cut.kind === "keyed") {
     const write = (item: Result | undefined, at: number): boolean =>
@@ -118,7 +118,7 @@ function changedAt<T>(changes: readonly (T | undefined)[], at: number, value: T)
 }
 
 interface Changed {
-  readonly cut: Cut;
+  readonly cut: Split;
   readonly parts: Parts;
   readonly changes: readonly (Result | undefined)[];
   item(at: number): Result;

@@ -4,12 +4,12 @@
  */
 
 import { UnsupportedError } from "../../spec/errors.ts";
-import type { Decide, EndlessPath, StateGraph } from "../../spec/model/front-end.ts";
+import type { Decide, GraphLasso, StateGraph } from "../../spec/model/front-end.ts";
 import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
 import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";
 import { TooLarge } from "./tableau.ts";
-import { Truths } from "./truths.ts";
+import { Labelling } from "./truths.ts";
 
 /** The conjuncts of a specification besides Init and [][Next]_v. */
 export interface Assumed {
@@ -28,10 +28,10 @@ export interface Claim {
 export function decider({ fairness, others }: Assumed, claims: readonly Claim[]): Decide {
   const assumed = and([...fairness.map(fair), ...others]);
   return (graph) => {
-    const truths = new Truths(graph);
-    let best: EndlessPath | null = null;
+    const labelling = new Labelling(graph);
+    let best: GraphLasso | null = null;
     for (const { formula, place, message } of claims) {
-      const lasso = search(and([assumed, not(formula)]), graph, truths, place);
+      const lasso = search(and([assumed, not(formula)]), graph, labelling, place);
       if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
       const run = new Run(graph, lasso);
       if (!run.satisfies(assumed) || run.satisfies(formula))
@@ -44,13 +44,13 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       others.length === 0 &&
       fairness.every(({ enabled }) => enabled.shortcut !== undefined) &&
       !graph.standsFor.includes(-1);
-    return hasFairRun || search(assumed, graph, truths, claims[0].place) !== null ? "holds" : "vacuous";
+    return hasFairRun || search(assumed, graph, labelling, claims[0].place) !== null ? "holds" : "vacuous";
   };
 }
 
-function search(formula: Formula, graph: StateGraph, truths: Truths, place: Place): Lasso | null {
+function search(formula: Formula, graph: StateGraph, labelling: Labelling, place: Place): Lasso | null {
   try {
-    return runSatisfying(formula, graph, truths);
+    return runSatisfying(formula, graph, labelling);
   } catch (error) {
     if (!(error instanceof TooLarge)) throw error;
     throw new UnsupportedError(
@@ -86,7 +86,7 @@ class Run {
     return truthAlong(formula, this.#steps.length, this.#loopTo, this.#isTrue)(0);
   }
 
-  whyFair(fairness: readonly Fairness[]): EndlessPath["fair"] {
+  whyFair(fairness: readonly Fairness[]): GraphLasso["fair"] {
     if (this.#stutters) return [];
     const loop = [...this.#steps.keys()].slice(this.#loopTo);
     return fairness.map(({ name, strength, enabled, taken }) => {

@@ -7,18 +7,18 @@
  */
 
 import { IntList } from "../../spec/int-list.ts";
-import type { EndlessPath, StateGraph } from "../../spec/model/front-end.ts";
+import type { GraphLasso, StateGraph } from "../../spec/model/front-end.ts";
 import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import { type Product, productOf } from "./product.ts";
 import { isPromise, Tableau } from "./tableau.ts";
-import type { Truths } from "./truths.ts";
+import type { Labelling } from "./truths.ts";
 
-export type Lasso = Pick<EndlessPath, "start" | "steps" | "loopTo">;
+export type Lasso = Pick<GraphLasso, "start" | "steps" | "loopTo">;
 
 /** Returns a run with a shortest way to its cycle, without stuttering steps; null if no run satisfies the formula. */
-export function runSatisfying(formula: Formula, graph: StateGraph, truths: Truths): Lasso | null {
-  return new CycleSearch(formula, graph, truths).find();
+export function runSatisfying(formula: Formula, graph: StateGraph, labelling: Labelling): Lasso | null {
+  return new CycleSearch(formula, graph, labelling).find();
 }
 
 /** A part of the product: nodes in ascending order, and the edges among them that pass a test. */
@@ -41,31 +41,34 @@ const MET = { visits: [], forced: [], choice: null } as const;
 
 class CycleSearch {
   readonly #graph: StateGraph;
-  readonly #truths: Truths;
+  readonly #labelling: Labelling;
   readonly #tableau: Tableau;
   readonly #product: Product;
   readonly #components: Components;
   /** By state of the tableau. A run never loses a condition, so all nodes of a component have the same one. */
-  readonly #duties: readonly { readonly condition: Formula; readonly promises: readonly EdgeTest[] }[];
+  readonly #acceptanceConditions: readonly {
+    readonly condition: Formula;
+    readonly promises: readonly EdgeTest[];
+  }[];
   /** By node: equal to `#stamp` within the component at hand. */
   readonly #marks: Int32Array;
   #stamp = 0;
   #best: (Region & { readonly goals: readonly EdgeTest[] }) | null = null;
 
-  constructor(formula: Formula, graph: StateGraph, truths: Truths) {
+  constructor(formula: Formula, graph: StateGraph, labelling: Labelling) {
     this.#graph = graph;
-    this.#truths = truths;
+    this.#labelling = labelling;
     this.#tableau = new Tableau(formula);
-    this.#product = productOf(graph, this.#tableau, truths);
+    this.#product = productOf(graph, this.#tableau, labelling);
     this.#components = new Components(this.#product);
     this.#marks = new Int32Array(this.#product.state.length);
-    const { moves, duties } = this.#tableau;
+    const { moves, acceptanceConditions } = this.#tableau;
     const { move } = this.#product;
-    this.#duties = duties.map((all) => ({
+    this.#acceptanceConditions = acceptanceConditions.map((all) => ({
       condition: and(all.filter(isLimit)),
       promises: all
         .filter(isPromise)
-        .map((duty) => (_: number, edge: number) => !moves[move[edge]].postponed.includes(duty)),
+        .map((condition) => (_: number, edge: number) => !moves[move[edge]].postponed.includes(condition)),
     }));
   }
 
@@ -96,7 +99,7 @@ class CycleSearch {
     if (this.#best !== null && this.#best.nodes[0] <= nodes[0]) return;
     this.#graph.heed();
     this.#mark(nodes);
-    const { condition, promises } = this.#duties[this.#product.duties[nodes[0]]];
+    const { condition, promises } = this.#acceptanceConditions[this.#product.acceptanceConditions[nodes[0]]];
     if (!this.#has(region, passes) || !promises.every((kept) => this.#has(region, kept))) return;
     const need = this.#needOf(condition, region, givenUp);
     if (need === null) return;
@@ -138,7 +141,7 @@ class CycleSearch {
   /** Returns the test for the p of []<>p or <>[]p. */
   #testOf(limit: Formula): EdgeTest {
     const { state, step } = this.#product;
-    const truth = this.#truths.of(coreOf(limit));
+    const truth = this.#labelling.of(coreOf(limit));
     return (node, edge) => truth(state[node], step[edge]);
   }
 

@@ -2,11 +2,11 @@ import type { TlaModel } from "../model/tla-model.ts";
 import type { Variable } from "../terms/term.ts";
 
 /** Returns the locations that hold some variables; null if they hold others as well. */
-export function locationsOf(tla: TlaModel, variables: readonly Variable[]): number[] | null {
+export function slotsOf(tla: TlaModel, variables: readonly Variable[]): number[] | null {
   const kinds = new Set(variables.flatMap((variable) => tla.kindsOf(variable)));
   const others = tla.program.variables.filter((variable) => !variables.includes(variable));
   if (others.some((variable) => tla.kindsOf(variable).some((kind) => kinds.has(kind)))) return null;
-  return [...kinds].flatMap(({ firstLocation, locationCount }) =>
-    Array.from({ length: locationCount }, (_, at) => firstLocation + at),
+  return [...kinds].flatMap(({ firstSlot, slotCount }) =>
+    Array.from({ length: slotCount }, (_, at) => firstSlot + at),
   );
 }

@@ -6,12 +6,12 @@
 import { IntList } from "../../spec/int-list.ts";
 import type { StateGraph } from "../../spec/model/front-end.ts";
 import type { Tableau } from "./tableau.ts";
-import type { Truth, Truths } from "./truths.ts";
+import type { Labelling, Truth } from "./truths.ts";
 
 export interface Product {
   /** By node: its state of the graph, and of the tableau. */
   readonly state: Int32Array;
-  readonly duties: Int32Array;
+  readonly acceptanceConditions: Int32Array;
   /** By node: the node and the step by which it was first reached; -1 for an initial one. */
   readonly parent: Int32Array;
   readonly reachedBy: Int32Array;
@@ -23,28 +23,33 @@ export interface Product {
   readonly move: Int32Array;
 }
 
-export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): Product {
-  const [states, duties, parents, reachedBy] = [new IntList(), new IntList(), new IntList(), new IntList()];
+export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labelling): Product {
+  const [states, acceptanceConditions, parents, reachedBy] = [
+    new IntList(),
+    new IntList(),
+    new IntList(),
+    new IntList(),
+  ];
   const [first, targets, steps, moves] = [new IntList(), new IntList(), new IntList(), new IntList()];
   /** By state of the tableau and of the graph: the node plus 1. */
   const numbers: Int32Array[] = [];
   const guards: Truth[] = [];
   const isPassing: boolean[] = [];
   const allows = (move: number, state: number, step: number): boolean => {
-    guards[move] ??= truths.of(tableau.moves[move].guard);
+    guards[move] ??= labelling.of(tableau.moves[move].guard);
     return guards[move](state, step);
   };
-  const nodeOf = (state: number, duty: number, parent: number, step: number): number => {
-    numbers[duty] ??= new Int32Array(graph.standsFor.length);
-    const known = numbers[duty];
+  const nodeOf = (state: number, condition: number, parent: number, step: number): number => {
+    numbers[condition] ??= new Int32Array(graph.standsFor.length);
+    const known = numbers[condition];
     if (known[state] !== 0) return known[state] - 1;
     const node = states.push(state);
     known[state] = node + 1;
-    duties.push(duty);
+    acceptanceConditions.push(condition);
     parents.push(parent);
     reachedBy.push(step);
     const stutter = graph.first[state];
-    for (const move of tableau.movesFrom(duty))
+    for (const move of tableau.movesFrom(condition))
       if (allows(move, state, stutter)) nodeOf(state, tableau.moves[move].to, node, stutter);
     return node;
   };
@@ -53,17 +58,17 @@ export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): 
     graph.heed();
     first.push(targets.length);
     const state = states.items[node];
-    const duty = duties.items[node];
-    isPassing[duty] ??= tableau.isPassing(duty);
+    const condition = acceptanceConditions.items[node];
+    isPassing[condition] ??= tableau.isPassing(condition);
     const [stutter, end] = [graph.first[state], graph.first[state + 1]];
-    for (const move of tableau.movesFrom(duty)) {
+    for (const move of tableau.movesFrom(condition)) {
       const { to, isOfState } = tableau.moves[move];
       if (isOfState && !allows(move, state, stutter)) continue;
       for (let step = stutter; step < end; step++) {
         const made = graph.standsFor[graph.made[step]];
         if (made < 0 || !(isOfState || allows(move, state, step))) continue;
         const target = nodeOf(made, to, node, step);
-        if (isPassing[duty]) continue;
+        if (isPassing[condition]) continue;
         targets.push(target);
         steps.push(step);
         moves.push(move);
@@ -73,7 +78,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, truths: Truths): 
   first.push(targets.length);
   return {
     state: states.toArray(),
-    duties: duties.toArray(),
+    acceptanceConditions: acceptanceConditions.toArray(),
     parent: parents.toArray(),
     reachedBy: reachedBy.toArray(),
     first: first.toArray(),

@@ -20,7 +20,7 @@ import {
   or,
   type Shortcut,
 } from "./formula.ts";
-import { locationsOf } from "./locations.ts";
+import { slotsOf } from "./locations.ts";
 import { stepTest } from "./safety.ts";
 import { Subactions } from "./subactions.ts";
 import { TermNumbers } from "./term-numbers.ts";
@@ -163,7 +163,7 @@ export class FormulaReader {
     const isOfAction = this.#subactions.instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };
     const variables = variablesOf(subscript);
-    const changes: Shortcut["changes"] = (variables && locationsOf(this.#tla, variables)) ?? {
+    const changes: Shortcut["changes"] = (variables && slotsOf(this.#tla, variables)) ?? {
       isStep: true,
       test: this.#tla.stepPredicate(change),
     };

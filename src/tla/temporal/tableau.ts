@@ -29,8 +29,8 @@ interface Way {
 }
 
 /** Whether a duty is a <>F that the moves must fulfil. */
-export function isPromise(duty: Formula): boolean {
-  return duty.op === "eventually" && !isLimit(duty);
+export function isPromise(condition: Formula): boolean {
+  return condition.op === "eventually" && !isLimit(condition);
 }
 
 function isOfState(formula: Formula): boolean {
@@ -39,7 +39,7 @@ function isOfState(formula: Formula): boolean {
 
 export class Tableau {
   /** By state; the first is the initial one. */
-  readonly duties: (readonly Formula[])[] = [];
+  readonly acceptanceConditions: (readonly Formula[])[] = [];
   readonly moves: Move[] = [];
   readonly #movesFrom: (readonly number[] | undefined)[] = [];
   readonly #states = new Map<string, number>();
@@ -60,27 +60,30 @@ export class Tableau {
 
   /** Whether every accepted run leaves a state for good: it has a <>F to fulfil that does not come back. */
   isPassing(state: number): boolean {
-    return this.duties[state].some((duty) => isPromise(duty) && !this.#recurring.has(duty));
+    return this.acceptanceConditions[state].some(
+      (condition) => isPromise(condition) && !this.#recurring.has(condition),
+    );
   }
 
   /** Returns positions in `moves`. Throws TooLarge. */
   movesFrom(state: number): readonly number[] {
-    this.#movesFrom[state] ??= this.#expand(this.duties[state]);
+    this.#movesFrom[state] ??= this.#expand(this.acceptanceConditions[state]);
     return this.#movesFrom[state];
   }
 
-  #stateOf(duties: readonly Formula[]): number {
+  #stateOf(acceptanceConditions: readonly Formula[]): number {
     const numbers = this.#numbers;
-    for (const duty of duties) if (!numbers.has(duty)) numbers.set(duty, numbers.size);
-    const sorted = duties.toSorted((a, b) => numbers.get(a)! - numbers.get(b)!);
-    const key = sorted.map((duty) => numbers.get(duty)).join();
-    if (!this.#states.has(key)) this.#states.set(key, this.duties.push(sorted) - 1);
+    for (const condition of acceptanceConditions)
+      if (!numbers.has(condition)) numbers.set(condition, numbers.size);
+    const sorted = acceptanceConditions.toSorted((a, b) => numbers.get(a)! - numbers.get(b)!);
+    const key = sorted.map((condition) => numbers.get(condition)).join();
+    if (!this.#states.has(key)) this.#states.set(key, this.acceptanceConditions.push(sorted) - 1);
     return this.#states.get(key)!;
   }
 
-  #expand(duties: readonly Formula[]): number[] {
+  #expand(acceptanceConditions: readonly Formula[]): number[] {
     const found: number[] = [];
-    const ways: Way[] = [{ open: [...duties], seen: new Set(), now: [], next: [] }];
+    const ways: Way[] = [{ open: [...acceptanceConditions], seen: new Set(), now: [], next: [] }];
     for (let way = ways.pop(); way !== undefined; way = ways.pop()) {
       const { open, seen, now, next } = way;
       const otherwise = (first: readonly Formula[], later: readonly Formula[]): void => {

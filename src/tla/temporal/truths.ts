@@ -17,7 +17,7 @@ const NODES_MAX = 400_000;
 /** How often a shortcut is compared with its atom's definition, for each of the two answers. */
 const COMPARED = 4;
 
-export class Truths {
+export class Labelling {
   readonly #graph: StateGraph;
   readonly #known = new Map<Formula | Atom, Truth>();
   #nodeCount = 0;
@@ -55,7 +55,7 @@ export class Truths {
     const { isStep, shortcut } = atom;
     const compute =
       shortcut === undefined || instances.length === 0
-        ? this.#remembering(atom)
+        ? this.#memoizing(atom)
         : this.#bySteps(atom, shortcut);
     const known = new Uint8Array(isStep ? by.length : standsFor.length);
     return (state, step) => {
@@ -73,8 +73,7 @@ export class Truths {
     const isChange: Truth =
       "test" in changes
         ? this.of(changes)
-        : (state, step) =>
-            changes.some((location) => partAt(state, location) !== partAt(made[step], location));
+        : (state, step) => changes.some((slot) => partAt(state, slot) !== partAt(made[step], slot));
     const compared = [0, 0];
     return (state, step) => {
       let answer = false;
@@ -86,7 +85,7 @@ export class Truths {
     };
   }
 
-  #remembering({ test }: Atom): Truth {
+  #memoizing({ test }: Atom): Truth {
     const { made, partAt, ask } = this.#graph;
     const root = new Map<number, Tree>();
     return (state, step) => {
@@ -97,7 +96,7 @@ export class Truths {
       if (node !== undefined) return node;
       if (this.#nodeCount > NODES_MAX) return ask(test, state, after);
       const reads = new Set<number>();
-      const answer = ask(test, state, after, (location, side) => reads.add(2 * location + side));
+      const answer = ask(test, state, after, (slot, side) => reads.add(2 * slot + side));
       let [edges, key] = [root, 0];
       for (const read of reads) {
         if (!edges.has(key)) {

@@ -9,7 +9,7 @@ import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { variablesOf } from "./closed.ts";
-import { locationsOf } from "./locations.ts";
+import { slotsOf } from "./locations.ts";
 
 /** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */
 export function hiddenVariables({ view, variables }: Program): Variable[] | null {
@@ -27,7 +27,7 @@ export function viewOf(tla: TlaModel): View | null {
     name: view.name,
     location: view.place,
     doubt: hidden === null ? "it is not a tuple of variables" : doubtAbout(tla, hidden),
-    hidden: hidden && locationsOf(tla, hidden),
+    hidden: hidden && slotsOf(tla, hidden),
     keyOf: (state) => textOf(valueIn(state)),
   };
 }

@@ -17,7 +17,7 @@ import type {
 } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import type { Answers } from "./answers.ts";
-import { counted, declareLocal, isBuiltInName, Resolver, type Surroundings } from "./resolve.ts";
+import { counted, declareLocal, type Environment, isBuiltInName, Resolver } from "./resolve.ts";
 import { type DefinitionMeaning, isDeclared, type Meaning, Scope, wrong } from "./scope.ts";
 import { type Definition, type Giver, type Local, newLocal, type Term, type Variable } from "./term.ts";
 
@@ -119,7 +119,7 @@ function undefinedYet({ name, place, arity }: Declared, defined: readonly Declar
 }
 
 /** The root module or an INSTANCE, with the modules that it extends. */
-class Instance implements Surroundings {
+class Instance implements Environment {
   readonly names: Names;
   readonly answers: Answers;
   readonly own: Variable[];

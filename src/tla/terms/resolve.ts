@@ -20,7 +20,7 @@ import {
 } from "./term.ts";
 
 /** What the module around an expression contributes. */
-export interface Surroundings {
+export interface Environment {
   readonly names: Names;
   readonly answers: Answers;
   /** See `own` of a Term. */
@@ -66,9 +66,9 @@ export function declareLocal(scope: Scope, name: Name | Declared, role: "bound" 
 }
 
 export class Resolver {
-  readonly #around: Surroundings;
+  readonly #around: Environment;
 
-  constructor(around: Surroundings) {
+  constructor(around: Environment) {
     this.#around = around;
   }
 

@@ -131,7 +131,7 @@ export function merge(f: Result, g: Result): Result {
 }
 
 /** A defined function forgets its values when it has so many. */
-const REMEMBERED_MAX = 2 ** 18;
+const MEMOIZED_MAX = 2 ** 18;
 
 /** A function whose values are computed when they are asked for: it is recursive, or its domain may be large. */
 export class DefinedFunction extends LazyFunction {
@@ -162,7 +162,7 @@ export class DefinedFunction extends LazyFunction {
     let value = this.#known.get(name);
     if (value === undefined && this.hasKey(key)) {
       value = this.#rule(key);
-      if (this.#known.size === REMEMBERED_MAX) this.#known.clear();
+      if (this.#known.size === MEMOIZED_MAX) this.#known.clear();
       this.#known.set(name, value);
     }
     return value;

@@ -43,7 +43,7 @@ test.each([
 ])("%s is printed as it is written", (text) => {
   const stepper = new Stepper(model(text, "UNCHANGED x"));
   const { x } = stepper.stateOf(stepper.initialStates()[0]!);
-  expect(inNotation({ declared: { notation: stepper.model.dialect! } }, () => format(x!))).toBe(text);
+  expect(inNotation({ declared: { notation: stepper.model.frontEnd! } }, () => format(x!))).toBe(text);
 });
 
 test("what has no effect is named", () => {
@@ -51,7 +51,7 @@ test("what has no effect is named", () => {
     "0",
     'UNCHANGED x Shown == TLCGet("action")',
     "b = b Ghost = 1 Go = TRUE ALIAS Shown",
-  ).dialect!;
+  ).frontEnd!;
   expect(unused.map(({ name, location }) => [name, location!.line])).toEqual([
     ["ALIAS", 7],
     ["Ghost", 1],

@@ -12,7 +12,7 @@ import {
   not,
   or,
 } from "../../../src/tla/temporal/formula.ts";
-import { Truths } from "../../../src/tla/temporal/truths.ts";
+import { Labelling } from "../../../src/tla/temporal/truths.ts";
 
 const STATES = 4;
 const LENGTH_MAX = 7;
@@ -119,7 +119,7 @@ test("a run that is found satisfies the formula, and where none is found no shor
       true,
     );
     const graph = graphOf(successors);
-    const lasso = runSatisfying(formula, graph, new Truths(graph));
+    const lasso = runSatisfying(formula, graph, new Labelling(graph));
     if (lasso === null) {
       expect(
         [...runsOf(successors)].find((run) => meaning(run)[0]),

@@ -99,11 +99,11 @@ describe("a view", () => {
     "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
     'h\' = IF Assert(h < 9, "large") THEN h + 1 ELSE 0',
   ])("is in doubt where an action has %s", (next) => {
-    expect(modelOf(viewed(next)).dialect!.view!.doubt).toBe("Next depends on h, which it leaves out");
+    expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which it leaves out");
   });
 
   test("is in doubt where an invariant reads what it leaves out", () => {
-    expect(modelOf(viewed("h' = h + 1", "x", "h < 7")).dialect!.view!.doubt).toMatch(/^I depends on h/);
+    expect(modelOf(viewed("h' = h + 1", "x", "h < 7")).frontEnd!.view!.doubt).toMatch(/^I depends on h/);
   });
 
   test("leaves the hidden variables in a trace", () => {
