@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
 
+const NATIVE = "gives equals() or is() an array";
 const LITERAL = "with an object or array literal of the same content";
 const AMBIGUOUS = "compares two equal values by identity";
 
@@ -58,17 +59,23 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   // Literals, and the internals of values.
   ["me.accepted === { ballot: 1 }", false],
   ["me.accepted === { ballot: 0 }", LITERAL],
-  ["is(me.log, [NONE, NONE])", LITERAL],
+  ["is(me.log, [NONE, NONE])", NATIVE],
   ["[{ ballot: 0 }].includes(me.accepted)", LITERAL],
   ["new Set([{ ballot: 0 }]).has(me.accepted)", LITERAL],
   ["IMap([[NONE, 1]]).get({ ballot: 0 }, 0) === 0", LITERAL],
   ["me.seen.delete({ ballot: 0 }).size === 1", LITERAL],
   ["me.accepted.equals({ ballot: 0 })", "gives equals() an object literal"],
-  ["Yes().equals({ term: 0 })", LITERAL],
+  ["Yes().equals({ term: 0 })", NATIVE],
+  ["me.log.clear().equals([])", NATIVE],
+  ["is(me.log.clear(), [])", NATIVE],
+  ["me.log.equals([{ ballot: 0 }, { ballot: 0 }])", NATIVE],
+  ["ISet([2, 1]).sort().equals([1, 2])", NATIVE],
+  ["IMap({ a: 1 }).keySeq().equals(['a'])", NATIVE],
+  ["ISet([1]).equals(new Set([1]))", NATIVE],
   ["is(IMap({ a: 1 }), { a: 1 })", LITERAL],
   ["((missing) => me.log.clear() === missing)([])", false],
-  ["me.log.equals([NONE, NONE])", LITERAL],
-  ["is(ISet([1, 2]), [2, 1])", LITERAL],
+  ["me.log.equals([NONE, NONE])", NATIVE],
+  ["is(ISet([1, 2]), [2, 1])", NATIVE],
   ["IMap([[NONE, 1]]).get({ ballot: 1 }, 0) === 0", true],
   ["Server({ ...me, term: 1 }).term === 1", "spreads a record"],
   ["(({ term, ...rest }) => Server(rest))(me).term === 0", "spreads a record"],

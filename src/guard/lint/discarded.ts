@@ -11,7 +11,8 @@ type Call = NodeOf<"CallExpression">;
 
 /** Methods that return a part or a combination of collections. A constant with such a value may be left over from debugging. */
 const DERIVES: ReadonlySet<string | null> = new Set([
-  ...["sort", "sortBy", "reverse", "slice", "take", "skip", "butLast", "rest", "filter", "filterNot"],
+  ...["sort", "sortBy", "reverse", "slice", "butLast", "rest", "filter", "filterNot"],
+  ...["take", "skip"].flatMap((verb) => ["", "Last", "While", "Until"].map((end) => verb + end)),
   ...["concat", "union", "subtract", "intersect"],
 ]);
 
@@ -19,7 +20,7 @@ const DERIVES: ReadonlySet<string | null> = new Set([
 const CHANGES: ReadonlySet<string | null> = new Set([
   ...["set", "setIn", "update", "updateIn", "merge", "mergeIn", "mergeWith", "mergeDeep", "mergeDeepIn"],
   ...["delete", "deleteIn", "deleteAll", "remove", "removeIn", "removeAll", "clear", "withMutations"],
-  ...["push", "pushAll", "pop", "shift", "unshift", "insert", "splice", "setSize", "add"],
+  ...["push", "pushAll", "pop", "shift", "unshift", "insert", "splice", "setSize", "add", "mergeDeepWith"],
   ...DERIVES,
 ]);
 
@@ -45,16 +46,19 @@ export const discarded: Rule = (module) => {
   const { edits } = module;
   /** Passes the result, and a box with some operands. */
   const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
-    edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(), `, ")");
-    for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put((`, "))");
+    edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}), `, ")");
+    for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put(${whole.end}, (`, "))");
   };
-  const noteKept = (returned: Node | null | undefined): void => {
-    if (returned && isKept(module, returned) && module.isOwn(returned))
-      edits.wrap(returned, `${RUNTIME}.kept((`, "))");
+  const noteReturned = (returned: Node | null | undefined): void => {
+    if (!returned) return;
+    if (returned.type === "ConditionalExpression")
+      for (const branch of [returned.consequent, returned.alternate]) noteReturned(branch);
+    const hook = isKept(module, returned) ? "kept" : isNewCopy(module, returned) ? "returnedCopy" : null;
+    if (hook !== null && module.isOwn(returned)) edits.wrap(returned, `${RUNTIME}.${hook}((`, "))");
   };
   return {
-    ReturnStatement: ({ argument }) => noteKept(argument),
-    ArrowFunctionExpression: ({ body }) => noteKept(body),
+    ReturnStatement: ({ argument }) => noteReturned(argument),
+    ArrowFunctionExpression: ({ body }) => noteReturned(body),
     CallExpression(call) {
       if (call.callee.type === "Super" || !module.isOwn(call)) return;
       const [given] = call.arguments;
@@ -74,28 +78,31 @@ export const discarded: Rule = (module) => {
       const { object } = call.callee as NodeOf<"MemberExpression">;
       if (object.type !== "Identifier" && lastOptionalLink(object) === null)
         return pass(check, whole, [object]);
-      // A call around the object would end its optional chain, or replace its name in a TypeError. A path can be read twice.
-      edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${pathOf(object) ?? ""}), `, ")");
+      // A call around the object would end its optional chain, or replace its name in a TypeError. A name can be read twice.
+      const operand = object.type === "Identifier" ? object.name : `"${propertyName(call.callee)}"`;
+      edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}, ${operand}), `, ")");
     },
   };
 };
 
-/** Returns `a?.b?.c` for `a?.b.c`; null for anything but names. */
-function pathOf(node: Node): string | null {
-  if (node.type === "Identifier") return node.name;
-  if (node.type === "ThisExpression") return "this";
-  if (node.type !== "MemberExpression" || node.computed) return null;
-  const object = pathOf(node.object);
-  return object === null ? null : `${object}?.${propertyName(node)}`;
+/** Whether a function returns the result of a method such as `push`, directly or through a constant that has no other use. */
+function isNewCopy(module: ParsedModule, returned: Node): boolean {
+  if (returned.type === "ChainExpression") return isNewCopy(module, returned.expression);
+  if (returned.type === "CallExpression")
+    return isChange(returned) && !DERIVES.has(propertyName(returned.callee));
+  const variable = module.variableOf(returned);
+  const declarator = variable?.defs[0]?.node as Node | undefined;
+  if (variable?.references.length !== 2 || module.isCaptured(returned)) return false;
+  return declarator?.type === "VariableDeclarator" && !!declarator.init && isNewCopy(module, declarator.init);
 }
 
 /** Whether a function returns something that it also keeps, so that its caller may ignore it. */
 function isKept(module: ParsedModule, returned: Node): boolean {
   if (returned.type === "AssignmentExpression")
     return returned.left.type === "MemberExpression" || module.isCaptured(returned.left);
-  if (returned.type === "MemberExpression") return returned.object.type === "ThisExpression";
-  const isAssigned = module.variableOf(returned)?.references.some((one) => one.isWrite() && !one.init);
-  return isAssigned === true && module.isCaptured(returned);
+  if (returned.type === "MemberExpression")
+    return returned.object.type === "ThisExpression" || module.isCaptured(returned.object);
+  return module.isCaptured(returned);
 }
 
 const isChange = ({ callee }: Call): boolean =>

@@ -8,6 +8,8 @@ import { isValueObject } from "../../spec/values/value.ts";
 
 /** The operands of a call whose result is checked. */
 interface Box {
+  /** Identifies the call in the bundle. */
+  readonly site: number;
   readonly operands: unknown[];
   /** The box of the call in whose operands or body this call is. */
   readonly outer: Box | null;
@@ -16,12 +18,15 @@ interface Box {
 let open: Box | null = null;
 
 /** Begins such a call. The function that gets the result ends it. */
-export function box(...operands: unknown[]): Box {
-  open = { operands, outer: open };
+export function box(site: number, ...operands: unknown[]): Box {
+  lastCopy = null;
+  open = { site, operands, outer: open };
   return open;
 }
 
-export function put<T>(operand: T): T {
+export function put<T>(site: number, operand: T): T {
+  // An exception that the operand caught leaves inner boxes open.
+  while (open !== null && open.site !== site) open = open.outer;
   open?.operands.push(operand);
   return operand;
 }
@@ -42,12 +47,35 @@ export function kept<T>(result: T): T {
   return result;
 }
 
+let lastCopy: unknown = null;
+
+/** Gets a result that its function has made with a method such as `push`, and has not stored. */
+export function returnedCopy<T>(result: T): T {
+  lastCopy = result;
+  return result;
+}
+
+function isLostCopy(given: readonly unknown[], result: unknown): boolean {
+  return (
+    result === lastCopy &&
+    result !== lastKept &&
+    isImmutable(result) &&
+    isValue(result) &&
+    !given.includes(result)
+  );
+}
+
 function checkState(given: readonly unknown[], result: unknown): void {
   if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
 }
 
+/** Behind `?.` the object of the method is unknown, and the operand is the name of the method. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
+  // An array's `pop` and `shift` return an item.
+  const isChanged = object === "pop" || object === "shift" ? isList(result) : isImmutable(result);
+  if (typeof object === "string" && isChanged && isValue(result) && result !== lastKept) refuse();
+  if (isLostCopy([], result)) refuse();
   // Inside withMutations() most methods change the collection, and return it.
   if (isImmutable(object) && isImmutable(result) && (isValue(object) || result !== object)) refuse();
   checkState([object], result);
@@ -57,11 +85,13 @@ function checkChange([object]: readonly unknown[], result: unknown): void {
 export const unread = closing(checkState);
 
 /** For the result of any call. A function that returns a changed copy of its argument was called in vain. */
-export const dropped = closing((given, result) => {
+export const dropped = closing(checkDropped);
+
+function checkDropped(given: readonly unknown[], result: unknown): void {
   const isNew = isValue(result) && result !== lastKept && !given.includes(result);
-  if (isNew && given.some((one) => isChangedCopy(result, one))) refuse();
+  if (isLostCopy(given, result) || (isNew && given.some((one) => isChangedCopy(result, one)))) refuse();
   checkState(given, result);
-});
+}
 
 /** For the result of a method such as `push`. The operand is the object of the method, if that is known. */
 export const droppedChange = closing(checkChange);
@@ -77,8 +107,9 @@ export const unreadChange = closing((operands, result) =>
 export function discarding(callback: unknown): unknown {
   if (typeof callback !== "function") return callback;
   return function (this: unknown, ...given: unknown[]): unknown {
+    lastCopy = null;
     const result: unknown = Reflect.apply(callback, this, given);
-    checkState(given, result);
+    checkDropped(given, result);
     return result;
   };
 }

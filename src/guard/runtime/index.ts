@@ -15,7 +15,17 @@ import { isLoading, watchClocks } from "./clocks.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { printed } from "./clocks.ts";
-export { box, discarding, dropped, droppedChange, kept, put, unread, unreadChange } from "./discarded.ts";
+export {
+  box,
+  discarding,
+  dropped,
+  droppedChange,
+  kept,
+  put,
+  returnedCopy,
+  unread,
+  unreadChange,
+} from "./discarded.ts";
 export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 

@@ -4,9 +4,11 @@
  */
 import {
   is as areEqual,
+  Collection,
   Map as ImmutableMap,
   Record as ImmutableRecord,
   Set as ImmutableSet,
+  isCollection,
   isImmutable,
   isList,
   isMap,
@@ -51,18 +53,29 @@ export function refuseLookalikes(a: unknown, b: unknown): false {
   return false;
 }
 
+function isNative(given: unknown): given is object {
+  return Array.isArray(given) || isPlainObject(given) || given instanceof Set || given instanceof Map;
+}
+
+function refuseNative(): void {
+  if (currentAttempt() !== null)
+    throw new RuleError(
+      "gives equals() or is() an array, an object literal or a native Set or Map, which equals no value; write List([...]), value({ ... }) or Set([...])",
+    );
+}
+
 /** Makes `equals`, and the look-ups of a Map or Set that collections.ts leaves out, refuse such literals in this thread. */
 export function watchLiterals(): void {
   const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
     const original = Reflect.get(prototype, name) as (first: unknown, second: unknown) => unknown;
     function value(this: never, first: unknown, second: unknown): unknown {
-      if (typeof first === "object" && (Array.isArray(first) || isPlainObject(first))) check(this, first);
+      if (typeof first === "object" && isNative(first)) check(this, first);
       return original.call(this, first, second);
     }
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
   };
-  for (const { prototype } of [List, ImmutableSet, ImmutableMap, ImmutableRecord])
-    watch(prototype, "equals", refuseLookalikes);
+  for (const { prototype } of [Collection, List, ImmutableSet, ImmutableMap, ImmutableRecord])
+    watch(prototype, "equals", refuseNative);
   // A Set keeps its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) =>
@@ -81,7 +94,10 @@ export function copied<T>(object: T): T {
 
 /** Stands for `is` of Immutable.js in a bundle. */
 export function is(a: unknown, b: unknown): boolean {
-  return areEqual(a, b) || (typeof a === "object" && typeof b === "object" && refuseLookalikes(a, b));
+  if (areEqual(a, b)) return true;
+  if (typeof a !== "object" || typeof b !== "object") return false;
+  if ((Array.isArray(a) && isCollection(b)) || (Array.isArray(b) && isCollection(a))) refuseNative();
+  return refuseLookalikes(a, b);
 }
 
 /** Stands for `Object.keys`, `values` or `entries`. Packages that compare or copy deeply call these too. */
