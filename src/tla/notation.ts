@@ -4,7 +4,7 @@
  */
 import type { FrontEnd, Shown } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
-import { profileOf } from "./model/survey.ts";
+import { profileOf } from "./model/sampling-profile.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { declareCalls } from "./notation-calls.ts";
 import type { Program } from "./program.ts";

@@ -6,7 +6,6 @@ import { Frame } from "./compile/frame.ts";
 import { BeyondLimits, NoValue, type Place, TlaError, TooDeep, unsupported } from "./errors.ts";
 import type { DataFiles, Host } from "./library/native.ts";
 import { fileName } from "./parameters.ts";
-import { searchedIn, useOf } from "./run/effects.ts";
 import { LIVE, Run } from "./run/run.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
@@ -21,6 +20,7 @@ import { parseExpression, parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 import { Answers, type Environment } from "./terms/answers.ts";
 import { configure, misconfigured } from "./terms/configure.ts";
+import { useOf } from "./terms/effects.ts";
 import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
@@ -315,4 +315,10 @@ function withValues(constants: readonly ConfigConstant[], input: ProgramInput): 
     all[at < 0 ? all.length : at] = { name, place, module: null, args: [], text, value, replacement: null };
   }
   return all;
+}
+
+/** Returns the formulas that are evaluated for states and steps. */
+export function searchedIn(program: Program): (Term | Named | null)[] {
+  const { init, next, temporal, invariants, constraints, actionConstraints, properties, view } = program;
+  return [init, next, ...temporal, ...invariants, ...constraints, ...actionConstraints, ...properties, view];
 }

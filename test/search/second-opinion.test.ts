@@ -41,7 +41,7 @@ describe("a search that says the same as the spec's functions", () => {
       m.initial((s) => s.set(rank, second!, 1).set(rank, third!, 2));
       m.action("Tick", (s) => s.update(clock, (n) => (n + 1) % 600));
     });
-    expect(explore(model, {})).toMatchObject({ distinct: 600, lookedAgain: 600 });
+    expect(explore(model, {})).toMatchObject({ distinct: 600, crossChecked: 600 });
   });
 
   test("or a share of them, which is the same each time", () => {
@@ -60,7 +60,7 @@ test("a search that had room for its values ends well, though the second opinion
   vi.spyOn(PartStore.prototype, "bytesOf").mockImplementation(() => {
     throw new CapacityError("values");
   });
-  expect(explore(counting(), { keepGoing: true })).toEqual({ ...before, lookedAgain: 0 });
+  expect(explore(counting(), { keepGoing: true })).toEqual({ ...before, crossChecked: 0 });
 });
 
 describe("without the audit, it finds", () => {

@@ -45,6 +45,19 @@ Next == Early \/ (~ENABLED Early /\ Down)`),
     raw`Next == x < 3 /\ x' = x + 1 /\ y' = TLCGet("level")' Same == y = x + 1 \/ x = 0`,
     "INVARIANT Same",
   ),
+  "a VIEW with the level distinguishes equal states": ring(
+    raw`Next == TLCGet("level") < 6 /\ Right Seen == <<x, y, TLCGet("level")>>`,
+    "VIEW Seen",
+  ),
+  "a VIEW with the level and without a variable reaches a later violation": ring(
+    raw`Next == TLCGet("level") < 6 /\ x' = <<1, 0, 1, 0, 2>>[TLCGet("level")] /\ y' = y
+Seen == <<x, TLCGet("level")>> Low == x < 2`,
+    "VIEW Seen INVARIANT Low",
+  ),
+  "keywords as model values": ring(
+    "CONSTANTS Phase, First Known == First \\in Phase",
+    "CONSTANTS Phase = {INIT, VIEW} First = INIT INVARIANT Known",
+  ),
   "a bound on the level under SYMMETRY": ring(
     `${PEERS} Short == TLCGet("level") < 4`,
     `${OF_PEERS} CONSTRAINT Short`,

@@ -41,6 +41,7 @@ const IDLE: readonly (readonly [RegExp, string])[] = [
 
 const REMEDIES: Readonly<Record<string, string>> = {
   "-dfid": "--max-depth N limits the depth of the search",
+  "-aril": "remove it; -seed alone repeats the walks",
   "-generate": "use -simulate",
   "-generateSpecTE": "use -dumpTrace tla FILE, or dscheck explore",
   "-loadTrace": "use dscheck replay FILE",

@@ -35,6 +35,8 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
     ...line,
     ...(walks && seed === undefined ? ["-seed", `${walks.seed}`] : []),
   ]);
+  const isCheckpointOptional =
+    run.given.has("-checkpoint") && !run.given.has("-recover") && given.values.has("checkpoint");
   const checked = await checkAndReport(given, json, (options) => ({
     ...options,
     command,
@@ -42,6 +44,7 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
     search: {
       ...options.search,
       dump,
+      ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
       walks: walks && { ...walks, count: walks.count * options.search.workers },
     },
   })).catch((error: unknown) => {
@@ -49,6 +52,8 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
   });
   if (!walks && seed !== undefined && !(SEED in checked.run.parameters))
     noteIdle("-seed", "the spec draws nothing at random");
+  if (isCheckpointOptional && checked.result.inOrder)
+    noteIdle("-checkpoint", `dscheck writes no checkpoint of a spec with ${checked.result.inOrder}`);
   if (!json) await print(closingLines(checked, run.given.has("-tool")));
   writeTraces(checked);
   return given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);

@@ -71,7 +71,7 @@ function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): 
   const [keys, file] = [itemsOf(columns), stringOf(name)];
   const separator = patternOf(stringOf(delimiter));
   const recordOf = (line: string, at: number): Value => {
-    if (line === "") fail(`${file}:${at + 1}: the line is empty; remove it`);
+    if (line === "" && keys.length > 1) fail(`${file}:${at + 1}: the line is empty; remove it`);
     const fields = line.split(separator);
     if (fields.length < keys.length)
       fail(

@@ -2,7 +2,7 @@
 
 import type { OrderSite } from "../../spec/errors.ts";
 import type { Run } from "../run/run.ts";
-import type { Variable } from "../terms/term.ts";
+import type { Variable } from "../terms/variable.ts";
 import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";

@@ -11,12 +11,13 @@ import { Frame } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
 import { BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
 import type { Named, Program } from "../program.ts";
-import { searchedIn, useOf } from "../run/effects.ts";
+import { searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
 import { initialStates } from "../split/initial.ts";
 import { Layout, type Part } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
 import { Store } from "../split/stored.ts";
+import { useOf } from "../terms/effects.ts";
 import type { Local, Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
@@ -25,9 +26,9 @@ import { textOf } from "../values/text.ts";
 import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
 import { Division } from "./division.ts";
 import type { Piece } from "./pieces.ts";
+import { profileOf, type SamplingProfile } from "./sampling-profile.ts";
 import { SlipTable } from "./slips.ts";
 import { columnsOf } from "./split.ts";
-import { profileOf, type SamplingProfile } from "./survey.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
 export interface DeclareOptions {

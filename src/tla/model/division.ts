@@ -5,8 +5,8 @@ import type { Split } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
 import { Estimates } from "./judge.ts";
 import { Divider, type Piece } from "./pieces.ts";
+import { profileOf } from "./sampling-profile.ts";
 import { ONE_ROW } from "./split.ts";
-import { profileOf } from "./survey.ts";
 import type { TlaAction } from "./tla-model.ts";
 
 type Pieces<Code> = readonly (Piece & { readonly run: Code })[];

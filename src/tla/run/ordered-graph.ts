@@ -3,13 +3,13 @@
  * state, and when it has expanded a predecessor. If the property reads the run, the state has a vertex for each of these moments.
  */
 
-import { EvaluationError } from "../../spec/errors.ts";
+import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
 import type { Decide, StateGraph } from "../../spec/model/front-end.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { NoValue } from "../errors.ts";
 import type { Program } from "../program.ts";
-import { useOf } from "./effects.ts";
+import { useOf } from "../terms/effects.ts";
 import type { Moment } from "./run.ts";
 import { frameOf, type Node, Seen } from "./seen.ts";
 
@@ -39,6 +39,8 @@ export class OrderedGraph {
   /** By expanded state: its own vertex, then those of its steps. */
   readonly #targets = new Map<Node, number[]>();
   #steps: Omit<Vertex, "moment">[] = [];
+  /** Whether a step reaches some state at another level than the one that is stored. */
+  #hasTwoLevels = false;
 
   constructor(program: Program, usesView: boolean) {
     this.#program = program;
@@ -48,7 +50,10 @@ export class OrderedGraph {
 
   /** Returns the graph of the steps of one walk. A run that violates a property there is a run of the spec. */
   static ofWalk(program: Program, walk: readonly Node[]): OrderedGraph {
-    const [graph, seen] = [new OrderedGraph(program, false), new Seen(program, false, false)];
+    const [graph, seen] = [
+      new OrderedGraph(program, false),
+      new Seen({ ...program, view: null }, false, false),
+    ];
     const stored = walk.map((node) => seen.add(node).stored);
     const successors = new Map(stored.map((node): [Node, number[]] => [node, []]));
     for (let at = 1; at < walk.length; at++) successors.get(stored[at - 1])!.push(at);
@@ -62,6 +67,7 @@ export class OrderedGraph {
 
   /** Notes an initial state, or a step from the state that is being expanded. */
   add(node: Node, stored: Node): void {
+    this.#hasTwoLevels ||= node.level !== stored.level && node.parent !== stored;
     const step = { node: this.#usesView ? node : { ...node, values: stored.values }, stored };
     if (node.parent !== null) this.#steps.push(step);
     else this.#initial.push(...this.#numbered([step]));
@@ -80,6 +86,15 @@ export class OrderedGraph {
 
   /** Returns null if the search must end. */
   decide(name: string, decide: Decide, mustStop: () => boolean): Lasso | "holds" | "vacuous" | null {
+    const level = useOf(
+      this.#program.properties.filter((one) => one.name === name),
+      ["level"],
+    );
+    if (level !== null && this.#hasTwoLevels)
+      throw new UnsupportedError(
+        `${name} reads ${level.name}, which is not supported in a temporal property if a state occurs at two levels; count the steps in a variable`,
+        level.location,
+      );
     const graph = this.#graph(mustStop);
     try {
       const found = decide(graph);

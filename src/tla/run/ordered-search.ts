@@ -11,10 +11,11 @@ import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Named } from "../program.ts";
+import { searchedIn } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
+import { useOf } from "../terms/effects.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { chooser } from "./chooser.ts";
-import { searchedIn, useOf } from "./effects.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
@@ -72,6 +73,7 @@ class OrderedSearch {
         ? new OrderedGraph(program, options.usesView)
         : null;
     program.run.counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
+    if (options.walks) program.run.counts.traces = 0;
     this.#result = {
       ...{ counts: program.run.counts, levels: [], findings: [], isSymmetric, asymmetry: null, end: null },
       ...{ decisions: new Map(), cutting: new Set() },

@@ -1,6 +1,7 @@
 /** The states that the ordered search has found. Equal values of variables are stored once. */
 import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
+import { factsOf } from "../terms/level.ts";
 import { codeOf } from "../values/code.ts";
 import { Mapping, type Value } from "../values/value.ts";
 import type { Move } from "./moves.ts";
@@ -34,10 +35,18 @@ export class Seen {
   readonly #renamings: readonly ((value: Value) => Value)[];
   readonly #viewOf: (node: Node) => readonly Value[];
 
-  constructor({ symmetry, view, compiler }: Program, usesView: boolean, isSymmetric: boolean) {
+  constructor(
+    { symmetry, view, compiler }: Pick<Program, "symmetry" | "view" | "compiler">,
+    usesView: boolean,
+    isSymmetric: boolean,
+  ) {
     this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
-    const compiled = usesView ? compiler.value(view!.term) : null;
-    this.#viewOf = (node) => (compiled === null ? node.values : partsOf(compiled(frameOf(node), [])));
+    // A view that reads the level or a register can distinguish equal states, so it counts even if it may hide nothing.
+    const compiled = view && (usesView || factsOf(view.term).hasEffect) ? compiler.value(view.term) : null;
+    this.#viewOf = (node) => [
+      ...(usesView ? [] : node.values),
+      ...(compiled === null ? [] : partsOf(compiled(frameOf(node), []))),
+    ];
   }
 
   /** Stores a state unless it is known. Returns the stored one. */

@@ -157,7 +157,13 @@ function value(cursor: Cursor): ConfigValue {
   const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
   const { kind, text } = cursor.peek();
   if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`at most ${INTEGER_MAX}`);
-  if (kind !== "string" && (!/^\w+$/.test(text) || KEYWORDS.includes(text)))
+  // A keyword is a model value, unless it begins a section: then the value is missing.
+  const beginsSection =
+    KEYWORDS.includes(text) &&
+    cursor.peek(1).kind === "name" &&
+    !KEYWORDS.includes(cursor.peek(1).text) &&
+    !["=", "<-", "("].includes(cursor.symbol(2));
+  if (kind !== "string" && (!/^\w+$/.test(text) || beginsSection))
     throw cursor.unexpected("a number, a string, a model value or a set of these");
   cursor.next();
   if (kind === "number") return isNegative ? 0 - Number(text) : Number(text);

@@ -8,8 +8,8 @@ import type { Decide, GraphLasso, StateGraph } from "../../spec/model/front-end.
 import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
 import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";
+import { Labelling } from "./labelling.ts";
 import { TooLarge } from "./tableau.ts";
-import { Labelling } from "./truths.ts";
 
 /** The conjuncts of a specification besides Init and [][Next]_v. */
 export interface Assumed {

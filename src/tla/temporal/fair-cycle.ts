@@ -10,9 +10,9 @@ import { IntList } from "../../spec/int-list.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/front-end.ts";
 import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
+import type { Labelling } from "./labelling.ts";
 import { type Product, productOf } from "./product.ts";
 import { isPromise, Tableau } from "./tableau.ts";
-import type { Labelling } from "./truths.ts";
 
 export type Lasso = Pick<GraphLasso, "start" | "steps" | "loopTo">;
 

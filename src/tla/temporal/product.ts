@@ -5,8 +5,8 @@
 
 import { IntList } from "../../spec/int-list.ts";
 import type { StateGraph } from "../../spec/model/front-end.ts";
+import type { Labelling, Truth } from "./labelling.ts";
 import type { Tableau } from "./tableau.ts";
-import type { Labelling, Truth } from "./truths.ts";
 
 export interface Product {
   /** By node: its state of the graph, and of the tableau. */

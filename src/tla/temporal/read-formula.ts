@@ -20,8 +20,8 @@ import {
   or,
   type Shortcut,
 } from "./formula.ts";
-import { slotsOf } from "./locations.ts";
 import { stepTest } from "./safety.ts";
+import { slotsOf } from "./slots.ts";
 import { Subactions } from "./subactions.ts";
 import { TermNumbers } from "./term-numbers.ts";
 

@@ -5,11 +5,12 @@
 import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
+import { factsOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { variablesOf } from "./closed.ts";
-import { slotsOf } from "./locations.ts";
+import { slotsOf } from "./slots.ts";
 
 /** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */
 export function hiddenVariables({ view, variables }: Program): Variable[] | null {
@@ -22,14 +23,23 @@ export function viewOf(tla: TlaModel): View | null {
   const { view } = tla.program;
   const hidden = hiddenVariables(tla.program);
   if (view === null || hidden?.length === 0) return null;
+  // A tuple with every variable hides nothing, but it may distinguish more states, as by TLCGet("level").
+  const shown = itemsOf(view.term).flatMap((item) => variablesOf(item) ?? []);
+  const showsAll = tla.program.variables.every((variable) => shown.includes(variable));
+  if (showsAll && !factsOf(view.term).hasEffect) return null;
   const valueIn = tla.stateFunction(view.term);
   return {
     name: view.name,
     location: view.place,
-    doubt: hidden === null ? "it is not a tuple of variables" : doubtAbout(tla, hidden),
+    doubt: showsAll ? null : hidden === null ? "it is not a tuple of variables" : doubtAbout(tla, hidden),
     hidden: hidden && slotsOf(tla, hidden),
     keyOf: (state) => textOf(valueIn(state)),
   };
+}
+
+function itemsOf(given: Term): readonly Term[] {
+  const term = unfolded(given);
+  return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [term];
 }
 
 function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[]): string | null {

@@ -1,6 +1,6 @@
 /** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
 import { type Place, TlaError, unsupported } from "../errors.ts";
-import { useOf } from "../run/effects.ts";
+import { useOf } from "./effects.ts";
 import { bindsElsewhere } from "./givers.ts";
 import { isRecursive, LEVEL, levelOf } from "./level.ts";
 import { wrong } from "./scope.ts";

@@ -5,13 +5,9 @@
 import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
 import type { Value } from "../values/value.ts";
+import type { Variable } from "./variable.ts";
 
-export interface Variable {
-  readonly name: string;
-  /** Position among the variables of the specification. Mapped variables of instances come after them. */
-  readonly index: number;
-  readonly place: Place;
-}
+export type { Variable };
 
 /**
  * A name within a definition. `bound`: by a quantifier or the like, so it stands for a value. `parameter`: of an operator.

@@ -12,7 +12,7 @@ import {
   not,
   or,
 } from "../../../src/tla/temporal/formula.ts";
-import { Labelling } from "../../../src/tla/temporal/truths.ts";
+import { Labelling } from "../../../src/tla/temporal/labelling.ts";
 
 const STATES = 4;
 const LENGTH_MAX = 7;
