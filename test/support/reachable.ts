@@ -1,6 +1,6 @@
 /** Which values servers have at the same time in some reachable state of a spec, whichever servers they are. */
 
-import { MemoizedSteps } from "../../src/cli/diff/memoized-steps.ts";
+import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 

@@ -1,8 +1,8 @@
 /** The comparison of two versions in Markdown, for a comment on a change or the summary of a CI job. */
 
+import type { DiffInput, DiffReport } from "../../diff/behaviour-diff.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { paintFor } from "../../report/text/style.ts";
-import type { DiffInput, DiffReport } from "./behaviour-diff.ts";
 import { behaviourLines, changeGroups, settingsOf, titleOf, verdictOf } from "./behaviour-diff-text.ts";
 
 export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): string {

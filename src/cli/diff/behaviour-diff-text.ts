@@ -3,10 +3,6 @@
  * one line.
  */
 
-import { capital, columns, duration, grouped, hang, plural } from "../../report/layout.ts";
-import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
-import type { PropertyVerdict, Verdict } from "../../search/result.ts";
-import type { TraceStep } from "../../walk/trace.ts";
 import type {
   ActionChange,
   BoundChange,
@@ -17,7 +13,11 @@ import type {
   ParameterChange,
   PropertyChange,
   VersionInput,
-} from "./behaviour-diff.ts";
+} from "../../diff/behaviour-diff.ts";
+import { capital, columns, duration, grouped, hang, plural } from "../../report/layout.ts";
+import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import type { PropertyVerdict, Verdict } from "../../search/result.ts";
+import type { TraceStep } from "../../walk/trace.ts";
 
 /** Number of steps of the other version that are listed. */
 const INSTEAD_MAX = 8;

@@ -7,6 +7,16 @@ import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import {
+  type DiffInput,
+  type DiffReport,
+  type DirectionInput,
+  diffReport,
+} from "../../diff/behaviour-diff.ts";
+import { type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
+import { textChanges } from "../../diff/declared-texts.ts";
+import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
+import { checkObservation, type Observation, parseObservation } from "../../diff/observation.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
 import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
@@ -15,14 +25,9 @@ import { reportTargets, type Target } from "../check/report-files.ts";
 import { fileAtRevision } from "../git-revision.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { type DiffInput, type DiffReport, type DirectionInput, diffReport } from "./behaviour-diff.ts";
-import { type TransitionSystem, withCommonLabels } from "./behaviours.ts";
-import { textChanges } from "./declared-texts.ts";
 import { type DeclaringSide, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type CheckedVersion, type VersionSource, VersionThread } from "./diff-version.ts";
 import type { ExploredVersion, SpecCode } from "./diff-worker.ts";
-import { type Inclusion, inclusionInParts } from "./inclusion.ts";
-import { checkObservation, type Observation, parseObservation } from "./observation.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;

@@ -6,9 +6,9 @@
  */
 
 import { wrongOption } from "../../check/options/options.ts";
+import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { Arguments } from "../arguments.ts";
-import type { ParameterChange } from "./behaviour-diff.ts";
 import type { Side } from "./diff-version.ts";
 import type { GivenParameters } from "./diff-worker.ts";
 

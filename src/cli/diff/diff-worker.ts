@@ -8,6 +8,9 @@ import { codeHash } from "../../check/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
+import { type DeclaredText, declaredTexts } from "../../diff/declared-texts.ts";
+import { ModelObserver, type Observation } from "../../diff/observation.ts";
 import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -15,9 +18,6 @@ import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { traceStep } from "../../walk/trace-step.ts";
-import { behavioursOf, ENDED, replay, type TransitionSystem } from "./behaviours.ts";
-import { type DeclaredText, declaredTexts } from "./declared-texts.ts";
-import { ModelObserver, type Observation } from "./observation.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 

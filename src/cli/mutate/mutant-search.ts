@@ -4,7 +4,7 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
-import type { MutantSpec, Searched } from "./mutant-thread.ts";
+import type { MutantSpec, Searched } from "../../mutate/search.ts";
 
 /** Time that a search may take to end after it was told to. */
 const END_MS = 2000;

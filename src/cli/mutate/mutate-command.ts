@@ -9,14 +9,14 @@ import { CheckProcess } from "../../check/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { processorCount } from "../../check/system/processors.ts";
 import { packageVersion } from "../../check/version.ts";
+import { mutate } from "../../mutate/mutate.ts";
+import type { MutationReport } from "../../mutate/mutation-report.ts";
+import { readMutants } from "../../mutate/read-mutants.ts";
 import { clock, plural } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { mutate } from "./mutate.ts";
-import type { MutationReport } from "./mutation-report.ts";
 import { mutationText } from "./mutation-text.ts";
-import { readMutants } from "./read-mutants.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");

@@ -1,7 +1,8 @@
 /** `dscheck mutate` prints first the changes that no property notices, by file and line, then one line of totals. */
+
+import { type Counts, countOf, type MutationReport, type TriedChange } from "../../mutate/mutation-report.ts";
 import { grouped, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
-import { type Counts, countOf, type MutationReport, type TriedChange } from "./mutation-report.ts";
 
 const NUMBER_COLUMNS = 6;
 

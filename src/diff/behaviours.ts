@@ -10,7 +10,7 @@
  * search.
  */
 
-import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
+import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
 
 export const BEFORE = 0;

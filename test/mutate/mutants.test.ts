@@ -1,9 +1,9 @@
 /** Which changes are tried on a text, and that a text with all of them in it does what each of them does. */
 import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
-import { changedLines } from "../../src/cli/mutate/edit.ts";
-import { type Mutant, mutantsIn } from "../../src/cli/mutate/mutants.ts";
-import { SWITCH, switchedSource } from "../../src/cli/mutate/switched-source.ts";
+import { changedLines } from "../../src/mutate/edit.ts";
+import { type Mutant, mutantsIn } from "../../src/mutate/mutants.ts";
+import { SWITCH, switchedSource } from "../../src/mutate/switched-source.ts";
 
 /** What a statement of a function becomes, with each change. */
 function changesOf(statement: string): string[] {

@@ -8,7 +8,7 @@
  * It is for code that goes through a model step by step, with values, in one thread. The engine's own trees are in
  * engine/evaluation/decision-tree.ts.
  */
-import { NotDeterministicError } from "../../engine/evaluation/decision-tree.ts";
+import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
 
 export interface TreeNode<Leaf> {
   /** The run reads this next; the owner of the tree knows what the number means. */

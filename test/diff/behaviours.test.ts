@@ -11,9 +11,9 @@ import {
   type Observer,
   replay,
   withCommonLabels,
-} from "../../src/cli/diff/behaviours.ts";
-import { inclusionOf } from "../../src/cli/diff/inclusion.ts";
-import { MemoizedSteps } from "../../src/cli/diff/memoized-steps.ts";
+} from "../../src/diff/behaviours.ts";
+import { inclusionOf } from "../../src/diff/inclusion.ts";
+import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";

@@ -2,8 +2,8 @@
  * Finds all changes that can be tried on a spec: in its file, and in the modules of the same project that it imports.
  */
 import { readFileSync } from "node:fs";
-import { oneLine } from "../../check/errors.ts";
-import { type Bundle, bundle, displayPath } from "../../check/load/bundle.ts";
+import { oneLine } from "../check/errors.ts";
+import { type Bundle, bundle, displayPath } from "../check/load/bundle.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";

@@ -5,19 +5,19 @@
  * Stepper. Nothing is ever forgotten, so it is for models of some 100,000 states. Single-threaded.
  */
 
-import { NotDeterministicError } from "../../engine/evaluation/decision-tree.ts";
-import type { RunOutcome } from "../../engine/evaluation/error-places.ts";
-import { runAction } from "../../engine/evaluation/evaluate-spec.ts";
-import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
-import { Recorder } from "../../engine/evaluation/observe.ts";
-import { IgnoreOffWanted, offForAction } from "../../engine/ignore/ignore-off.ts";
-import { droppedFrom } from "../../engine/ignore/ignored.ts";
-import { RuleError } from "../../spec/errors.ts";
-import type { Operation } from "../../spec/state/state.ts";
-import { Disabled } from "../../spec/state/state-variable.ts";
-import { actionText, messageToItf } from "../../walk/step-text.ts";
-import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
-import type { TraceMessage } from "../../walk/trace.ts";
+import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
+import type { RunOutcome } from "../engine/evaluation/error-places.ts";
+import { runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import { Recorder } from "../engine/evaluation/observe.ts";
+import { IgnoreOffWanted, offForAction } from "../engine/ignore/ignore-off.ts";
+import { droppedFrom } from "../engine/ignore/ignored.ts";
+import { RuleError } from "../spec/errors.ts";
+import type { Operation } from "../spec/state/state.ts";
+import { Disabled } from "../spec/state/state-variable.ts";
+import { actionText, messageToItf } from "../walk/step-text.ts";
+import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
+import type { TraceMessage } from "../walk/trace.ts";
 import { FEW, ReadTree, type TreeLeaf, type TreeNode } from "./read-tree.ts";
 
 /** A state: the number of the part at each location. */

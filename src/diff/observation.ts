@@ -12,16 +12,16 @@
  * Texts are the same for equal values, whatever the order in which a version lists the fields of a record.
  */
 
-import { wrongOption } from "../../check/options/options.ts";
-import { toItf } from "../../engine/itf.ts";
-import { format, partPath, recordFields } from "../../report/itf.ts";
-import { didYouMean } from "../../spec/did-you-mean.ts";
-import type { Model } from "../../spec/model/model.ts";
-import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { nameOfId } from "../../spec/values/ids.ts";
-import type { Parts, Successor } from "../../walk/stepper.ts";
-import type { Itf, TraceMessage } from "../../walk/trace.ts";
-import { messagesOf } from "../../walk/trace-step.ts";
+import { wrongOption } from "../check/options/options.ts";
+import { toItf } from "../engine/itf.ts";
+import { format, partPath, recordFields } from "../report/itf.ts";
+import { didYouMean } from "../spec/did-you-mean.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { StateVariable } from "../spec/state/state-variable.ts";
+import { nameOfId } from "../spec/values/ids.ts";
+import type { Parts, Successor } from "../walk/stepper.ts";
+import type { Itf, TraceMessage } from "../walk/trace.ts";
+import { messagesOf } from "../walk/trace-step.ts";
 import type { Observer } from "./behaviours.ts";
 
 /** A command line asks to observe these; plain data. */

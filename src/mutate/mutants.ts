@@ -5,8 +5,8 @@
  * because the condition is also tried as always true and always false.
  */
 
-import { parse } from "../../check/load/typescript-syntax.ts";
-import { type Node, type NodeOf, partsOf } from "../../guard/lint/syntax.ts";
+import { parse } from "../check/load/typescript-syntax.ts";
+import { type Node, type NodeOf, partsOf } from "../guard/lint/syntax.ts";
 import type { Edit } from "./edit.ts";
 
 export type Operator =

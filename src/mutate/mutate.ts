@@ -5,15 +5,15 @@
  * is written, which has been checked before. Only text that the rules run with the given parameters is changed.
  */
 
-import { InternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
-import { interrupted } from "../../check/system/interrupt.ts";
+import { InternalError } from "../check/errors.ts";
+import type { FinishedRun } from "../check/in-this-process.ts";
+import type { CheckedOptions } from "../check/options/options.ts";
+import { interrupted } from "../check/system/interrupt.ts";
+import { MutantSearch } from "../cli/mutate/mutant-search.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
-import { MutantSearch } from "./mutant-search.ts";
-import { RUN, type Searched } from "./mutant-thread.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
+import { RUN, type Searched } from "./search.ts";
 
 /**
  * The search with a change is given up if it has so many times the states, or takes so many times the time, of the spec

@@ -8,11 +8,11 @@
  * out alike.
  */
 
-import { beforeEdits } from "../../guard/lint/edits.ts";
-import { type Node, parseJavaScript, partsOf } from "../../guard/lint/syntax.ts";
-import type { Printed } from "../../guard/printed.ts";
-import type { SourceLocation } from "../../spec/model/definitions.ts";
-import type { Model } from "../../spec/model/model.ts";
+import { beforeEdits } from "../guard/lint/edits.ts";
+import { type Node, parseJavaScript, partsOf } from "../guard/lint/syntax.ts";
+import type { Printed } from "../guard/printed.ts";
+import type { SourceLocation } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
 
 export interface DeclaredText {
   /** `action`, `invariant`, `constraint`, `fairness`, `helper`, ... */

@@ -1,9 +1,9 @@
 /** Judges the searches with mutants: whether a mutant is noticed, and which mutants show the same. */
 
 import { changedLines, leavesOut } from "./edit.ts";
-import type { Searched } from "./mutant-thread.ts";
 import type { TriedChange } from "./mutation-report.ts";
 import type { Placed } from "./read-mutants.ts";
+import type { Searched } from "./search.ts";
 
 /** A mutant, by its position among all, with the result of its search. */
 export interface Tried extends Judged {

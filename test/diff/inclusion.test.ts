@@ -1,8 +1,8 @@
 /** Inclusion of behaviours against brute force: all words up to a length, by following every path. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { BEFORE, HIDDEN, type TransitionSystem } from "../../src/cli/diff/behaviours.ts";
-import { inclusionOf } from "../../src/cli/diff/inclusion.ts";
+import { BEFORE, HIDDEN, type TransitionSystem } from "../../src/diff/behaviours.ts";
+import { inclusionOf } from "../../src/diff/inclusion.ts";
 
 const LABELS = ["", "a", "b", "c"];
 const PAIRS_MAX = 1_000_000;

@@ -4,10 +4,10 @@
  * report/changes.ts.)
  */
 
-import { type ReportedError, type ReportedStep, reportedStep } from "../../report/formats/json.ts";
-import type { RunInfo } from "../../report/run-info.ts";
-import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../../search/result.ts";
-import type { TraceStep } from "../../walk/trace.ts";
+import { type ReportedError, type ReportedStep, reportedStep } from "../report/formats/json.ts";
+import type { RunInfo } from "../report/run-info.ts";
+import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
+import type { TraceStep } from "../walk/trace.ts";
 
 type ParameterValue = number | boolean | string;
 
