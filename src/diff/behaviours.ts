@@ -48,6 +48,16 @@ export interface TransitionSystem {
   readonly labels: readonly string[];
 }
 
+export function isComplete({ expandedCount, stateCount }: TransitionSystem): boolean {
+  return expandedCount === stateCount;
+}
+
+export function sizeOf(system: TransitionSystem): { states: number; steps: number; isComplete: boolean } {
+  // Without the states 0 and 1, and without the steps to the initial states.
+  const steps = system.label.length - system.firstStep[1];
+  return { states: system.stateCount - FIRST, steps, isComplete: isComplete(system) };
+}
+
 /** Explores at most `statesMax` states. Throws a RuleError if the spec breaks a rule. */
 export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: number): TransitionSystem {
   const labels = new Labels();

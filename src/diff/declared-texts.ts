@@ -11,8 +11,9 @@
 import { beforeEdits } from "../guard/lint/edits.ts";
 import { type Node, parseJavaScript, partsOf } from "../guard/lint/syntax.ts";
 import type { Printed } from "../guard/printed.ts";
-import type { SourceLocation } from "../spec/model/definitions.ts";
+import { type SourceLocation, TEMPORAL_KINDS } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import type { CodeChanges, FunctionChange } from "./behaviour-diff.ts";
 
 export interface DeclaredText {
   /** `action`, `invariant`, `constraint`, `fairness`, `helper`, ... */
@@ -39,7 +40,7 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
         const inner = callAt(part, at);
         if (inner !== null) return inner;
       }
-    return node.type === "CallExpression" && node.callee.start <= at && at < node.callee.end ? node : null;
+    return isCalledAt(node, at) ? node : null;
   };
   for (const { kind, name, at } of offsets) {
     const call = callAt(program, at);
@@ -86,19 +87,31 @@ function lineStarts(text: string): number[] {
   return starts;
 }
 
-export interface TextChange {
-  readonly kind: string;
-  readonly name: string;
-  readonly change: "added" | "removed" | "text";
+export interface SpecCode {
+  /** See codeHash. */
+  readonly hash: string;
+  readonly texts: readonly DeclaredText[];
+}
+
+/**
+ * Returns what differs in the code. Actions and properties that only one version has are left out: they are listed with
+ * the others of their kind.
+ */
+export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
+  const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
+  const functions = textChanges(before.texts, after.texts).filter(
+    ({ kind, change }) => change === "text" || !declared.has(kind),
+  );
+  return { differs: before.hash !== after.hash, functions };
 }
 
 /**
  * Returns what only one version declares, or both with different texts. Several declarations of one kind and name count
  * as one.
  */
-export function textChanges(before: readonly DeclaredText[], after: readonly DeclaredText[]): TextChange[] {
+function textChanges(before: readonly DeclaredText[], after: readonly DeclaredText[]): FunctionChange[] {
   const [olds, news] = [byName(before), byName(after)];
-  return [...new Map([...olds, ...news]).keys()].flatMap((key): TextChange[] => {
+  return [...new Map([...olds, ...news]).keys()].flatMap((key): FunctionChange[] => {
     const [old, now] = [olds.get(key), news.get(key)];
     if (old?.text === now?.text) return [];
     const { kind, name } = (old ?? now)!;

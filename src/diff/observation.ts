@@ -1,21 +1,9 @@
 /**
- * `--observe`: what is observed of a behaviour when two versions are compared. Each item of the command line is
- *
- *   actions                          every step, by its action with arguments
- *   action:NAME,...                  steps of these actions
- *   variable:NAME[.FIELD...],...     new values of a variable, or of a field in it, for each owner
- *   messages[:TYPE,...]              messages sent and received, with their contents
- *   sent[:TYPE,...], received[:TYPE,...]
- *   ends                             that nothing more happens: final, deadlock, or only a bound
- *
- * The label of a step consists of all that the items observe of it. If no item observes anything, the step is hidden.
- * Texts are the same for equal values, whatever the order in which a version lists the fields of a record.
+ * Labels the steps of a model for a comparison. The label of a step joins everything that is observed of it; a step
+ * with an empty label is hidden. Equal values get equal labels, even if two versions order a record's fields differently.
  */
-
-import { wrongOption } from "../check/options/options.ts";
 import { toItf } from "../engine/itf.ts";
 import { format, partPath, recordFields } from "../report/itf.ts";
-import { didYouMean } from "../spec/did-you-mean.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { nameOfId } from "../spec/values/ids.ts";
@@ -34,104 +22,6 @@ export interface Observation {
   readonly ends: boolean;
   /** The items as they were written. */
   readonly items: readonly string[];
-}
-
-const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received", "ends"];
-
-const NOTHING: Observation = { actions: [], variables: [], sent: [], received: [], ends: false, items: [] };
-
-/** Reads the items. Without any, all actions are observed. Throws a UserError. */
-export function parseObservation(given: readonly string[]): Observation {
-  const items = given.length === 0 ? ["actions"] : given;
-  const repeated = items.find((item, at) => items.indexOf(item) !== at);
-  if (repeated !== undefined) throw wrongOption(`--observe ${repeated} is given twice`);
-  return items.reduce(withItem, { ...NOTHING, items });
-}
-
-function withItem(so: Observation, item: string): Observation {
-  const colon = item.indexOf(":");
-  const kind = colon < 0 ? item : item.slice(0, colon);
-  const names = colon < 0 ? null : item.slice(colon + 1).split(",");
-  if (names?.includes("") === true) throw wrongOption(`--observe ${item}: a name is missing`);
-  const needsNames = (): readonly string[] => {
-    if (names === null) throw wrongOption(`--observe ${item}: write ${kind}:NAME, or several with commas`);
-    return names;
-  };
-  const takesNone = (): void => {
-    if (names !== null) throw wrongOption(`--observe ${item}: ${kind} takes no names`);
-  };
-  switch (kind) {
-    case "actions":
-      takesNone();
-      if (so.actions.length > 0) throw redundant("action:...", "actions");
-      return { ...so, actions: "all" };
-    case "action":
-      if (so.actions === "all") throw redundant(item, "actions");
-      return { ...so, actions: [...so.actions, ...needsNames()] };
-    case "variable": {
-      const variables = needsNames().map((text) => {
-        const [name = "", ...path] = text.split(".");
-        if (name === "" || path.includes(""))
-          throw wrongOption(`--observe ${item}: write variable:NAME.FIELD`);
-        return { name, path };
-      });
-      return { ...so, variables: [...so.variables, ...variables] };
-    }
-    case "messages":
-      return {
-        ...so,
-        sent: withTypes(so.sent, names, item),
-        received: withTypes(so.received, names, item),
-      };
-    case "sent":
-    case "received":
-      return { ...so, [kind]: withTypes(so[kind], names, item) };
-    case "ends":
-      takesNone();
-      return { ...so, ends: true };
-    default:
-      throw wrongOption(
-        `--observe: there is nothing named ${JSON.stringify(kind)}; choose ${ITEMS.join(", ")}`,
-      );
-  }
-}
-
-function withTypes(
-  so: "all" | readonly string[],
-  types: readonly string[] | null,
-  item: string,
-): "all" | readonly string[] {
-  if (so === "all" || (types === null && so.length > 0))
-    throw redundant(item, "another --observe of the same messages");
-  return types === null ? "all" : [...so, ...types];
-}
-
-function redundant(item: string, because: string): Error {
-  return wrongOption(`--observe ${item} has no effect beside ${because}; remove one`);
-}
-
-/** Checks the names in an observation: either version must have an action, and both a variable. Throws a UserError. */
-export function checkObservation(
-  so: Observation,
-  sides: readonly { label: string; declared: Names }[],
-): void {
-  const known = [...new Set(sides.flatMap(({ declared }) => declared.actions))];
-  for (const name of so.actions === "all" ? [] : so.actions)
-    if (!known.includes(name))
-      throw wrongOption(
-        `--observe action:${name}: neither version has this action${didYouMean(name, known)}`,
-      );
-  for (const { name } of so.variables)
-    for (const { label, declared } of sides)
-      if (!declared.variables.includes(name))
-        throw wrongOption(
-          `--observe variable:${name}: ${label} has no such variable${didYouMean(name, declared.variables)}`,
-        );
-}
-
-export interface Names {
-  readonly actions: readonly string[];
-  readonly variables: readonly string[];
 }
 
 /** Observes what was asked for. Notes which of the fields and message types in the request occur. */

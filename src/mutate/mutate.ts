@@ -9,11 +9,10 @@ import { InternalError } from "../check/errors.ts";
 import type { FinishedRun } from "../check/in-this-process.ts";
 import type { CheckedOptions } from "../check/options/options.ts";
 import { interrupted } from "../check/system/interrupt.ts";
-import { MutantSearch } from "../cli/mutate/mutant-search.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
-import { RUN, type Searched } from "./search.ts";
+import { type MutantSpec, RUN, type Searched } from "./search.ts";
 
 /**
  * The search with a change is given up if it has so many times the states, or takes so many times the time, of the spec
@@ -24,8 +23,17 @@ const STATES_MIN = 10_000;
 const TIME_FACTOR = 20;
 const TIME_MS_MIN = 10_000;
 
+/** Runs the functions of search.ts in another thread, which the caller provides. */
+export interface Searcher {
+  /** Searches with a mutant, or with the original spec if `mutant` is null. Resolves to null if time or memory ran out. */
+  search(mutant: number | null, audit: boolean, msMax: number | null): Promise<Searched | null>;
+  placesRun(): Promise<Uint8Array>;
+  end(): Promise<void>;
+}
+
 export interface MutationOptions {
   readonly options: CheckedOptions;
+  readonly searcherFor: (spec: MutantSpec) => Searcher;
   /** The number of changes that are checked at a time. */
   readonly together: number;
   readonly onProgress: (tried: number, of: number, survived: number) => void;
@@ -37,7 +45,7 @@ export type Mutation = Pick<MutationReport, "changes" | "notRun" | "untried">;
 export async function mutate(
   { run, report }: FinishedRun,
   { all, bundle: { file, inputs, readers, links } }: Mutants,
-  { options, together, onProgress }: MutationOptions,
+  { options, searcherFor, together, onProgress }: MutationOptions,
 ): Promise<Mutation> {
   const spec = {
     file: run.file,
@@ -51,7 +59,7 @@ export async function mutate(
     },
     mutantCount: all.length,
   };
-  const searches = Array.from({ length: together }, () => new MutantSearch(spec));
+  const searches = Array.from({ length: together }, () => searcherFor(spec));
   const tried: Tried[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;
@@ -64,7 +72,7 @@ export async function mutate(
     notRun = places.filter((place) => place === 0).length;
     let next = 0;
     let survived = 0;
-    const lane = async (thread: MutantSearch): Promise<void> => {
+    const lane = async (thread: Searcher): Promise<void> => {
       while (next < wanted.length && !interrupted.aborted) {
         const at = wanted[next++];
         const searched = await searchWith(at, thread, original, msMax);
@@ -84,7 +92,7 @@ export async function mutate(
   return { changes: changesOf(tried), notRun, untried: wanted.length - tried.length };
 }
 
-async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["report"]): Promise<Searched> {
+async function unchanged(thread: Searcher, { file, states }: FinishedRun["report"]): Promise<Searched> {
   const searched = (await thread.search(null, false, null))!;
   const { generated, distinct, depth } = searched.states;
   if (generated !== states.generated || distinct !== states.distinct || depth !== states.depth)
@@ -100,7 +108,7 @@ async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["re
  */
 async function searchWith(
   mutant: number,
-  thread: MutantSearch,
+  thread: Searcher,
   original: Searched,
   msMax: number,
 ): Promise<Searched | null> {

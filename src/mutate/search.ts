@@ -29,8 +29,6 @@ export interface MutantSpec {
   readonly bundle: BundleFile;
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly options: SearchOptions;
-  /** The region of control words, with which a search is ended. */
-  readonly control: SharedArrayBuffer;
   readonly mutantCount: number;
 }
 
@@ -59,6 +57,7 @@ const MEMORY_BYTES = 2 ** 30;
 
 let spec: LoadedFile;
 let setup: MutantSpec;
+let control: Int32Array;
 let memory: SharedMemory;
 let ran: Uint8Array;
 /** The mutant of the present search; -1 for none. */
@@ -70,8 +69,10 @@ const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"
 /** The functions of the spec that are running, the outermost first. */
 const running: FunctionKind[] = [];
 
-export async function load(given: MutantSpec): Promise<void> {
+/** Loads the spec. The starting thread stops a search by writing to `controlWords`. */
+export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): Promise<void> {
   setup = given;
+  control = new Int32Array(controlWords);
   ran = new Uint8Array(given.mutantCount);
   watchCalls({
     begins: (kind, name) => {
@@ -112,10 +113,8 @@ export function search(mutant: number | null, audit: boolean): Searched {
 function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean): Searched {
   const model = spec.instantiate(setup.parameters);
   if (memory === undefined) {
-    const { options, control } = setup;
-    const bytesMax = Math.min(MEMORY_BYTES, options.memoryBytesMax);
-    const reserved = reserve(bytesMax, 1, memoryNeeds(model));
-    memory = { ...reserved, control: new Int32Array(control) };
+    const bytesMax = Math.min(MEMORY_BYTES, setup.options.memoryBytesMax);
+    memory = { ...reserve(bytesMax, 1, memoryNeeds(model)), control };
   } else wipeMemory(memory);
   model.switchIgnoreOff(ignoreOff);
   running.length = 0;

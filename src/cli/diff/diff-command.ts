@@ -13,12 +13,11 @@ import {
   type DirectionInput,
   diffReport,
 } from "../../diff/behaviour-diff.ts";
-import { type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
-import { textChanges } from "../../diff/declared-texts.ts";
+import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
+import { codeChanges } from "../../diff/declared-texts.ts";
 import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
-import { checkObservation, type Observation, parseObservation } from "../../diff/observation.ts";
+import type { Observation } from "../../diff/observation.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
-import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
 import { reportTargets, type Target } from "../check/report-files.ts";
@@ -27,12 +26,10 @@ import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { type DeclaringSide, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type CheckedVersion, type VersionSource, VersionThread } from "./diff-version.ts";
-import type { ExploredVersion, SpecCode } from "./diff-worker.ts";
+import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
-
-const PROPERTY_KINDS = ["invariant", "step", "reachable", ...TEMPORAL_KINDS];
 
 /** Ids of states and pairs must fit into numbers and tables. */
 const LIMIT_MAX = 10_000_000;
@@ -156,43 +153,9 @@ async function compare(
   }
 }
 
-/**
- * Returns what differs in the code. Actions and properties that only one version has are left out: they are listed with
- * the others of their kind.
- */
-function codeChanges(before: SpecCode, after: SpecCode): DiffInput["code"] {
-  const declared = new Set<string>(["action", ...PROPERTY_KINDS]);
-  const functions = textChanges(before.texts, after.texts).filter(
-    ({ kind, change }) => change === "text" || !declared.has(kind),
-  );
-  return { differs: before.hash !== after.hash, functions };
-}
-
 function namesIn({ run }: CheckedVersion): { actions: string[]; variables: string[] } {
   const { actions, variables } = run.declared;
   return { actions: actions.map(({ name }) => name), variables: variables.map(({ name }) => name) };
-}
-
-/** Rejects `--observe` items that never occur. A field must occur in both versions, a message type in at least one. */
-function checkSeen(explored: readonly ExploredVersion[], labels: readonly [string, string]): void {
-  if (explored.some(({ system }) => !isComplete(system))) return;
-  const [inOld, inNew] = explored.map(({ unseen }) => unseen) as [readonly string[], readonly string[]];
-  for (const [unseen, label] of [[inOld, labels[0]] as const, [inNew, labels[1]] as const])
-    for (const item of unseen)
-      if (item.startsWith("variable:"))
-        throw wrongOption(`--observe ${item}: in ${label} this field is in no reachable state`);
-      else if (inOld.includes(item) && inNew.includes(item))
-        throw wrongOption(`--observe ${item}: in neither version is a message of this type sent or received`);
-}
-
-function isComplete({ expandedCount, stateCount }: TransitionSystem): boolean {
-  return expandedCount === stateCount;
-}
-
-function sizeOf(system: TransitionSystem): { states: number; steps: number; isComplete: boolean } {
-  // Without the states 0 and 1, and without the steps to the initial states.
-  const steps = system.label.length - system.firstStep[1];
-  return { states: system.stateCount - 2, steps, isComplete: isComplete(system) };
 }
 
 function givenTexts({ values }: Arguments): string[] {

@@ -6,16 +6,11 @@ import { displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
+import type { SpecCode } from "../../diff/declared-texts.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
-import type {
-  ExploredVersion,
-  ExploreRequest,
-  GivenParameters,
-  LoadedVersion,
-  SpecCode,
-} from "./diff-worker.ts";
+import type { ExploredVersion, ExploreRequest, GivenParameters, LoadedVersion } from "./diff-worker.ts";
 
 export type Side = "old" | "new";
 

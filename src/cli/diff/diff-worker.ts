@@ -9,7 +9,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
-import { type DeclaredText, declaredTexts } from "../../diff/declared-texts.ts";
+import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { ModelObserver, type Observation } from "../../diff/observation.ts";
 import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
@@ -52,12 +52,6 @@ export interface DeclaredVersion {
   /** The values of all parameters. */
   readonly values: Readonly<Record<string, ParameterValue>>;
   readonly code: SpecCode;
-}
-
-export interface SpecCode {
-  /** See codeHash. */
-  readonly hash: string;
-  readonly texts: readonly DeclaredText[];
 }
 
 /** Declares the model. */

@@ -4,6 +4,7 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
+import type { Searcher } from "../../mutate/mutate.ts";
 import type { MutantSpec, Searched } from "../../mutate/search.ts";
 
 /** Time that a search may take to end after it was told to. */
@@ -11,12 +12,12 @@ const END_MS = 2000;
 
 type MutantThread = SpecThread<typeof import("./mutant-thread.ts")>;
 
-export class MutantSearch {
-  readonly #spec: Omit<MutantSpec, "control">;
+export class MutantSearch implements Searcher {
+  readonly #spec: MutantSpec;
   #control = controlWords();
   #thread: MutantThread | null = null;
 
-  constructor(spec: Omit<MutantSpec, "control">) {
+  constructor(spec: MutantSpec) {
     this.#spec = spec;
   }
 
@@ -64,7 +65,7 @@ export class MutantSearch {
     this.#control = controlWords();
     const thread: MutantThread = new SpecThread(new URL("./mutant-thread.js", import.meta.url));
     this.#thread = thread;
-    await thread.call("load", { ...this.#spec, control: this.#control.buffer as SharedArrayBuffer });
+    await thread.call("load", this.#spec, this.#control.buffer as SharedArrayBuffer);
     return thread;
   }
 }

@@ -16,6 +16,7 @@ import { clock, plural } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
+import { MutantSearch } from "./mutant-search.ts";
 import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
@@ -32,6 +33,7 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   mustHold(checked);
   const mutation = await mutate(checked, mutants, {
     options,
+    searcherFor: (spec) => new MutantSearch(spec),
     together: given.values.has("workers") ? options.search.workers : processorCount(),
     onProgress: progress(),
   });
