@@ -30,12 +30,13 @@ export async function main(words: readonly string[]): Promise<void> {
 }
 
 async function run(words: readonly string[]): Promise<number> {
-  const { helpText, parseArguments } = await import("./arguments.ts");
+  const { parseArguments } = await import("./arguments.ts");
   const isTlc = words[0] === "tlc";
   if (isTlc && !words.some((word) => /^--?h(elp)?$/.test(word)))
     return (await import("./tlc/tlc-command.ts")).tlcCommand(words.slice(1));
   const given = parseArguments(isTlc ? ["tlc", "--help"] : words);
   if (given.flags.has("help")) {
+    const { helpText } = await import("./help.ts");
     await print(helpText(given.named ? given.command : null));
     return EXIT.ok;
   }
