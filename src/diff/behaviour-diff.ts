@@ -7,9 +7,8 @@
 import { type ReportedError, type ReportedStep, reportedStep } from "../report/formats/json.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
 import type { TraceStep } from "../walk/trace.ts";
-
-type ParameterValue = number | boolean | string;
 
 export interface ParameterChange {
   readonly name: string;

@@ -37,15 +37,6 @@ export interface Inclusion {
   readonly undecided: "pairs" | "states" | null;
 }
 
-/** Compares two systems with common labels. */
-export function inclusionOf(a: TransitionSystem, b: TransitionSystem, pairsMax: number): Inclusion {
-  const comparing = inclusionInParts(a, b, pairsMax);
-  for (;;) {
-    const { done, value } = comparing.next();
-    if (done === true) return value;
-  }
-}
-
 /** Number of pairs after which the caller gets control. */
 const PAIRS_AT_ONCE = 4096;
 

@@ -12,12 +12,12 @@ import {
   replay,
   withCommonLabels,
 } from "../../src/diff/behaviours.ts";
-import { inclusionOf } from "../../src/diff/inclusion.ts";
 import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { table } from "../support/tables.ts";
+import { inclusionOf } from "./inclusion-of.ts";
 
 const STATES_MAX = 80;
 const SEED = 20261121;

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEFORE, HIDDEN, type TransitionSystem } from "../../src/diff/behaviours.ts";
-import { inclusionOf } from "../../src/diff/inclusion.ts";
+import { inclusionOf } from "./inclusion-of.ts";
 
 const LABELS = ["", "a", "b", "c"];
 const PAIRS_MAX = 1_000_000;

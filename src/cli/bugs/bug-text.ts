@@ -4,6 +4,7 @@
  */
 import { columns, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
+import type { PublishedBug } from "./registry.ts";
 
 /** A row of the table. */
 export interface BugRow {
@@ -32,16 +33,7 @@ export function bugTable(rows: readonly BugRow[], paint: Paint, width: number): 
   return `${lines.join("\n")}\n`;
 }
 
-export interface BugStory {
-  readonly id: string;
-  readonly system: string;
-  readonly symptom: string;
-  readonly happened: string;
-  readonly inference: string | null;
-  readonly sources: readonly string[];
-}
-
-export function bugStory(bug: BugStory, paint: Paint, width: number): string {
+export function bugStory(bug: PublishedBug, paint: Paint, width: number): string {
   const rows: [string, string][] = [
     ["Published", bug.happened],
     ...(bug.inference === null ? [] : [["Inferred", bug.inference] as [string, string]]),

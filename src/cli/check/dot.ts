@@ -6,6 +6,7 @@
 
 import { changesOf } from "../../report/changes.ts";
 import { format } from "../../report/itf.ts";
+import { plural } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { changeText } from "../../report/text/trace-text.ts";
@@ -21,14 +22,14 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const comment = [
     `${run.spec} (${run.file}) ${parameters.join(" ")}`.trim(),
-    `${count(graph.states.length - outside, "state")} and ${count(graph.steps.length, "step")}, by dscheck ${run.version}. Symmetry is not used: every permutation`,
+    `${plural(graph.states.length - outside, "state")} and ${plural(graph.steps.length, "step")}, by dscheck ${run.version}. Symmetry is not used: every permutation`,
     "of interchangeable ids is a state of its own, as with --no-symmetry.",
     ...(outside === 0
       ? []
-      : [`Besides, ${count(outside, "state")} outside a constraint, dotted: not explored.`]),
+      : [`Besides, ${plural(outside, "state")} outside a constraint, dotted: not explored.`]),
     ...(unexpanded === 0
       ? []
-      : [`${count(unexpanded, "state")} at the greatest depth, dotted: not explored.`]),
+      : [`${plural(unexpanded, "state")} at the greatest depth, dotted: not explored.`]),
   ];
   return [
     ...comment.map((line) => `// ${printable(line).replaceAll(/\s+/g, " ")}`),
@@ -116,8 +117,4 @@ function escaped(text: string): string {
     .replaceAll("\\", "\\\\")
     .replaceAll('"', '\\"')
     .replaceAll(/&(?=#?\w+;)/g, "&amp;");
-}
-
-function count(number: number, noun: string): string {
-  return `${number.toLocaleString("en-US")} ${noun}${number === 1 ? "" : "s"}`;
 }

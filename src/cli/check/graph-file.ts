@@ -1,16 +1,16 @@
 /** `--dump-graph FILE`: the state graph of a small model, for Graphviz. Runs functions of the spec. */
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import { declaredBy } from "../../check/model-info.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { packageVersion } from "../../check/version.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 import { rawOptions } from "../raw-options.ts";
 import { exploreGraph } from "./graph.ts";
 
@@ -33,8 +33,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
     const { depthMax, properties, deadlock } = options.search;
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states without symmetry with these parameters; lower them, or give --max-depth`,
       );
     const { dotGraph } = await import("./dot.ts");
@@ -48,7 +47,8 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
       version: packageVersion(),
       networks,
     };
-    write(file, dotGraph(run, graph));
+    const text = dotGraph(run, graph);
+    attempt(`cannot write the graph ${file}`, () => writeFileSync(file, text));
   } catch (error) {
     // The search finds the same error, and says more about it.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
@@ -63,17 +63,8 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
 function checkPlace(file: string, spec: string): void {
   const directory = statOf(dirname(resolve(file)));
   if (directory === undefined || !directory.isDirectory())
-    throw new UserError(EXIT.option, `--dump-graph ${file}: the directory ${dirname(file)} does not exist`);
-  if (statOf(file)?.isDirectory() === true)
-    throw new UserError(EXIT.option, `--dump-graph ${file}: it is a directory`);
+    throw wrongOption(`--dump-graph ${file}: the directory ${dirname(file)} does not exist`);
+  if (statOf(file)?.isDirectory() === true) throw wrongOption(`--dump-graph ${file}: it is a directory`);
   if (isSameFile(spec, file))
-    throw new UserError(EXIT.option, `--dump-graph ${file}: would overwrite the spec; name another file`);
-}
-
-function write(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write the graph ${file}: ${(error as Error).message}`);
-  }
+    throw wrongOption(`--dump-graph ${file}: would overwrite the spec; name another file`);
 }

@@ -5,7 +5,7 @@ import { specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { commandFor } from "../../check/options/check-words.ts";
-import { checkOptions, type RawOptions } from "../../check/options/options.ts";
+import { checkOptions, type RawOptions, wrongOption } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -33,19 +33,16 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const raw = rawOptions(given);
   const limits = limitsIn(raw);
   if (given.flags.has("simulate"))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--simulate shows no combination to be harmless, so it does not go with --minimal-faults; remove one",
     );
   for (const name of ["checkpoint", "disk"])
     if (given.values.has(name))
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--${name} keeps one search, so it does not go with --minimal-faults, which makes many; remove one`,
       );
   if (given.values.has("expect"))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--expect is about one search, so it does not go with --minimal-faults, which makes many; remove one",
     );
   interruptible();
@@ -150,8 +147,7 @@ async function declaredProperties(
     if (unknown !== undefined) {
       const { properties: _, ...unselected } = raw;
       const names = (await declaredWith(limits, unselected)).map(({ name }) => name);
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--property: the spec has no property ${unknown} with any of these faults${didYouMean(unknown, names)}`,
       );
     }
@@ -169,13 +165,11 @@ function limitsIn(raw: RawOptions): Budgets {
   );
   const count = Object.values(limits).reduce((product, limit) => product * (limit + 1), 1);
   if (!(count > 1))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--minimal-faults needs faults to combine: --faults restart=1,loss=1 says how many of each at most",
     );
   if (count > COMBINATIONS_MAX)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--minimal-faults: ${count} combinations are more than ${COMBINATIONS_MAX}; give lower budgets`,
     );
   return limits;

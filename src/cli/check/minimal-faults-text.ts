@@ -2,53 +2,31 @@
 import { columns, hang, plural } from "../../report/layout.ts";
 import { assumedInWords } from "../../report/run-info.ts";
 import type { Paint } from "../../report/text/style.ts";
+import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
-type Budgets = Readonly<Record<string, number>>;
-
-export interface MinimalFaultsReport {
+interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
   /** Faults that the spec has in every combination, as by a default of its own. */
-  readonly fixed?: Budgets;
-  readonly checked: number;
-  readonly undecided: Budgets | null;
-  /** A combination with which some states can be left by another fault alone. */
-  readonly waiting: Budgets | null;
-  /** Names of the goals (m.reachable). No combination was checked for them. */
-  readonly goals: readonly string[];
-  /** Properties that the spec declares with some of the combinations only. */
-  readonly partlyDeclared?: readonly string[];
-  /** The claims of `m.assume`. */
-  readonly assumed?: readonly string[];
+  readonly fixed: Budgets;
   /** The command that prints the first trace; null if nothing breaks. */
   readonly command: string | null;
-  readonly properties: readonly {
-    readonly property: string;
-    readonly breaking: readonly {
-      readonly faults: Budgets;
-      readonly steps: number;
-    }[];
-  }[];
+  readonly properties: readonly { readonly property: string; readonly breaking: readonly Breaking[] }[];
 }
 
 export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, width: number): string {
-  const { limits, fixed = {}, checked, undecided, waiting, goals, properties, command } = report;
-  const { partlyDeclared = [], assumed = [] } = report;
+  const { limits, fixed, checked, undecided, waiting, goals, properties, command } = report;
+  const { partlyDeclared, assumed } = report;
   const broken = properties.filter(({ breaking }) => breaking.length > 0);
   const names = properties.filter(({ breaking }) => breaking.length === 0).map(({ property }) => property);
   const harmless = names.filter((name) => name !== "deadlock");
+  const wrapped = (text: string): string[] => hang("", text, width);
   const lines = [
-    ...hang(
-      "",
+    ...wrapped(
       `Faults up to ${inWords(limits)}: ${plural(checked, "combination")} checked, those with fewer faults first.`,
-      width,
     ),
     ...(Object.keys(fixed).length === 0
       ? []
-      : hang(
-          "",
-          `All of them also have ${inWords(fixed)}; only faults that --faults names are varied.`,
-          width,
-        )),
+      : wrapped(`All of them also have ${inWords(fixed)}; only faults that --faults names are varied.`)),
     "",
   ];
   if (broken.length > 0)
@@ -68,19 +46,15 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
     );
   if (harmless.length > 0)
     lines.push(
-      ...hang(
-        "",
+      ...wrapped(
         `${undecided === null ? "Not broken by any of these" : "Not seen to break"}: ${harmless.join(", ")}.`,
-        width,
       ),
       "",
     );
   if (partlyDeclared.length > 0)
     lines.push(
-      ...hang(
-        "",
+      ...wrapped(
         `Checked only with the faults for which the spec declares them: ${partlyDeclared.join(", ")}.`,
-        width,
       ),
       "",
     );
@@ -97,22 +71,18 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   else if (names.includes("deadlock"))
     lines.push(`No deadlock ${undecided === null ? "with any of these" : "was seen"}.`, "");
   lines.push(
-    ...hang(
-      "",
+    ...wrapped(
       undecided === null
         ? "With fewer faults than named, each property holds within the other bounds of the model."
         : `The search with ${inWords(undecided)} left something undecided: what it did not find is not known.`,
-      width,
     ),
   );
-  if (assumed.length > 0) lines.push(...hang("", assumedInWords(assumed), width));
+  if (assumed.length > 0) lines.push(...wrapped(assumedInWords(assumed)));
   if (goals.length > 0)
     lines.push(
       "",
-      ...hang(
-        "",
+      ...wrapped(
         `Whether these are reached was not looked at, which a check without --minimal-faults does: ${goals.join(", ")}.`,
-        width,
       ),
     );
   if (command !== null) lines.push("", "To print the first trace:", command);

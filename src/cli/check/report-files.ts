@@ -13,6 +13,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 
 export interface Target {
   readonly kind: string;
@@ -118,15 +119,10 @@ export async function writeFailedReports(targets: readonly Target[], failed: Fai
 }
 
 export function writeReport(kind: string, { file, text }: ReportFile): void {
-  try {
-    if (text !== null) {
-      writeFileSync(file, text);
-      return;
-    }
+  attempt(`cannot write the report ${file}`, () => {
+    if (text !== null) return writeFileSync(file, text);
     // A file of an earlier run would be taken for this one's.
     rmSync(file, { force: true });
     process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) is not written\n`);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write the report ${file}: ${(error as Error).message}`);
-  }
+  });
 }

@@ -13,7 +13,6 @@ import { LOCK, lockCheckpoint } from "../../check/checkpoints/checkpoint-lock.ts
 import { aboutIn } from "../../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
@@ -27,6 +26,7 @@ import {
   removeCheckpoint,
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { attempt } from "../files.ts";
 import { git } from "../git.ts";
 import type { Resources } from "../raw-options.ts";
 import { optionsOf } from "../recorded-check.ts";
@@ -138,12 +138,7 @@ export class CiCheckpoints {
   }
 
   #lock(check: CiCheck, directory: string): (() => void) | null {
-    try {
-      mkdirSync(directory, { recursive: true });
-    } catch (error) {
-      const why = (error as Error).message;
-      throw new UserError(EXIT.system, `cannot write to the cache ${this.#directory}: ${why}`);
-    }
+    attempt(`cannot write to the cache ${this.#directory}`, () => mkdirSync(directory, { recursive: true }));
     try {
       return lockCheckpoint(directory);
     } catch (error) {

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { realPath } from "../../check/system/paths.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -11,6 +11,7 @@ import { annotation } from "../../report/formats/github.ts";
 import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
+import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
@@ -23,7 +24,7 @@ import type { CiCheck } from "./ci-check.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { wrongChecks } from "./ci-preflight.ts";
 import { isOnGithub, ReportDirectory, tellGithub } from "./ci-reports.ts";
-import { ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
+import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { ResultCache } from "./result-cache.ts";
 
@@ -32,7 +33,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
     return await ci(given, json);
   } catch (error) {
     if (isOnGithub(process.env) && error instanceof UserError && error.place !== null) {
-      const root = rootOf({ directory: process.cwd() });
+      const root = rootOf(process.cwd());
       const line = annotation("error", error.place, "dscheck ci cannot run", error.message, root);
       (json ? process.stderr : process.stdout).write(`${line}\n`);
     }
@@ -48,7 +49,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const base = await baseFor(given, config);
   const directory = new ReportDirectory(config, process.env);
   const colours = paint();
-  const sourceRoot = rootOf(config);
+  const sourceRoot = rootOf(config.directory);
   interruptible();
   if (!json) await printOn(`${plural(config.checks.length, "check")} of ${displayPath(config.file)}\n`);
   const kept = cacheDirectory(given, config);
@@ -133,16 +134,14 @@ async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   if (last !== undefined) throw last;
 }
 
-type Row = Awaited<ReturnType<typeof runChecks>>[number];
-
-function exitCodeOf(rows: readonly Row[]): number {
+function exitCodeOf(rows: readonly CiRow[]): number {
   if (interrupted.aborted) return EXIT.interrupted;
   if (rows.some(({ input }) => isWrongConfig(input))) return EXIT.option;
   return rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
 /** Whether an option or parameter of the check is wrong. That is a fault of the configuration, not of the spec. */
-function isWrongConfig(input: Row["input"]): boolean {
+function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
   return code === EXIT.option || code === EXIT.assumption;
 }
@@ -155,8 +154,7 @@ function warn(message: string): void {
 function cacheDirectory({ values, flags }: Arguments, { directory }: LoadedConfig): string | null {
   const named = values.get("cache")?.[0];
   if (!flags.has("no-cache")) return named ?? join(directory, "node_modules", ".cache", "dscheck");
-  if (named !== undefined)
-    throw new UserError(EXIT.option, "--cache has no effect with --no-cache; remove one");
+  if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");
   return null;
 }
 
@@ -165,14 +163,12 @@ async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Prom
   const revision = given ?? baseOfEnvironment(process.env);
   if (revision !== null) return readBase(config, revision, given !== undefined, warn);
   if (flags.has("changed-only"))
-    throw new UserError(EXIT.option, "--changed-only has no effect without a base; add --base REV");
+    throw wrongOption("--changed-only has no effect without a base; add --base REV");
   return null;
 }
 
 /** Returns the root of the repository, as CI systems look for files relative to it. */
-function rootOf({
-  directory,
-}: Pick<LoadedConfig, "directory">): { root: string; directory: string } | undefined {
+function rootOf(directory: string): SourceRoot | undefined {
   const root = repositoryRoot(directory) ?? process.env.GITHUB_WORKSPACE ?? process.env.CI_PROJECT_DIR;
   return root === undefined || root === "" ? undefined : { root, directory: realPath(process.cwd()) };
 }

@@ -13,12 +13,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { pathInside, slashed } from "../../check/system/paths.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/kinds.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
+import { attempt } from "../files.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
 import { type CiRow, foremost, overallVerdict } from "./ci-text.ts";
 import type { CiReport } from "./config.ts";
@@ -105,14 +105,7 @@ export class ReportDirectory {
   }
 
   #try(work: () => void): void {
-    try {
-      work();
-    } catch (error) {
-      throw new UserError(
-        EXIT.system,
-        `cannot write reports to ${displayPath(this.#directory)}: ${(error as Error).message}`,
-      );
-    }
+    attempt(`cannot write reports to ${displayPath(this.#directory)}`, work);
   }
 }
 
@@ -185,9 +178,5 @@ function outputsOf(
 }
 
 function append(file: string, text: string): void {
-  try {
-    appendFileSync(file, text);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot append to ${file}: ${(error as Error).message}`);
-  }
+  attempt(`cannot append to ${file}`, () => appendFileSync(file, text));
 }

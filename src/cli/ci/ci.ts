@@ -152,14 +152,8 @@ function notRun(check: CiCheck, why: string): CiRow {
   };
 }
 
-function labelled({
-  index,
-  name,
-  expect,
-  place,
-  at,
-  path,
-}: CiCheck): Pick<CiRow, "index" | "name" | "expect" | "place" | "at" | "file"> {
+function labelled(check: CiCheck): Pick<CiRow, "index" | "name" | "expect" | "place" | "at" | "file"> {
+  const { index, name, expect, place, at, path } = check;
   return { index, name, expect, place, at, file: displayPath(path) };
 }
 

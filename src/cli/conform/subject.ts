@@ -19,7 +19,7 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { type Parts, Stepper } from "../../walk/stepper.ts";
 import { sourceOf } from "./conditions.ts";
 
-export const UNSEEN_DEFAULT = 8;
+const UNSEEN_DEFAULT = 8;
 
 export interface Setup {
   /** Each `file` is the path as a user reads it. */

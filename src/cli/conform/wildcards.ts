@@ -1,7 +1,8 @@
 /** Expands `*` and `?` in the names of logs. The shells of Windows leave that to the program. */
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { slashed } from "../../check/system/paths.ts";
+import { namesIn } from "../files.ts";
 
 /** Returns the files that a word matches, sorted. Returns the word if it names a file, or matches none. */
 export function expandWildcards(word: string): string[] {
@@ -23,13 +24,4 @@ function matches(path: string): string[] {
       .filter((one) => pattern.test(one))
       .map((one) => join(directory, one)),
   );
-}
-
-function namesIn(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    // It is a file, or cannot be read: nothing in it matches.
-    return [];
-  }
 }

@@ -12,12 +12,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
-
-interface Place {
-  readonly file: string;
-  readonly line: number;
-  readonly column: number;
-}
+import type { Place } from "../../walk/trace.ts";
 
 export interface Description {
   readonly dscheck: string;

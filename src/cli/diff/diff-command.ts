@@ -1,6 +1,5 @@
 /** `dscheck diff`: what changed between two versions of a spec, in verdicts and in behaviours. */
 
-import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
@@ -20,7 +19,7 @@ import type { Observation } from "../../diff/observation.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
-import { reportTargets, type Target } from "../check/report-files.ts";
+import { reportTargets, type Target, writeReport } from "../check/report-files.ts";
 import { fileAtRevision } from "../git-revision.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
@@ -52,7 +51,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   for (const { kind, file } of targets) {
     const text = await reportText(kind, input, report);
     if (file === "-") printed += text;
-    else writeReport(file, text);
+    else writeReport(kind, { file, text });
   }
   await print(printed);
   return report.exitCode;
@@ -221,12 +220,4 @@ async function reportText(kind: string, input: DiffInput, report: DiffReport): P
   if (kind === "text") return textOf(input, report, paintFor(false), 80);
   const { behaviourDiffMarkdown } = await import("./behaviour-diff-markdown.ts");
   return behaviourDiffMarkdown(input, report);
-}
-
-function writeReport(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write the report ${file}: ${(error as Error).message}`);
-  }
 }

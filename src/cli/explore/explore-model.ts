@@ -1,6 +1,5 @@
 /** A spec that is explored by hand: loaded, with its session, its background search, and its scenarios as files. */
 import { resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { sourcePlace } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { runInfo } from "../../check/model-info.ts";
@@ -129,9 +128,8 @@ function commandFor(command: string, { file }: LoadedFile, { parameters, files }
  */
 async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
-  if (cutShort !== null) throw new UserError(EXIT.option, cutShort);
-  if (steps.length === 0)
-    throw new UserError(EXIT.option, "a scenario begins with an initial state; pick one");
+  if (cutShort !== null) throw wrongOption(cutShort);
+  if (steps.length === 0) throw wrongOption("a scenario begins with an initial state; pick one");
   const before = new Set(found.slice(1).flatMap((_, at) => session.failing(found.slice(0, at + 1))));
   const claimed = failures.find(({ property }) => !before.has(property));
   const violation: Violation = { ...(claimed ?? NOTHING), trace: steps };

@@ -10,6 +10,7 @@ import { realPath, slashed } from "../../check/system/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { columns } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 import { git } from "../git.ts";
 import { print, width } from "../terminal.ts";
 import { type Dependency, ownDependency } from "./dependency.ts";
@@ -23,7 +24,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));
   if (existsSync(named) && !statSync(named).isDirectory())
     throw new UserError(EXIT.option, `${given}: is a file; name the directory of the project`);
-  attempt(given ?? ".", () => mkdirSync(named, { recursive: true }));
+  attempt(`cannot write ${given ?? "."}`, () => mkdirSync(named, { recursive: true }));
   const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));
   const project = { directory, name: projectName(directory), manager: packageManager(has) };
@@ -40,7 +41,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   // package.json names it.
   const contents = written.map(({ path, content }) => [path, content()] as const);
   for (const [path, content] of contents)
-    attempt(path, () => {
+    attempt(`cannot write ${path}`, () => {
       const file = join(directory, path);
       mkdirSync(dirname(file), { recursive: true });
       // Fails if another process has made the file meanwhile.
@@ -111,12 +112,4 @@ function projectName(directory: string): string {
     .replace(/^-+|-+$/g, "");
   // A package cannot depend on a package of its own name.
   return name === "" || name === "dscheck" ? "specs" : name;
-}
-
-function attempt(what: string, act: () => void): void {
-  try {
-    act();
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write ${what}: ${(error as Error).message}`);
-  }
 }

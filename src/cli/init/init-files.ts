@@ -1,6 +1,7 @@
 /** The files that `dscheck init` writes: path and content of each, and what to say if it is there already. */
 
 import { shellWord } from "../../check/system/shell.ts";
+import { jsonText } from "../terminal.ts";
 import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
 import type { Start } from "./start.ts";
 
@@ -98,7 +99,7 @@ export function initFiles(
     {
       path: "package.json",
       content: () =>
-        json({
+        jsonText({
           name,
           private: true,
           type: "module",
@@ -149,7 +150,7 @@ export function initFiles(
     },
     {
       path: "tsconfig.json",
-      content: () => json(TSCONFIG),
+      content: () => jsonText(TSCONFIG),
       what: "for the editor and the compiler",
       lacks: (present) =>
         /allowImportingTsExtensions|rewriteRelativeImportExtensions/.test(present.toString())
@@ -172,10 +173,6 @@ export function initFiles(
       },
     },
   ];
-}
-
-function json(document: object): string {
-  return `${JSON.stringify(document, null, 2)}\n`;
 }
 
 // Specs are bundled, so imports are resolved as a bundler does.

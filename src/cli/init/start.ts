@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
+import { SPECS } from "../../check/packaged.ts";
 import { findPattern, type Pattern, type PatternRun } from "../bugs/patterns.ts";
 
 export interface Start {
@@ -15,7 +16,6 @@ export interface Start {
   readonly firstCheck: readonly string[];
 }
 
-const SPECS = new URL("../../../specs/", import.meta.url);
 const SPEC = "specs/lock-service.ts";
 
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");

@@ -1,6 +1,6 @@
 /** `dscheck init` in a project that has TLA+ models: their checks take the place of a first spec. */
-import { readdirSync } from "node:fs";
 import { join, posix } from "node:path";
+import { namesIn } from "../files.ts";
 import type { Start } from "./start.ts";
 
 /** How many directories deep models are looked for. */
@@ -32,13 +32,4 @@ function modelsIn(root: string, path: string, depth: number): string[] {
       ? []
       : modelsIn(root, posix.join(path, name), depth + 1);
   });
-}
-
-/** Returns none for a file, and for a directory that cannot be read. */
-function namesIn(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
 }

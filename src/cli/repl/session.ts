@@ -10,6 +10,7 @@ import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { specFrom } from "../check/report-files.ts";
+import { attempt } from "../files.ts";
 import { paint, width } from "../terminal.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines } from "./commands.ts";
 import { ReplText } from "./repl-text.ts";
@@ -213,11 +214,7 @@ export class Session {
   async #save(file: string): Promise<void> {
     const { run } = this.#opened!;
     const text = await this.#thread.call("scenario", this.#here.path, specFrom({ run })(file));
-    try {
-      writeFileSync(file, text);
-    } catch (error) {
-      throw new UserError(EXIT.system, `cannot write ${file}: ${(error as Error).message}`);
-    }
+    attempt(`cannot write ${file}`, () => writeFileSync(file, text));
     await this.#say([
       `${file} has ${plural(this.#here.steps.length - 1, "step")}; npx dscheck replay ${shellWord(file)}`,
     ]);

@@ -2,9 +2,10 @@
 import { readFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { RawOptions } from "../../check/options/options.ts";
-import { type ReplayRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
+import { type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
+import type { FileRequest } from "./scenario-file.ts";
 
 export interface FileOptions {
   /** The violation of a JSON document, by its number or its property. */
@@ -31,10 +32,7 @@ export async function replayFile(
 }
 
 /** Reads a file. A JSON document is a trace or a scenario; everything else is a scenario in YAML. */
-export async function requestIn(
-  file: string,
-  violation: string | null,
-): Promise<Omit<ReplayRequest, "fullStates">> {
+export async function requestIn(file: string, violation: string | null): Promise<FileRequest> {
   const text = readText(file);
   if (text.trimStart().startsWith("{")) {
     const document = parsed(text);

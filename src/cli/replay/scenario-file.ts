@@ -19,11 +19,14 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
+/** The part of a replay request that a file provides. */
+export type FileRequest = Omit<ReplayRequest, "fullStates">;
+
 const FIELDS = ["format", "spec", "parameters", "initial", "steps", "expect", "config", "library"] as const;
 const STEP_FIELDS = ["action", "message", "arguments", "choice"] as const;
 
 /** `file` is the path as a user reads it. */
-export function readScenario(file: string, text: string): Omit<ReplayRequest, "fullStates"> {
+export function readScenario(file: string, text: string): FileRequest {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const [error] = document.errors;
@@ -48,7 +51,7 @@ class Reader {
     this.#lines = lines;
   }
 
-  scenario(): Omit<ReplayRequest, "fullStates"> {
+  scenario(): FileRequest {
     const top = this.#document.contents;
     if (!isMap(top))
       throw this.#wrong(top, "a scenario has spec and steps; write spec: FILE, and steps: with a list");

@@ -5,7 +5,7 @@
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { CLAIM_FORMS, parseClaim, type ReplayRequest } from "../../check/replay/run-replay.ts";
+import { CLAIM_FORMS, parseClaim } from "../../check/replay/run-replay.ts";
 import { packageVersion } from "../../check/version.ts";
 import { FORMATS } from "../../formats.ts";
 import { claimOf } from "../../report/claim.ts";
@@ -17,6 +17,7 @@ import { matches } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 import { argumentDifferences, changeDifferences, fromStandard, stateDifferences } from "./recorded-values.ts";
+import type { FileRequest } from "./scenario-file.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -29,11 +30,7 @@ export function isTrace(document: unknown): document is Fields {
  * `violation`: the number (from 1) or the property of one of several; null for the first. Documents name specs as they
  * did when they were made: relative to the working directory.
  */
-export function readTrace(
-  file: string,
-  document: Fields,
-  violation: string | null,
-): Omit<ReplayRequest, "fullStates"> {
+export function readTrace(file: string, document: Fields, violation: string | null): FileRequest {
   const reader = new Reader(file);
   if ("#meta" in document) {
     if (violation !== null)
@@ -54,7 +51,7 @@ class Reader {
     this.#file = file;
   }
 
-  document(document: Fields, wanted: string | null): Omit<ReplayRequest, "fullStates"> {
+  document(document: Fields, wanted: string | null): FileRequest {
     const { trace: replayed, expected } = document;
     if (replayed !== undefined && wanted !== null)
       throw this.wrong(
@@ -80,7 +77,7 @@ class Reader {
    * Reads an ITF trace. Its values have another form than in dscheck's own documents, and it has only the names of
    * actions; the states give the rest.
    */
-  itf(document: Fields): Omit<ReplayRequest, "fullStates"> {
+  itf(document: Fields): FileRequest {
     const meta = document["#meta"];
     if (!isFields(meta)) throw this.wrong("#meta is not a map");
     const { source, parameters, kind, property, "dscheck-format": format = `${FORMATS.trace}` } = meta;
@@ -131,12 +128,7 @@ class Reader {
     };
   }
 
-  #request(
-    document: Fields,
-    where: string,
-    given: unknown,
-    claim: string | null,
-  ): Omit<ReplayRequest, "fullStates"> {
+  #request(document: Fields, where: string, given: unknown, claim: string | null): FileRequest {
     const trace = this.#list(given, where);
     const [first] = trace;
     if (!isFields(first) || !isFields(first.state)) throw this.wrong(`${where}[0] has no state`);
@@ -157,7 +149,7 @@ class Reader {
     };
   }
 
-  #common(document: Fields): Omit<ReplayRequest, "fullStates" | "scenario" | "claim"> {
+  #common(document: Fields): Omit<FileRequest, "scenario" | "claim"> {
     const { file, parameters, config, library } = document;
     if (typeof file !== "string") throw this.wrong("file is missing, the path of the spec");
     if (!isFields(parameters)) throw this.wrong("parameters is missing");

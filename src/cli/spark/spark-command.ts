@@ -5,7 +5,7 @@ import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { type CheckedOptions, checkOptions, wrongOption } from "../../check/options/options.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
 import { sparkSearch } from "../../check/spark/spark-search.ts";
@@ -71,28 +71,25 @@ function sparkOptions({ values }: Arguments): {
 } {
   const needed = (name: string, example: string): string => {
     const [value] = values.get(name) ?? [];
-    if (value === undefined)
-      throw new UserError(EXIT.option, `dscheck spark needs --${name}, such as --${name} ${example}`);
+    if (value === undefined) throw wrongOption(`dscheck spark needs --${name}, such as --${name} ${example}`);
     return value;
   };
   const master = needed("master", "yarn");
   const url = needed("storage", "hdfs:///dscheck/raft");
   if (!/^[a-z][a-z0-9+.-]*:\//i.test(url))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--storage ${url}: write a URL that every machine understands, such as hdfs:///dscheck, s3://bucket/dscheck, or file:/ and a shared directory`,
     );
   const [partitions = null] = values.get("partitions") ?? [];
   if (partitions !== null && !/^[1-9]\d{0,5}$/.test(partitions))
-    throw new UserError(EXIT.option, `--partitions: ${partitions} is no whole number from 1 to 999999`);
+    throw wrongOption(`--partitions: ${partitions} is no whole number from 1 to 999999`);
   const settings = values.get("conf") ?? [];
   const wrong = settings.find((setting) => !/^[^=]+=/.test(setting));
-  if (wrong !== undefined) throw new UserError(EXIT.option, `--conf ${wrong}: write NAME=VALUE`);
+  if (wrong !== undefined) throw wrongOption(`--conf ${wrong}: write NAME=VALUE`);
   if (settings.length > 0 && master.startsWith("session:"))
-    throw new UserError(EXIT.option, "--conf has no effect on a session that exists; remove it");
+    throw wrongOption("--conf has no effect on a session that exists; remove it");
   const [node = process.execPath] = values.get("node") ?? [];
-  if (statOf(node)?.isFile() !== true)
-    throw new UserError(EXIT.option, `--node ${node}: there is no such file`);
+  if (statOf(node)?.isFile() !== true) throw wrongOption(`--node ${node}: there is no such file`);
   return {
     spark: { master, settings, node },
     storage: { url, partitions: partitions === null ? null : Number(partitions) },

@@ -1,6 +1,6 @@
 /** `dscheck suite`. */
-import { EXIT, UserError } from "../../check/errors.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { EXIT } from "../../check/errors.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { commitsAtOnce } from "../../check/system/memory.ts";
 import { processorCount } from "../../check/system/processors.ts";
@@ -19,8 +19,7 @@ export async function suiteCommand(given: Arguments, json: boolean): Promise<num
     .filter(({ small = true }) => small || given.flags.has("all"))
     .filter(({ spec }) => given.specs.every((word) => spec.includes(word)));
   if (rows.length === 0)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `no recorded model is of a spec named ${given.specs.join(" ")}; dscheck suite alone has them all`,
     );
   const colours = paint();

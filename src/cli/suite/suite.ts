@@ -10,6 +10,7 @@ import type { FinishedRun } from "../../check/in-this-process.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { SPECS } from "../../check/packaged.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -29,14 +30,12 @@ export interface SuiteOptions {
   readonly signal: AbortSignal;
 }
 
-const SPECS_URL = new URL("../../../specs/", import.meta.url);
-
 export async function readManifest(): Promise<readonly RecordedCheck[]> {
   return (await loadDefaultExport(inSpecs("manifest.ts"))) as readonly RecordedCheck[];
 }
 
 function inSpecs(file: string): string {
-  return fileURLToPath(new URL(file, SPECS_URL));
+  return fileURLToPath(new URL(file, SPECS));
 }
 
 /** Runs rows, several at a time, and calls `onRow` in their order. */

@@ -9,12 +9,12 @@
 import { existsSync } from "node:fs";
 import type { VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
-import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
+import { EXIT, writeInternalError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { bundledFiles, displayPath, specPath } from "../../check/load/bundle.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { OPTION_ROWS } from "../../check/options/option-table.ts";
-import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { type CheckedOptions, checkOptions, wrongOption } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { grouped, plural } from "../../report/layout.ts";
@@ -40,12 +40,11 @@ const GOES_WITH_WATCH: ReadonlySet<string> = new Set([
 export async function watchCommand(given: Arguments, json: boolean): Promise<number> {
   const other = [...given.values.keys(), ...given.flags].find((name) => !GOES_WITH_WATCH.has(name));
   if (other !== undefined || json)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--${json ? "format json" : other} does not go with --watch, which prints differences for people; remove one`,
     );
   if (given.flags.has("quiet") && given.flags.has("full-states"))
-    throw new UserError(EXIT.option, "--full-states has no effect with --quiet; remove one");
+    throw wrongOption("--full-states has no effect with --quiet; remove one");
   const watch = new Watch(specPath(given.spec!), given, checkOptions(rawOptions(given), "command"));
   interruptible();
   await new Promise<void>((resolve) => {

@@ -4,21 +4,14 @@
  * numbers do not count.
  */
 
+import type { FinishedRun } from "../../check/in-this-process.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
-import type { RunInfo } from "../../report/run-info.ts";
 import { verdictInWords } from "../../report/text/text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
-import type { SearchResult } from "../../search/result.ts";
-
-export interface WatchedResult {
-  readonly run: RunInfo;
-  readonly result: SearchResult;
-  readonly report: CheckReport;
-}
 
 /** Returns the text; it ends with a line break. */
-export function differenceText(before: CheckReport, after: WatchedResult, options: TextOptions): string {
+export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
   const rows = differences(before, report);
   if (rows.length === 0) return `No difference: ${inShort(report)}.\n`;

@@ -1,0 +1,21 @@
+/** File system helpers that several commands share. */
+import { readdirSync } from "node:fs";
+import { EXIT, UserError } from "../check/errors.ts";
+
+/** Runs `work`. Rethrows an error as a UserError with the exit code of a system failure and the prefix `failure`. */
+export function attempt(failure: string, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    throw new UserError(EXIT.system, `${failure}: ${(error as Error).message}`);
+  }
+}
+
+/** Returns the sorted names in a directory; none if the path is a file or cannot be read. */
+export function namesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory).sort();
+  } catch {
+    return [];
+  }
+}
