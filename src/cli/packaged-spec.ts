@@ -34,17 +34,17 @@ export function packagedSpec(word: string): string | null {
 export function withPackagedSpecs(
   command: string,
   words: readonly string[],
-  tell: (message: string) => void,
+  warn: (message: string) => void,
 ): readonly string[] {
   // The words before the last one are logs.
   if (command === "conform")
-    return [...words.slice(0, -1), ...withPackagedSpecs("check", words.slice(-1), tell)];
+    return [...words.slice(0, -1), ...withPackagedSpecs("check", words.slice(-1), warn)];
   if (!OF_SPECS.has(command)) return words;
   return words.map((word) => {
     const path = packagedSpec(word);
     if (path === null) return word;
     const shown = displayPath(path);
-    if (/[./]/.test(slashed(word))) tell(`there is no ${word} here; this is ${shown}`);
+    if (/[./]/.test(slashed(word))) warn(`there is no ${word} here; this is ${shown}`);
     return shown;
   });
 }

@@ -6,7 +6,7 @@ import { type Paint, paintFor, wantsColour } from "../report/text/style.ts";
 /**
  * The exit code that a shell reports for a process that was ended by SIGPIPE, because its output is not read any more.
  */
-const NOBODY_READS = 128 + 13;
+const EXIT_SIGPIPE = 128 + 13;
 
 /**
  * Prints the last text of a command. Resolves when the text has been handed over, so that the process may end. It also
@@ -18,7 +18,7 @@ export async function print(text: string): Promise<void> {
 
 /** Prints a text while a command goes on. Ends the process if the reader has gone. */
 export async function printOn(text: string): Promise<void> {
-  if (!(await write(text))) process.exit(NOBODY_READS);
+  if (!(await write(text))) process.exit(EXIT_SIGPIPE);
 }
 
 /** Windows reports a closed pipe as EOF, and macOS a closed socket as ENOTCONN. */

@@ -45,7 +45,10 @@ export class MemoizedSteps {
   /** By instance. */
   readonly #trees: readonly ReadTree<Memoized>[];
   /** By the numbers of a link and its receiver: the link without ignored messages, and those messages. */
-  readonly #left = new Map<string, { readonly number: number; readonly ignored: readonly TraceMessage[] }>();
+  readonly #withoutIgnored = new Map<
+    string,
+    { readonly number: number; readonly ignored: readonly TraceMessage[] }
+  >();
   readonly #applied = new WeakMap<Operation, Map<number, number>>();
 
   constructor(stepper: Stepper) {
@@ -96,7 +99,7 @@ export class MemoizedSteps {
     }
     if (node !== null) return (node as TreeLeaf<Memoized>).result;
     const recorder = new Recorder();
-    const made = this.#run(instance, numbers, recorder);
+    const made = this.#evaluate(instance, numbers, recorder);
     const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
     if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
     const reads = recorder.reads.map(({ slot }) => slot);
@@ -111,15 +114,15 @@ export class MemoizedSteps {
     return made;
   }
 
-  #run(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
+  #evaluate(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
     const outcomes: Memoized["outcomes"][number][] = [];
     let isCut = false;
     const partAt = (slot: number): unknown => this.#values[numbers[slot]];
     if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
-      const run = runAction(instance, message, partAt, recorder);
-      isCut ||= run.boundsHit.length > 0;
-      for (const outcome of run.outcomes)
+      const evaluation = runAction(instance, message, partAt, recorder);
+      isCut ||= evaluation.boundsHit.length > 0;
+      for (const outcome of evaluation.outcomes)
         outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });
     }
     return { outcomes, isCut };
@@ -145,14 +148,14 @@ export class MemoizedSteps {
     const all: TraceMessage[] = [];
     for (const link of this.#stepper.ignoringLinks) {
       const key = `${link.network.ordinal} ${numbers[link.slot]} ${numbers[link.receiver]}`;
-      let known = this.#left.get(key);
+      let known = this.#withoutIgnored.get(key);
       if (known === undefined) {
         const dropped = droppedFrom(link, (slot) => this.#values[numbers[slot]]);
         known = {
           number: dropped === null ? numbers[link.slot] : this.#numberOf(dropped.left),
           ignored: (dropped?.messages ?? []).map((message) => messageToItf(link.network, message)),
         };
-        this.#left.set(key, known);
+        this.#withoutIgnored.set(key, known);
       }
       numbers[link.slot] = known.number;
       all.push(...known.ignored);

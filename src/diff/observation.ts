@@ -26,21 +26,21 @@ export interface Observation {
 
 /** Observes what was asked for. Notes which of the fields and message types in the request occur. */
 export class ModelObserver implements Observer {
-  readonly #so: Observation;
-  readonly #isWholeStepHidden: boolean;
+  readonly #observed: Observation;
+  readonly #hidesMessages: boolean;
   readonly #variables: readonly ObservedVariable[];
   readonly #namesNetworks: boolean;
   readonly #types = new Set<string>();
 
   /** `namesNetworks`: whether the network of a message is part of the text. */
-  constructor(model: Model, so: Observation, namesNetworks: boolean) {
-    this.#so = so;
+  constructor(model: Model, observed: Observation, namesNetworks: boolean) {
+    this.#observed = observed;
     this.#namesNetworks = namesNetworks;
-    this.#variables = so.variables.map(
+    this.#variables = observed.variables.map(
       ({ name, path }) =>
         new ObservedVariable(model.variables.find((variable) => variable.name === name)!, path),
     );
-    this.#isWholeStepHidden = so.sent.length === 0 && so.received.length === 0;
+    this.#hidesMessages = observed.sent.length === 0 && observed.received.length === 0;
   }
 
   initial(parts: Parts): string {
@@ -48,10 +48,10 @@ export class ModelObserver implements Observer {
   }
 
   step(before: Parts, successor: Successor): string {
-    const { actions, sent, received } = this.#so;
+    const { actions, sent, received } = this.#observed;
     const seen: string[] = [];
     if (actions === "all" || actions.includes(successor.instance.action.name)) seen.push(successor.text);
-    if (!this.#isWholeStepHidden) {
+    if (!this.#hidesMessages) {
       const messages = messagesOf(successor);
       seen.push(...this.#messages(received, messages.received, "received"));
       seen.push(...this.#messages(sent, messages.sent, "sent"));
@@ -61,13 +61,13 @@ export class ModelObserver implements Observer {
   }
 
   end(how: "final" | "deadlock" | "bound"): string {
-    if (!this.#so.ends) return "";
+    if (!this.#observed.ends) return "";
     return how === "final" ? "ends (final)" : how === "deadlock" ? "ends (deadlock)" : "ends (bound reached)";
   }
 
   /** Returns the fields and message types that were asked for and never occurred, as items. */
   unseen(): string[] {
-    const { sent, received } = this.#so;
+    const { sent, received } = this.#observed;
     const types = [sent, received].flatMap((those) => (those === "all" ? [] : those));
     return [
       ...this.#variables.filter(({ isSeen }) => !isSeen).map(({ item }) => item),
@@ -102,13 +102,13 @@ export class ModelObserver implements Observer {
 class ObservedVariable {
   readonly item: string;
   isSeen: boolean;
-  readonly #kind: StateVariable;
+  readonly #variable: StateVariable;
   readonly #path: readonly string[];
   readonly #names: readonly string[];
   readonly #texts = new WeakMap<object, string>();
 
   constructor(variable: StateVariable, path: readonly string[]) {
-    this.#kind = variable;
+    this.#variable = variable;
     this.#path = path;
     this.item = `variable:${[variable.name, ...path].join(".")}`;
     this.isSeen = path.length === 0;
@@ -130,7 +130,7 @@ class ObservedVariable {
   changes(before: Parts, after: Parts): string[] {
     const changed: string[] = [];
     this.#names.forEach((name, at) => {
-      const slot = this.#kind.firstSlot + at;
+      const slot = this.#variable.firstSlot + at;
       // A part that has not changed is the same object.
       if (before[slot] === after[slot]) return;
       const text = this.#textAt(after, at);
@@ -140,7 +140,7 @@ class ObservedVariable {
   }
 
   #textAt(parts: Parts, at: number): string {
-    const part = parts[this.#kind.firstSlot + at];
+    const part = parts[this.#variable.firstSlot + at];
     if (typeof part !== "object" || part === null) return this.#textOf(part);
     let text = this.#texts.get(part);
     if (text === undefined) {

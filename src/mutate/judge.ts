@@ -35,10 +35,10 @@ function noticedIn(
   if (!isComplete) return null;
   const unreached = properties.find(({ verdict }) => verdict === "unreached");
   if (unreached !== undefined) return unreached.name;
-  const idle = Object.keys(actions).find(
+  const neverEnabled = Object.keys(actions).find(
     (name) => actions[name].enabled === 0 && original.actions[name].enabled > 0,
   );
-  if (idle !== undefined) return `${idle} is never enabled`;
+  if (neverEnabled !== undefined) return `${neverEnabled} is never enabled`;
   const vacuous = properties.find(
     ({ verdict }, at) => verdict === "vacuous" && original.properties[at].verdict !== "vacuous",
   );
@@ -59,7 +59,7 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
   for (const one of tried) {
     const { placed, searched, outcome, noticedBy } = one;
     const { file, source, mutant } = placed;
-    const other = outcome === "survived" ? tried.findIndex((other) => saysAsMuch(other, one)) : -1;
+    const other = outcome === "survived" ? tried.findIndex((other) => subsumes(other, one)) : -1;
     changes.push({
       file,
       operator: mutant.operator,
@@ -75,7 +75,7 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
 }
 
 /** Whether an earlier survivor makes it needless to look at another one. */
-function saysAsMuch(one: Tried, other: Tried): boolean {
+function subsumes(one: Tried, other: Tried): boolean {
   if (one.outcome !== "survived" || one.at >= other.at) return false;
   const { source, mutant } = one.placed;
   const isPart =

@@ -60,7 +60,7 @@ const BOUNDARIES: Readonly<Record<string, string>> = { "<": "<=", "<=": "<", ">"
 const COMPARISONS: ReadonlySet<string> = new Set(["===", "!==", "==", "!=", ...Object.keys(BOUNDARIES)]);
 
 /** Names of functions and variables that are true or false. */
-const ANSWERS = /^(?:is|has|may|can|does|must|should|includes|every|some|equals)(?![a-z])/;
+const BOOLEAN_NAMES = /^(?:is|has|may|can|does|must|should|includes|every|some|equals)(?![a-z])/;
 
 class Finder {
   readonly found: Mutant[] = [];
@@ -75,7 +75,7 @@ class Finder {
   /**
    * `isTold`: whether the surrounding expression is already tried with all values that this one can have as a whole.
    */
-  visit(node: Node, isTold = false): void {
+  visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
         const { test, consequent, alternate } = node;
@@ -92,19 +92,19 @@ class Finder {
         const { test, consequent, alternate } = node;
         for (const kept of [consequent, alternate]) this.#add("condition", node, this.#text(kept));
         this.visit(test, true);
-        this.visit(consequent, isTold);
-        this.visit(alternate, isTold);
+        this.visit(consequent, isCovered);
+        this.visit(alternate, isCovered);
         return;
       }
       case "LogicalExpression":
-        return this.#logical(node, isTold);
+        return this.#logical(node, isCovered);
       case "BinaryExpression":
-        return this.#binary(node, isTold);
+        return this.#binary(node, isCovered);
       case "UnaryExpression":
-        if (node.operator === "!" && !isTold) this.#condition(node);
+        if (node.operator === "!" && !isCovered) this.#condition(node);
         return this.visit(node.argument, true);
       case "Literal":
-        if (isTold) return;
+        if (isCovered) return;
         if (typeof node.value === "boolean") this.#add("constant", node, String(!node.value));
         if (typeof node.value === "number") this.#add("constant", node, String(node.value + 1));
         return;
@@ -171,13 +171,13 @@ class Finder {
     for (const text of ["true", "false"]) this.#add("condition", node, text);
   }
 
-  #logical(node: NodeOf<"LogicalExpression">, isTold: boolean): void {
+  #logical(node: NodeOf<"LogicalExpression">, isCovered: boolean): void {
     const operands = this.#operands(node);
     if (node.operator !== "??") {
-      if (!isTold && operands.every(answers)) this.#condition(node);
+      if (!isCovered && operands.every(isBoolean)) this.#condition(node);
       for (const [at, operand] of operands.entries()) {
         // The rest of `isLeader && s.set(...)` must be a state, so the last operand is kept.
-        if (!isTold && at > 0 && at === operands.length - 1 && !answers(operand)) continue;
+        if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
         const ends = operands.map((one) => this.#withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
         const to = at === 0 ? ends[1].start : ends[at].end;
@@ -188,15 +188,15 @@ class Finder {
       }
     }
     const last = operands.at(-1)!;
-    for (const operand of operands) this.visit(operand, isTold || operand !== last || answers(operand));
+    for (const operand of operands) this.visit(operand, isCovered || operand !== last || isBoolean(operand));
   }
 
   /** Returns all three operands of `a && b && c`. An operand in parentheses is one. */
   #operands(node: NodeOf<"LogicalExpression">): Node[] {
     const { left, operator, right } = node;
     const isSame = left.type === "LogicalExpression" && left.operator === operator;
-    const goesOn = isSame && this.#withParentheses(left).start === left.start;
-    return [...(goesOn ? this.#operands(left) : [left]), right];
+    const isChain = isSame && this.#withParentheses(left).start === left.start;
+    return [...(isChain ? this.#operands(left) : [left]), right];
   }
 
   #withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
@@ -209,10 +209,10 @@ class Finder {
     }
   }
 
-  #binary(node: NodeOf<"BinaryExpression">, isTold: boolean): void {
+  #binary(node: NodeOf<"BinaryExpression">, isCovered: boolean): void {
     const { left, operator, right } = node;
     const [a, b] = [this.#text(left), this.#text(right)];
-    if (COMPARISONS.has(operator) && !isTold) this.#condition(node);
+    if (COMPARISONS.has(operator) && !isCovered) this.#condition(node);
     const boundary = BOUNDARIES[operator];
     if (boundary !== undefined) this.#add("boundary", node, `${a} ${boundary} ${b}`);
     if (operator === "+" || operator === "-") {
@@ -272,22 +272,22 @@ function leaves(node: Node): boolean {
 }
 
 /** Whether an expression looks like one that is true or false. */
-function answers(node: Node): boolean {
+function isBoolean(node: Node): boolean {
   switch (node.type) {
     case "BinaryExpression":
       return COMPARISONS.has(node.operator);
     case "UnaryExpression":
       return node.operator === "!";
     case "LogicalExpression":
-      return answers(node.left) && answers(node.right);
+      return isBoolean(node.left) && isBoolean(node.right);
     case "Literal":
       return typeof node.value === "boolean";
     case "Identifier":
-      return ANSWERS.test(node.name);
+      return BOOLEAN_NAMES.test(node.name);
     case "MemberExpression":
-      return answers(node.property);
+      return isBoolean(node.property);
     case "CallExpression":
-      return answers(node.callee);
+      return isBoolean(node.callee);
     default:
       return false;
   }

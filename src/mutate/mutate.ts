@@ -12,7 +12,7 @@ import { interrupted } from "../check/system/interrupt.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
-import { type MutantSpec, RUN, type Searched } from "./search.ts";
+import { EXECUTED, type MutantSpec, type Searched } from "./search.ts";
 
 /**
  * The search with a change is given up if it has so many times the states, or takes so many times the time, of the spec
@@ -68,7 +68,7 @@ export async function mutate(
     const original = await unchanged(searches[0], report);
     const msMax = Math.max(TIME_MS_MIN, TIME_FACTOR * (performance.now() - started));
     const places = await searches[0].placesRun();
-    wanted = all.flatMap((_, at) => ((places[at] & RUN.byRules) === 0 ? [] : [at]));
+    wanted = all.flatMap((_, at) => ((places[at] & EXECUTED.byRules) === 0 ? [] : [at]));
     notRun = places.filter((place) => place === 0).length;
     let next = 0;
     let survived = 0;

@@ -50,7 +50,7 @@ export interface Searched {
 }
 
 /** Which functions have run the text of a mutant, as bits. */
-export const RUN = { byRules: 1, elsewhere: 2 } as const;
+export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
 
 /** Memory for a search; it is cleared for the next one. */
 const MEMORY_BYTES = 2 ** 30;
@@ -88,7 +88,7 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
     [SWITCH]: (mutant: number): boolean => {
       const kind = running.at(-1);
       const isRule = RULES.has(kind);
-      ran[mutant] |= isRule ? RUN.byRules : RUN.elsewhere;
+      ran[mutant] |= isRule ? EXECUTED.byRules : EXECUTED.elsewhere;
       // Which messages a receiver ignores depends on its rules, so `ignore` runs the mutant, too.
       return mutant === current && (isRule || kind === "ignore");
     },
@@ -134,8 +134,8 @@ function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean): Searched {
       {
         growing: () => {},
         causes: () => {},
-        outcomes: (told) => {
-          outcomes = told;
+        outcomes: (reported) => {
+          outcomes = reported;
         },
         violation: (_, found) => {
           violation ??= found;

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { isLasting } from "../../src/cli/ci/result-cache.ts";
+import { isCacheable } from "../../src/cli/ci/result-cache.ts";
 import { failedInput } from "../../src/report/failed-run.ts";
 import { result } from "../report/results.ts";
 import { IS_FULL } from "../support/full.ts";
@@ -226,16 +226,16 @@ describe("the cache of results", () => {
       location: null,
     });
     const ended = (by: "seconds" | "memory" | "interrupt" | "states" | "capacity" | "depth"): boolean =>
-      isLasting({
+      isCacheable({
         ...failed,
         result: result({ verdict: "stopped", stopped: { by, message: "", growing: "" } }),
       });
-    expect(isLasting(failed)).toBe(false);
+    expect(isCacheable(failed)).toBe(false);
     expect((["seconds", "memory", "interrupt", "states", "capacity"] as const).map(ended)).toEqual(
       Array(5).fill(false),
     );
     expect(ended("depth")).toBe(true);
-    expect(isLasting({ ...failed, result: result() })).toBe(true);
+    expect(isCacheable({ ...failed, result: result() })).toBe(true);
   });
 });
 

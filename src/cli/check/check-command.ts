@@ -53,11 +53,11 @@ export async function checkAndReport(
   await stopHandlingInterrupts();
   const { report, internalError } = checked;
   if (internalError !== null) writeInternalError(internalError);
-  const told = { ...checked, coverage: given.flags.has("coverage") };
-  const printed = await writeReports(targets, told);
-  await print((json ? jsonText(report) : await terminalText(told, quiet)) + printed);
+  const input = { ...checked, coverage: given.flags.has("coverage") };
+  const printed = await writeReports(targets, input);
+  await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
-  if (directory !== undefined) await tellKept(directory, checked, given.flags.has("continue"));
+  if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
   // Wait for the process, so that tools which measure this command count its time and memory: the system counts a child
   // process only after its parent has waited for it.
   await started?.end();
@@ -80,10 +80,14 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
  * Removes or keeps the checkpoint. Called after the report, so that no result is lost if the process is killed in
  * between.
  */
-async function tellKept(directory: string, { result }: FinishedRun, keepGoing: boolean): Promise<void> {
+async function finishCheckpoint(
+  directory: string,
+  { result }: FinishedRun,
+  keepGoing: boolean,
+): Promise<void> {
   const { settleCheckpoint } = await import("../../check/checkpoints/checkpoints.ts");
-  const howToGoOn = settleCheckpoint(directory, result, keepGoing);
-  if (howToGoOn !== null) process.stderr.write(`dscheck: ${howToGoOn}\n`);
+  const howToResume = settleCheckpoint(directory, result, keepGoing);
+  if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);
 }
 
 export async function failedRun({ spec, values, flags }: Arguments, error: unknown): Promise<FailedRun> {

@@ -46,7 +46,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
       "--expect is about one search, so it does not go with --minimal-faults, which makes many; remove one",
     );
   interruptible();
-  const tell = (text: string): void => {
+  const showProgress = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
   refuseTla(given.spec!, "--minimal-faults", "its faults are actions, so vary their bounds with --set");
@@ -58,7 +58,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     const secondsLeft = (secondsMax ?? 0) - (performance.now() - started) / 1000;
     if (secondsMax !== null && secondsLeft <= 0) return null;
     const faults = wordsOf(budgets);
-    tell(faults.join(" "));
+    showProgress(faults.join(" "));
     const asked = {
       ...raw,
       ...(secondsMax === null ? {} : { maxSeconds: secondsLeft }),
@@ -70,7 +70,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     const { report } = await new CheckProcess().check(path, options, { signal: interrupted });
     // An error is no verdict: nothing is known of this combination, nor of any larger one.
     if (report.error !== null && !interrupted.aborted) {
-      tell("");
+      showProgress("");
       throw new UserError(report.error.code, `with ${faults.join(" ")}: ${report.error.message}`);
     }
     for (const { name, kind, limit } of report.bounds)
@@ -83,7 +83,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const propertiesOf = await declaredProperties(path, raw, limits);
   const { breaking, declared, partlyDeclared, assumed, goals, checked, undecided, waiting } =
     await minimalFaults(limits, { propertiesOf, check }, others);
-  tell("");
+  showProgress("");
   if (interrupted.aborted) return EXIT.interrupted;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
   const [first] = properties.filter((one) => one.breaking.length > 0);

@@ -72,7 +72,8 @@ export async function readBase(
       checks,
       isUnchanged: async (check, key) => {
         const then = checks.find((other) => other.name === check.name);
-        if (then === undefined || key.readsData || asked(then) !== asked(check)) return false;
+        if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check))
+          return false;
         return (await keyOf(then, root).catch(() => null))?.hash === key.hash;
       },
       dispose,
@@ -85,7 +86,7 @@ export async function readBase(
 }
 
 /** Returns what a check asks beyond its key: the counts that it expects, what it allows, and its budget. */
-function asked({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCheck): string {
+function expectationsOf({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCheck): string {
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), maxSeconds, maxMemory]);
 }
 

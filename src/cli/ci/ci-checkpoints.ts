@@ -38,7 +38,7 @@ import type { LoadedConfig } from "./load-config.ts";
 const DIGITS = 16;
 
 /** The search of one check. No other process may resume it until it is settled. */
-export interface KeptSearch {
+export interface SavedSearch {
   readonly directory: string;
   /** The number of distinct states that this run begins with; 0 if the search begins anew. */
   readonly statesBefore: number;
@@ -87,7 +87,7 @@ export class CiCheckpoints {
    * Takes the search of a check, to resume it or to begin it. Returns null if nothing is to be kept, or if another
    * process has the search. Throws a UserError if the cache cannot be written.
    */
-  async begin(check: CiCheck, resources: Resources): Promise<KeptSearch | null> {
+  async begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
     const raw = { ...optionsOf(check), ...resources, checkpoint: this.#directory };
     const options = checkOptions(raw, "program");
     // A check that is expected to stop has come to its end when it stops.
@@ -107,7 +107,7 @@ export class CiCheckpoints {
     const before = ownDirectory(named);
     const why = whyNot(before, about);
     if (why !== null) {
-      this.#warn(anew(check, before, why));
+      this.#warn(restartMessage(check, before, why));
       removeCheckpoint(before);
     }
     const directory = ownDirectory(named);
@@ -130,7 +130,7 @@ export class CiCheckpoints {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
       for (const { directory, version, states, isLater } of otherSearches(join(this.#directory, name))) {
-        const why = isLater ? `is of the later dscheck ${version}` : takenOver(directory, own, now);
+        const why = isLater ? `is of the later dscheck ${version}` : takeOver(directory, own, now);
         if (why === null) return;
         line ??= `${check.name}: begins anew, as its checkpoint with ${plural(states, "state")} ${why}; it stays in ${displayPath(directory)} for dscheck ${version}`;
       }
@@ -168,7 +168,7 @@ export class CiCheckpoints {
       const directory = ownDirectory(join(this.#directory, name));
       const why = whyNot(directory, about);
       if (why !== null || isEmpty(directory) || !this.#rename(name, own))
-        this.#remove(name, anew(check, directory, why ?? "is there twice"));
+        this.#remove(name, restartMessage(check, directory, why ?? "is there twice"));
     }
   }
 
@@ -235,7 +235,7 @@ function short(text: string): string {
   return hashOf(text).slice(0, DIGITS);
 }
 
-function anew({ name }: CiCheck, directory: string, why: string): string {
+function restartMessage({ name }: CiCheck, directory: string, why: string): string {
   return `${name}: begins anew, as its checkpoint with ${statesOf(manifestIn(directory))} ${why}`;
 }
 
@@ -274,7 +274,7 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
 }
 
 /** Continues the search of another version in `own`, and returns null; or returns why that is not possible. */
-function takenOver(directory: string, own: string, now: PresentSpec): string | null {
+function takeOver(directory: string, own: string, now: PresentSpec): string | null {
   try {
     const manifest = readManifest(directory)!;
     const found = { place: directory, manifest, about: aboutIn(directory, manifest) };

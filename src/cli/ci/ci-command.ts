@@ -23,7 +23,7 @@ import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { wrongChecks } from "./ci-preflight.ts";
-import { isOnGithub, ReportDirectory, tellGithub } from "./ci-reports.ts";
+import { isOnGithub, ReportDirectory, reportToGithub } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { ResultCache } from "./result-cache.ts";
@@ -52,9 +52,9 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const sourceRoot = rootOf(config.directory);
   interruptible();
   if (!json) await printOn(`${plural(config.checks.length, "check")} of ${displayPath(config.file)}\n`);
-  const kept = cacheDirectory(given, config);
-  const cache = kept === null ? null : new ResultCache(kept, warn);
-  const checkpoints = kept === null ? null : new CiCheckpoints(kept, config, base, warn);
+  const cacheRoot = cacheDirectory(given, config);
+  const cache = cacheRoot === null ? null : new ResultCache(cacheRoot, warn);
+  const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const checks = await lookUp(config.checks, sources);
   await refuseWrong(checks);
@@ -82,7 +82,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const exitCode = exitCodeOf(rows);
   const end = ciEnd(rows, paintFor(false));
   const files = await directory.write(rows, end);
-  const annotations = tellGithub(rows, files, config.reportDirectory, end, process.env);
+  const annotations = reportToGithub(rows, files, config.reportDirectory, end, process.env);
   for (const { place, name, input } of rows)
     if (isWrongConfig(input)) warn(`${place}: ${name}: ${input?.report.error?.message}`);
   if (json) {

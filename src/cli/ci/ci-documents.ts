@@ -112,14 +112,14 @@ const LEVELS = ["error", "warning", "notice"] as const;
  * of warnings. If several checks say the same of a spec, that is one line.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
-  const told = new Map<string, { readonly first: Annotation; others: number }>();
+  const shown = new Map<string, { readonly first: Annotation; others: number }>();
   for (const one of rows.flatMap(annotationsOfRow)) {
     const key = annotationLine({ ...one, command: null });
-    const same = told.get(key);
-    if (same === undefined) told.set(key, { first: one, others: 0 });
+    const same = shown.get(key);
+    if (same === undefined) shown.set(key, { first: one, others: 0 });
     else same.others++;
   }
-  return LEVELS.flatMap((level) => [...told.values()].filter(({ first }) => first.level === level))
+  return LEVELS.flatMap((level) => [...shown.values()].filter(({ first }) => first.level === level))
     .map(({ first, others }) => `${annotationLine(first, others)}\n`)
     .join("");
 }
@@ -171,12 +171,12 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
     ),
   ].join("\n");
   const failed = rows.filter((row) => row.good === false && row.input !== null);
-  const told = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
+  const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
     const why = differences.map((text) => `- ${escaped(text)}`).join("\n");
     return `${why}\n\n${markdownReport(input!, share - bytesOf(why) - 2).trimEnd()}`;
   });
-  const others = leftOut(failed.length - told.length, "more failed check");
-  return cutPage(`${[table, ...told, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
+  const others = leftOut(failed.length - shown.length, "more failed check");
+  return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
 }
 
 /** Returns the lines that say how many were left out. The first is empty. */

@@ -23,7 +23,7 @@ import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
 import { type CiRow, foremost, overallVerdict } from "./ci-text.ts";
 import type { CiReport } from "./config.ts";
 import type { LoadedConfig } from "./load-config.ts";
-import { isLasting } from "./result-cache.ts";
+import { isCacheable } from "./result-cache.ts";
 
 const LIST = "files.json";
 
@@ -125,7 +125,7 @@ export function isOnGithub(environment: NodeJS.ProcessEnv): boolean {
 }
 
 /** Writes the summary of the job and the outputs of the step for GitHub. Returns the annotations, to be printed. */
-export function tellGithub(
+export function reportToGithub(
   rows: readonly CiRow[],
   files: readonly WrittenFile[],
   directory: string,
@@ -160,7 +160,7 @@ function summaryRoom(file: string): number {
  * upload does not have it, so only a complete run may be uploaded.
  */
 function isComplete(rows: readonly CiRow[]): boolean {
-  return rows.every(({ good, input }) => input !== null && (good === true || isLasting(input)));
+  return rows.every(({ good, input }) => input !== null && (good === true || isCacheable(input)));
 }
 
 /** Returns the outputs of the step, each in one line. */

@@ -66,7 +66,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   const say = (text: string): void => {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };
-  say(toldResult(row));
+  say(resultText(row));
   if (row.changed !== null) say(row.changed ? "changed since the base" : "unchanged since the base");
   for (const difference of differences) say(difference);
   // Warnings of the kinds that make a check fail are among the differences.
@@ -83,7 +83,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
 }
 
 /** `holds-within, 89,012 states, 1.20 s` */
-function toldResult({ input, why, cached, key, statesBefore }: CiRow): string {
+function resultText({ input, why, cached, key, statesBefore }: CiRow): string {
   if (input === null) return why ?? "";
   const { verdict, states, seconds } = input.result;
   const time = `${duration(seconds)}${statesBefore > 0 ? " with the runs before" : ""}`;

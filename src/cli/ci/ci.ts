@@ -20,10 +20,10 @@ import type { Resources } from "../raw-options.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
-import type { CiCheckpoints, KeptSearch } from "./ci-checkpoints.ts";
+import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import type { CiRow } from "./ci-text.ts";
 import { coverageOf } from "./coverage.ts";
-import { isLasting, type Key, keyOf, type ResultCache } from "./result-cache.ts";
+import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 
 export interface CiOptions {
   /** Null: no result is remembered. */
@@ -107,13 +107,13 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
     return { ...notRun(check, `--max-seconds ${options.secondsMax} is used up`), ...more, good: false };
   const maxSeconds = Math.min(check.maxSeconds ?? Number.POSITIVE_INFINITY, Number(secondsLeft.toFixed(1)));
   const budgeted = Number.isFinite(maxSeconds) ? { ...check, maxSeconds } : check;
-  const { found, ...sittings } = await runKept(budgeted, key, options);
+  const { found, ...resumed } = await runWithCheckpoint(budgeted, key, options);
   if (found === null) {
-    const { statesKept } = sittings;
-    const kept = statesKept === 0 ? "" : `; the next run goes on from ${plural(statesKept, "state")}`;
-    return { ...notRun(check, `interrupted${kept}`), ...more, ...sittings };
+    const { statesKept } = resumed;
+    const saved = statesKept === 0 ? "" : `; the next run goes on from ${plural(statesKept, "state")}`;
+    return { ...notRun(check, `interrupted${saved}`), ...more, ...resumed };
   }
-  return { ...rowFrom(check, found, sittings), ...more };
+  return { ...rowFrom(check, found, resumed), ...more };
 }
 
 /** Returns null for a UserError: a spec that cannot be bundled has no key, and the run of its check reports why. */
@@ -123,13 +123,13 @@ function expectUserError(error: unknown): null {
 }
 
 /** Stores a result in the cache. If a file was saved while the search went on, the result belongs to no key. */
-async function memoize(
+async function cacheResult(
   found: ReportInput,
   check: CiCheck,
   key: Key | null,
   cache: ResultCache | null,
 ): Promise<void> {
-  if (cache === null || key === null || !isLasting(found)) return;
+  if (cache === null || key === null || !isCacheable(found)) return;
   const after = await keyOf(check, process.cwd()).catch(expectUserError);
   if (after?.hash === key.hash) cache.write(key.hash, found);
 }
@@ -160,23 +160,23 @@ function labelled(check: CiCheck): Pick<CiRow, "index" | "name" | "expect" | "pl
 function rowFrom(
   check: CiCheck,
   input: ReportInput,
-  sittings: Sittings = { statesBefore: 0, statesKept: 0 },
+  resumed: Resumed = { statesBefore: 0, statesKept: 0 },
 ): CiRow {
   const { result: found } = input;
   const differences =
-    sittings.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, sittings);
+    resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
   // If reports show what failed, they need not say as well that it was expected to hold.
-  const isTold = found.violations.length > 0 || found.verdict === "unreached";
+  const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
-    check.expect === "holds" && isTold && differences.length === 1
+    check.expect === "holds" && isShown && differences.length === 1
       ? null
       : { outcome: `${check.expect}${counts.join("")}`, met: differences.length === 0 };
-  const told = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
+  const reported = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
   return {
     ...labelled(check),
-    input: told,
+    input: reported,
     good: differences.length === 0 && coverage.missing.length === 0,
     why: null,
     differences: [...differences, ...coverage.missing],
@@ -184,7 +184,7 @@ function rowFrom(
     key: null,
     changed: null,
     cached: false,
-    ...sittings,
+    ...resumed,
   };
 }
 
@@ -192,7 +192,7 @@ function rowFrom(
 function unfinished(
   { maxSeconds }: CiCheck,
   { run, result, report }: ReportInput,
-  { statesBefore, statesKept }: Sittings,
+  { statesBefore, statesKept }: Resumed,
 ): string[] {
   const next =
     statesKept > statesBefore
@@ -202,8 +202,8 @@ function unfinished(
   if (stopped?.by !== "seconds")
     return [`unfinished: ${next}`, report.error?.message ?? verdictInWords(run, result)];
   const budget = run.limits.seconds === maxSeconds ? `maxSeconds ${maxSeconds}` : "--max-seconds";
-  const told = `unfinished: ${budget} is used up; ${next}`;
-  return stopped.growing === "" ? [told] : [told, stopped.growing];
+  const reported = `unfinished: ${budget} is used up; ${next}`;
+  return stopped.growing === "" ? [reported] : [reported, stopped.growing];
 }
 
 /** Returns what is not as the configuration says. */
@@ -219,25 +219,25 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
 }
 
 /** The states that this run began with, and those that are kept for the next one. */
-type Sittings = Pick<CiRow, "statesBefore" | "statesKept">;
+type Resumed = Pick<CiRow, "statesBefore" | "statesKept">;
 
 /**
  * Resumes the search of an earlier run, if there is one. Keeps the search for the next run if it does not come to its
  * end.
  */
-async function runKept(
+async function runWithCheckpoint(
   check: CiCheck,
   key: Key | null,
   options: CiOptions,
-): Promise<Sittings & { readonly found: ReportInput | null }> {
-  const kept = (await options.checkpoints?.begin(check, options.resources)) ?? null;
-  const found = await runCheck(check, options, kept);
+): Promise<Resumed & { readonly found: ReportInput | null }> {
+  const saved = (await options.checkpoints?.begin(check, options.resources)) ?? null;
+  const found = await runCheck(check, options, saved);
   // The result is stored before the search is removed: whatever ends this process, one of the two is there.
-  if (found !== null) await memoize(found, check, key, options.cache);
+  if (found !== null) await cacheResult(found, check, key, options.cache);
   return {
     found,
-    statesBefore: kept?.statesBefore ?? 0,
-    statesKept: kept?.settle(found?.result ?? null) ?? 0,
+    statesBefore: saved?.statesBefore ?? 0,
+    statesKept: saved?.settle(found?.result ?? null) ?? 0,
   };
 }
 
@@ -245,10 +245,10 @@ async function runKept(
 async function runCheck(
   check: CiCheck,
   { resources, signal, onProgress }: CiOptions,
-  kept: KeptSearch | null,
+  saved: SavedSearch | null,
 ): Promise<ReportInput | null> {
   try {
-    const checkpoint = kept === null ? {} : { checkpoint: kept.directory, resume: kept.statesBefore > 0 };
+    const checkpoint = saved === null ? {} : { checkpoint: saved.directory, resume: saved.statesBefore > 0 };
     const given = checkOptions({ ...optionsOf(check), ...resources, ...checkpoint }, "program");
     const optional = given.search.checkpoint && {
       checkpoint: { ...given.search.checkpoint, isOptional: true as const },

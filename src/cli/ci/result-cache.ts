@@ -77,7 +77,7 @@ function name(root: string, file: string): string {
 }
 
 /** Whether a result depends only on what is in its key: the search ended by itself. */
-export function isLasting({ result }: ReportInput): boolean {
+export function isCacheable({ result }: ReportInput): boolean {
   return (
     result.failure === null &&
     result.inOrder === undefined &&

@@ -116,14 +116,14 @@ class Judge {
         this.#checkTime();
       },
       onBroken: (soFar) => {
-        if (this.#isLive && this.#violated === null) this.#tellViolation(soFar.frontier[0]);
+        if (this.#isLive && this.#violated === null) this.#reportViolation(soFar.frontier[0]);
         this.#violated = soFar;
       },
     });
   }
 
   /** The report of a log that is still being written may be hours away. */
-  #tellViolation({ broken }: Run): void {
+  #reportViolation({ broken }: Run): void {
     const { property, instance, last } = broken!;
     writeSync(
       2,

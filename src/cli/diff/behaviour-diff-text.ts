@@ -133,12 +133,12 @@ const FUNCTIONS_MAX = 20;
  */
 function codeText({ functions }: CodeChanges): string {
   if (functions.length === 0) return "differs outside of actions, properties and helpers";
-  const told = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
+  const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
     const what = kind === name ? kind : `${kind} ${name}`;
     return change === "text" ? what : `${what} (${change === "added" ? "new" : "gone"})`;
   });
-  const more = functions.length - told.length;
-  return `differs in ${told.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  const more = functions.length - listed.length;
+  return `differs in ${listed.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
 function groupLines({ label, rows }: ChangeGroup, width: number): string[] {
@@ -249,14 +249,14 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
   if (isHidden && word.length > 1)
     lines.push(...hang("", `Observed before: ${word.slice(0, -1).join(" | ")}`, width));
   lines.push(...hang("", `${capital(side)} goes on with: ${last}`, width).map(paint.strong));
-  const told = instead.slice(0, INSTEAD_MAX).join(" | ");
+  const listed = instead.slice(0, INSTEAD_MAX).join(" | ");
   const more = instead.length - INSTEAD_MAX;
   lines.push(
     ...hang(
       "",
       instead.length === 0
         ? `${capital(other)} cannot; nothing more is observed of it.`
-        : `${capital(other)} cannot; it could go on with: ${told}${more > 0 ? ` | and ${more} more` : ""}`,
+        : `${capital(other)} cannot; it could go on with: ${listed}${more > 0 ? ` | and ${more} more` : ""}`,
       width,
     ),
   );

@@ -51,11 +51,11 @@ export class VersionThread {
   }
 
   load(): Promise<LoadedVersion> {
-    return this.#told(this.#thread.call("load", this.source.path));
+    return this.#labelled(this.#thread.call("load", this.source.path));
   }
 
   check(request: CheckRequest): Promise<CheckedVersion> {
-    return this.#told(this.#check(request));
+    return this.#labelled(this.#check(request));
   }
 
   async #check({ given, options }: CheckRequest): Promise<CheckedVersion> {
@@ -70,11 +70,11 @@ export class VersionThread {
   }
 
   explore(request: ExploreRequest): Promise<ExploredVersion> {
-    return this.#told(this.#thread.call("explore", request));
+    return this.#labelled(this.#thread.call("explore", request));
   }
 
   trace(path: readonly number[]): Promise<TraceStep[]> {
-    return this.#told(this.#thread.call("trace", path));
+    return this.#labelled(this.#thread.call("trace", path));
   }
 
   end(): Promise<void> {
@@ -82,7 +82,7 @@ export class VersionThread {
   }
 
   /** Adds the name of the version to errors. */
-  async #told<Answer>(asked: Promise<Answer>): Promise<Answer> {
+  async #labelled<Answer>(asked: Promise<Answer>): Promise<Answer> {
     try {
       return this.#renamed(await asked) as Answer;
     } catch (error) {

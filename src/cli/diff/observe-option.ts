@@ -26,7 +26,7 @@ export function parseObservation(given: readonly string[]): Observation {
   return items.reduce(withItem, { ...NOTHING, items });
 }
 
-function withItem(so: Observation, item: string): Observation {
+function withItem(observed: Observation, item: string): Observation {
   const colon = item.indexOf(":");
   const kind = colon < 0 ? item : item.slice(0, colon);
   const names = colon < 0 ? null : item.slice(colon + 1).split(",");
@@ -41,11 +41,11 @@ function withItem(so: Observation, item: string): Observation {
   switch (kind) {
     case "actions":
       takesNone();
-      if (so.actions.length > 0) throw redundant("action:...", "actions");
-      return { ...so, actions: "all" };
+      if (observed.actions.length > 0) throw redundant("action:...", "actions");
+      return { ...observed, actions: "all" };
     case "action":
-      if (so.actions === "all") throw redundant(item, "actions");
-      return { ...so, actions: [...so.actions, ...needsNames()] };
+      if (observed.actions === "all") throw redundant(item, "actions");
+      return { ...observed, actions: [...observed.actions, ...needsNames()] };
     case "variable": {
       const variables = needsNames().map((text) => {
         const [name = "", ...path] = text.split(".");
@@ -53,20 +53,20 @@ function withItem(so: Observation, item: string): Observation {
           throw wrongOption(`--observe ${item}: write variable:NAME.FIELD`);
         return { name, path };
       });
-      return { ...so, variables: [...so.variables, ...variables] };
+      return { ...observed, variables: [...observed.variables, ...variables] };
     }
     case "messages":
       return {
-        ...so,
-        sent: withTypes(so.sent, names, item),
-        received: withTypes(so.received, names, item),
+        ...observed,
+        sent: withTypes(observed.sent, names, item),
+        received: withTypes(observed.received, names, item),
       };
     case "sent":
     case "received":
-      return { ...so, [kind]: withTypes(so[kind], names, item) };
+      return { ...observed, [kind]: withTypes(observed[kind], names, item) };
     case "ends":
       takesNone();
-      return { ...so, ends: true };
+      return { ...observed, ends: true };
     default:
       throw wrongOption(
         `--observe: there is nothing named ${JSON.stringify(kind)}; choose ${ITEMS.join(", ")}`,
@@ -75,13 +75,13 @@ function withItem(so: Observation, item: string): Observation {
 }
 
 function withTypes(
-  so: "all" | readonly string[],
+  observed: "all" | readonly string[],
   types: readonly string[] | null,
   item: string,
 ): "all" | readonly string[] {
-  if (so === "all" || (types === null && so.length > 0))
+  if (observed === "all" || (types === null && observed.length > 0))
     throw redundant(item, "another --observe of the same messages");
-  return types === null ? "all" : [...so, ...types];
+  return types === null ? "all" : [...observed, ...types];
 }
 
 function redundant(item: string, because: string): Error {
@@ -90,16 +90,16 @@ function redundant(item: string, because: string): Error {
 
 /** Checks the names in an observation: either version must have an action, and both a variable. Throws a UserError. */
 export function checkObservation(
-  so: Observation,
+  observed: Observation,
   sides: readonly { label: string; declared: Names }[],
 ): void {
   const known = [...new Set(sides.flatMap(({ declared }) => declared.actions))];
-  for (const name of so.actions === "all" ? [] : so.actions)
+  for (const name of observed.actions === "all" ? [] : observed.actions)
     if (!known.includes(name))
       throw wrongOption(
         `--observe action:${name}: neither version has this action${didYouMean(name, known)}`,
       );
-  for (const { name } of so.variables)
+  for (const { name } of observed.variables)
     for (const { label, declared } of sides)
       if (!declared.variables.includes(name))
         throw wrongOption(

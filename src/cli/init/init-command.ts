@@ -57,7 +57,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
     `Commit ${lockFile} with the rest: CI installs what it names.`,
     "For specs in TLA+ see node_modules/dscheck/docs/TLA.md.",
   ];
-  await print(`${[...toldFiles(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
+  await print(`${[...fileLines(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
 }
 
@@ -66,7 +66,7 @@ interface LeftFile {
   readonly lacks: string | null;
 }
 
-function toldFiles(written: readonly InitFile[], left: readonly LeftFile[]): string[] {
+function fileLines(written: readonly InitFile[], left: readonly LeftFile[]): string[] {
   const said: string[] = [];
   if (written.length > 0) said.push("Wrote", ...table(written.map(({ path, what }) => [path, what])), "");
   if (left.length > 0)

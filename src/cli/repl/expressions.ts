@@ -15,7 +15,7 @@ import type { Meaning } from "./names.ts";
 
 export class Expressions {
   readonly #names: ReadonlyMap<string, Meaning>;
-  readonly #kept = new Map<string, unknown>();
+  readonly #bindings = new Map<string, unknown>();
   readonly #scope: object;
   #asked: Asked | null = null;
 
@@ -25,13 +25,13 @@ export class Expressions {
       // Every name is looked up here, so that new names can be assigned.
       has: (_, name) => typeof name === "string" && name !== SCOPE,
       get: (_, name) => (typeof name === "string" ? this.#valueOf(name) : undefined),
-      set: (_, name, value) => this.#keep(String(name), value),
+      set: (_, name, value) => this.#bind(String(name), value),
     });
   }
 
   /** Returns all names that expressions can use, besides those of JavaScript. */
   get names(): string[] {
-    return [...this.#names.keys(), ...this.#kept.keys()];
+    return [...this.#names.keys(), ...this.#bindings.keys()];
   }
 
   /**
@@ -42,12 +42,12 @@ export class Expressions {
     const code = await this.#codeOf(text);
     // The function is strict, so that changing a value fails instead of doing nothing. `with` is not allowed there, so
     // it is around it.
-    const run = functionOf(`with (${SCOPE}) return (() => { "use strict"; return ${code}; })();`, text);
+    const evaluate = functionOf(`with (${SCOPE}) return (() => { "use strict"; return ${code}; })();`, text);
     return (asked) => {
       const before = this.#asked;
       this.#asked = asked;
       try {
-        return run(this.#scope);
+        return evaluate(this.#scope);
       } catch (error) {
         throw new UserError(EXIT.different, inWords(error));
       } finally {
@@ -79,7 +79,7 @@ export class Expressions {
   #valueOf(name: string): unknown {
     const meaning = this.#names.get(name);
     if (meaning !== undefined) return meaning(this.#asked!);
-    if (this.#kept.has(name)) return this.#kept.get(name);
+    if (this.#bindings.has(name)) return this.#bindings.get(name);
     if (name === "same") return same;
     if (name in globalThis) return (globalThis as Record<string, unknown>)[name];
     const hint = didYouMean(name, this.names);
@@ -88,12 +88,12 @@ export class Expressions {
     );
   }
 
-  #keep(name: string, value: unknown): true {
+  #bind(name: string, value: unknown): true {
     if (this.#names.has(name))
       throw new Error(
         `${name} is of the spec, and an expression cannot change it; take a step, or use another name`,
       );
-    this.#kept.set(name, value);
+    this.#bindings.set(name, value);
     return true;
   }
 }

@@ -50,7 +50,7 @@ export function namesOf(
 }
 
 /** By the value of a variable with owners: the variable. */
-const kinds = new WeakMap<object, StateVariable>();
+const variablesByValue = new WeakMap<object, StateVariable>();
 
 function partsOf(kind: StateVariable, state: StateView): unknown {
   switch (kind.role) {
@@ -61,12 +61,12 @@ function partsOf(kind: StateVariable, state: StateView): unknown {
       return state.left({ kind, limit: kind.limit });
     case "perNode": {
       const made = byOwner(kind, state, []);
-      kinds.set(made, kind);
+      variablesByValue.set(made, kind);
       return made;
     }
     default: {
       const made = messagesOn(kind, state);
-      kinds.set(made, kind);
+      variablesByValue.set(made, kind);
       return made;
     }
   }
@@ -132,8 +132,9 @@ const CHANGING = [
  * cell returns its argument.
  */
 function stateFor(state: StateView): object {
-  const kindOf = (method: string, variable: unknown): StateVariable => {
-    const kind = typeof variable === "object" && variable !== null ? kinds.get(variable) : undefined;
+  const variableOf = (method: string, variable: unknown): StateVariable => {
+    const kind =
+      typeof variable === "object" && variable !== null ? variablesByValue.get(variable) : undefined;
     if (kind !== undefined) return kind;
     throw new Error(`s.${method}() takes a variable of the spec first, by its name`);
   };
@@ -145,11 +146,11 @@ function stateFor(state: StateView): object {
     get: (variable: unknown, ...owners: readonly Id[]): unknown =>
       owners.length === 0
         ? variable
-        : state.get({ kind: kindOf("get", variable) } as PerNode<Id, unknown>, ...(owners as [Id])),
+        : state.get({ kind: variableOf("get", variable) } as PerNode<Id, unknown>, ...(owners as [Id])),
     left: (budget: unknown): unknown => budget,
     mailbox: (network: unknown, to: Id, from?: Id): unknown =>
-      state.mailbox({ kind: kindOf("mailbox", network) } as Network<{ to: Id; from?: Id }>, to, from),
+      state.mailbox({ kind: variableOf("mailbox", network) } as Network<{ to: Id; from?: Id }>, to, from),
     channel: (network: unknown, from: Id, to: Id): unknown =>
-      state.channel({ kind: kindOf("channel", network) } as Network<{ to: Id; from?: Id }>, from, to),
+      state.channel({ kind: variableOf("channel", network) } as Network<{ to: Id; from?: Id }>, from, to),
   };
 }

@@ -112,10 +112,10 @@ export class ReplText {
     const widest = Math.min(44, Math.max(...listed.map(({ action }) => action.length)));
     const lines = listed.map((offer, at) => {
       const start = `${offer.fault ? "!" : " "} ${String(at + 1).padStart(String(listed.length).length)}  `;
-      const told = this.#summary(offer, now);
+      const summary = this.#summary(offer, now);
       const room = this.#options.width - start.length - Math.max(widest, offer.action.length) - 2;
       const action = start + offer.action.padEnd(widest);
-      return told === "" || room < 8 ? action.trimEnd() : `${action}  ${paint.faint(cut(told, room))}`;
+      return summary === "" || room < 8 ? action.trimEnd() : `${action}  ${paint.faint(cut(summary, room))}`;
     });
     const left = offers.length - listed.length;
     if (left > 0) lines.push(paint.faint(`and ${left} more; steps lists them all`));
@@ -155,14 +155,14 @@ export class ReplText {
     // If all changes are of one owner, it is left out, because the action names it, too.
     const [owner = ""] = /^\w+\[[\w>-]+\]\./.exec(changes[0]?.path ?? "") ?? [];
     const start = changes.every(({ path }) => path.startsWith(owner)) ? owner.length : 0;
-    const told = [
+    const summary = [
       ...remarks(offer, now),
       ...(offer.detail === "" ? [] : [offer.detail]),
       ...changes.map((change) => `${change.path.slice(start)} ${changeText(change)}`),
       ...[...sentTo(offer.sent)].map(([type, to]) => `sends ${type} to ${to.join(", ")}`),
     ];
-    return told.length > 0
-      ? told.join("; ")
+    return summary.length > 0
+      ? summary.join("; ")
       : MESSAGE_WORDS.flatMap((word) =>
           offer[word].map(
             ({ from, to, message }) =>

@@ -89,7 +89,7 @@ function use(loaded: LoadedModel, path: Path): Opened {
 export interface Reloaded {
   readonly opened: Opened;
   /** Why the path is shorter, or where its states have changed; null if all is as it was. */
-  readonly told: string | null;
+  readonly remark: string | null;
 }
 
 /** Loads the spec as it is now, and says what became of the path. If the spec is wrong, the old one stays. */
@@ -97,7 +97,7 @@ export async function reload(path: Path): Promise<Reloaded> {
   const old = model!;
   const next = await loadLiveModel(old.run.file, options!, "repl");
   const carried = old.session.carriedOver(path, next.session);
-  return { opened: use(next, carried.path), told: carried.told };
+  return { opened: use(next, carried.path), remark: carried.told };
 }
 
 export function describe(path: Path): StateAnswer {

@@ -84,7 +84,7 @@ export class Session {
       if (command?.name === "quit") return false;
       if (command !== null) await this.#command(command.name, command.rest);
       else if (!(await this.#step(text))) await this.#evaluate(text);
-      await this.#tellOutdated();
+      await this.#reportOutdated();
       return true;
     } catch (error) {
       if (this.#thread.hasFailed) await this.#restart(error as Error);
@@ -175,8 +175,8 @@ export class Session {
         EXIT.different,
         `${text} is not possible here${hint.startsWith("; did") ? hint : "; steps lists what is"}`,
       );
-    const told = meant.map((at) => `${at + 1} (${`${offers[at].action} ${offers[at].detail}`.trim()})`);
-    throw new UserError(EXIT.different, `${text} can be ${told.join(" or ")}; take one by its number`);
+    const choices = meant.map((at) => `${at + 1} (${`${offers[at].action} ${offers[at].detail}`.trim()})`);
+    throw new UserError(EXIT.different, `${text} can be ${choices.join(" or ")}; take one by its number`);
   }
 
   async #evaluate(text: string): Promise<void> {
@@ -221,11 +221,11 @@ export class Session {
   }
 
   async #reload(): Promise<void> {
-    const { opened, told } = await this.#thread.call("reload", this.#here.path);
+    const { opened, remark } = await this.#thread.call("reload", this.#here.path);
     this.#use(opened);
     this.#now = await this.#describe(opened.path);
     this.#saidOutdated = false;
-    await this.#say([`Loaded again${told === null ? "" : `; ${told}`}.`, ...this.#text.place(this.#now)]);
+    await this.#say([`Loaded again${remark === null ? "" : `; ${remark}`}.`, ...this.#text.place(this.#now)]);
     await this.#offer();
   }
 
@@ -282,7 +282,7 @@ export class Session {
     );
   }
 
-  async #tellOutdated(): Promise<void> {
+  async #reportOutdated(): Promise<void> {
     if (this.#saidOutdated || !(await this.#thread.call("isOutdated"))) return;
     this.#saidOutdated = true;
     await this.#say([paint().unsure("The spec has been changed; reload loads it again.")]);

@@ -58,10 +58,10 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   }
   progress.clear();
   if (run.internalError !== null) writeInternalError(run.internalError);
-  const told = { ...run, coverage: given.flags.has("coverage") };
+  const input = { ...run, coverage: given.flags.has("coverage") };
   await stopHandlingInterrupts();
-  const printed = await writeReports(targets, told);
-  await print((json ? jsonText(run.report) : await terminalText(told, quiet)) + printed);
+  const printed = await writeReports(targets, input);
+  await print((json ? jsonText(run.report) : await terminalText(input, quiet)) + printed);
   return run.report.exitCode;
 }
 

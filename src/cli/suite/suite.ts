@@ -43,7 +43,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
   const ran: (SuiteRow | undefined)[] = [];
   const groups = sameChecks(rows);
   let next = 0;
-  let told = 0;
+  let reported = 0;
   const lane = async (): Promise<void> => {
     while (next < groups.length && !options.signal.aborted) {
       const group = groups[next++];
@@ -51,11 +51,11 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
       // An interrupt also ends the runs, so their counts are no result.
       if (options.signal.aborted) return;
       for (const at of group) ran[at] = rowOf(rows[at], report, options.resources);
-      for (let done = ran[told]; done !== undefined; done = ran[++told]) options.onRow(done);
+      for (let done = ran[reported]; done !== undefined; done = ran[++reported]) options.onRow(done);
     }
   };
   await Promise.all(Array.from({ length: options.together }, lane));
-  return ran.slice(0, told) as SuiteRow[];
+  return ran.slice(0, reported) as SuiteRow[];
 }
 
 /** Returns the indexes of the rows, grouped by spec and options. Many published bugs have the same repair. */

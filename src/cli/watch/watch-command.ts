@@ -70,7 +70,7 @@ class Watch {
   #ending: Promise<void> | null = null;
   /** Files that were saved since the last run that ended by itself. */
   #saved = new Set<string>();
-  #filesTold = 0;
+  #filesReported = 0;
   /** The data files that the last run read or missed. */
   #data: readonly string[] = [];
 
@@ -141,7 +141,7 @@ class Watch {
     const { message, stack } = errorData(error);
     if (stack !== null) writeInternalError(stack);
     process.stderr.write(`${logLine(`dscheck: ${message}`)}\n`);
-    if (this.#filesTold === 0) await this.#tellFiles();
+    if (this.#filesReported === 0) await this.#reportFiles();
   }
 
   async #done(checked: FinishedRun): Promise<void> {
@@ -157,7 +157,7 @@ class Watch {
         : (await import("./watch-text.ts")).differenceText(before.report, checked, options);
     interruptible();
     await printOn(text);
-    await this.#tellFiles();
+    await this.#reportFiles();
   }
 
   #over(): void {
@@ -167,11 +167,11 @@ class Watch {
   }
 
   /** Prints the number of watched files, once, and again when it changes. */
-  async #tellFiles(): Promise<void> {
+  async #reportFiles(): Promise<void> {
     // Also watched are places where an import would find a file if there were one. These are not counted.
     const count = this.#files.files.filter((file) => existsSync(file)).length;
-    if (count === this.#filesTold) return;
-    this.#filesTold = count;
+    if (count === this.#filesReported) return;
+    this.#filesReported = count;
     const others = count <= 1 ? "" : ` and ${plural(count - 1, "file")} that it imports`;
     await printOn(`\n${paint().faint(`Watching ${displayPath(this.#path)}${others}; Ctrl-C ends.`)}\n`);
   }

@@ -122,8 +122,8 @@ function keyOf({ kind, property, instance }: ReportedViolation): string {
 
 /** Whether two violations have the same steps, states and message. The place in the source may have moved. */
 function isSame(before: ReportedViolation | undefined, after: ReportedViolation): boolean {
-  const told = ({ message, trace }: ReportedViolation): string => JSON.stringify([message, trace]);
-  return before !== undefined && told(before) === told(after);
+  const contentOf = ({ message, trace }: ReportedViolation): string => JSON.stringify([message, trace]);
+  return before !== undefined && contentOf(before) === contentOf(after);
 }
 
 function namesOf(before: object, after: object): string[] {
