@@ -1,6 +1,6 @@
 /**
- * Parses the command line, and prints the help. No other file imports yargs, which splits the words. All that can be
- * wrong is checked here and in options.ts, with messages of this tool.
+ * Parses the command line. No other file imports yargs, which only splits the words; all validation is here and in
+ * check/options/options.ts, so that the error messages are dscheck's own.
  */
 import { Parser } from "yargs/helpers";
 import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
@@ -136,19 +136,19 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
 
 export interface Arguments {
   readonly command: Command;
-  /** The spec as it was written; null for `suite`, and if only help or the version is asked for. */
+  /** The first positional argument; null if the command takes none or a list, and for --help and --version. */
   readonly spec: string | null;
-  /** All files that were named; `diff` takes two. */
+  /** All positional arguments after the command. */
   readonly specs: readonly string[];
-  /** Text of options that take a value, by name; repeatable ones may have several. */
+  /** The values of the given options, by name. Only a repeatable option can have several. */
   readonly values: ReadonlyMap<string, readonly string[]>;
-  /** Options without a value that were given. */
+  /** The given options that take no value. */
   readonly flags: ReadonlySet<string>;
-  /** Whether the command was named. If not, it is the default. */
+  /** False if the user named no command, so that `command` is the default. */
   readonly named: boolean;
 }
 
-/** Splits and checks the words of a command line. Throws a UserError. */
+/** Parses and validates a command line. Throws a UserError if it is wrong. */
 export function parseArguments(words: readonly string[]): Arguments {
   const names = Object.keys(OPTIONS);
   refuseSingleDash(words);
@@ -175,7 +175,7 @@ export function parseArguments(words: readonly string[]): Arguments {
   return { command, named, spec: specOf(command, rest, flags), specs: rest, values, flags };
 }
 
-/** yargs would take `-deadlock` for eight options of one letter. */
+/** Rejects TLC-style options: yargs would read `-deadlock` as eight one-letter options. */
 function refuseSingleDash(words: readonly string[]): void {
   const word = words.find((one) => /^-[a-z]{2}/i.test(one));
   if (word === undefined) return;
@@ -197,7 +197,7 @@ function commandOf(
   const command = COMMANDS.find((known) => known === positional[0]);
   if (command !== undefined) return { command, named: true, rest: positional.slice(1) };
   const [first] = positional;
-  // The word does not look like the name of a file, and is close to the name of a command.
+  // Reject a word that looks like a misspelt command and not like a file name.
   if (first === "help") throw wrongOption("there is no command help; write dscheck --help");
   if (first !== undefined && /^[a-z-]+$/i.test(first) && packagedSpec(first) === null) {
     const hint = didYouMean(first, COMMANDS);
@@ -210,7 +210,7 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   if (flags.has("help") || flags.has("version")) return null;
   if (command === "bugs" || command === "suite" || command === "conform") return null;
   const takes = command === "ci" ? 0 : 1;
-  // Two files, or one and --base: the command checks that itself.
+  // `diff` takes two files, or one file and --base; the command validates that itself.
   if (command === "diff" && rest.length === 2) return rest[0];
   if (rest.length > takes && /^\w+=/.test(rest[takes]))
     throw wrongOption(
@@ -241,7 +241,7 @@ function readOption(
   const label = name.length === 1 ? `-${name}` : `--${name}`;
   const option = Object.hasOwn(OPTIONS, name) ? OPTIONS[name] : undefined;
   if (option === undefined) {
-    // Every option is similar to a single letter.
+    // A single letter is too short for a useful suggestion.
     const hint = name.length === 1 ? "" : didYouMean(name, Object.keys(OPTIONS)).replace(/mean /, "mean --");
     throw wrongOption(
       `there is no option ${label}${hint.startsWith("; did") ? hint : "; see dscheck --help"}`,
@@ -267,9 +267,7 @@ function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join() : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
-/**
- * Whether standard output is to be JSON. Works on words that `parseArguments` refuses, so that this error is JSON, too.
- */
+/** Whether the words ask for JSON. Also works on an invalid command line, so that its error is printed as JSON. */
 export function wantsJson(words: readonly string[]): boolean {
   return words.some(
     (word, at) => word === "--format=json" || (word === "--format" && words[at + 1] === "json"),

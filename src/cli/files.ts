@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { EXIT, UserError } from "../check/errors.ts";
 
-/** Runs `work`. Rethrows an error as a UserError with the exit code of a system failure and the prefix `failure`. */
+/** Runs `work`. If it throws, throws a UserError (EXIT.system) whose message starts with `failure`. */
 export function attempt(failure: string, work: () => void): void {
   try {
     work();

@@ -1,8 +1,7 @@
 /**
- * A file of a git repository as it was at a revision, with everything that it may import. The tracked files of the
- * revision are written to a directory. That is done through an index of its own, so that the index and the working tree
- * of the repository stay as they are. Packages are not tracked, so the directories in which they are installed now are
- * linked.
+ * Checks out a git revision into a directory, so that a spec can be loaded as it was, with its imports. A temporary
+ * index is used, which leaves the repository's index and working tree untouched. Git does not track packages, so the
+ * currently installed `node_modules` are linked in.
  */
 import { existsSync, mkdirSync, statSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
@@ -12,15 +11,15 @@ import { realPath, slashed } from "../check/system/paths.ts";
 import { git, repositoryRoot, whyNoGit } from "./git.ts";
 
 export interface FileAtRevision {
-  /** Where the file is now. */
+  /** The path of the checked-out copy of the file. */
   readonly path: string;
-  /** The root of the revision's files. */
+  /** The root directory of the checkout. */
   readonly root: string;
-  /** The revision, abbreviated, for messages. */
+  /** The abbreviated commit hash, for messages. */
   readonly commit: string;
 }
 
-/** Writes the files of a revision below `directory`. Throws a UserError in one line. */
+/** Checks out `revision` below `directory` and locates `file` in it. Throws a UserError if that fails. */
 export function fileAtRevision(file: string, revision: string, directory: string): FileAtRevision {
   const path = resolve(file);
   const folder = dirname(path);
@@ -53,7 +52,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
   return { path: join(root, inside), root, commit: commit.slice(0, 10) };
 }
 
-/** Links `node_modules` of the file's directory and of those above it, up to the top of the repository. */
+/** Links the `node_modules` of `folder` and of each parent, up to the repository root, into the checkout. */
 function linkPackages(toplevel: string, root: string, folder: string): void {
   for (let at = folder; ; at = dirname(at)) {
     const installed = join(toplevel, at, "node_modules");

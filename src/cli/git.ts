@@ -1,8 +1,7 @@
-/** Runs git. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { oneLine } from "../check/errors.ts";
 
-/** Returns what git prints, or null if it fails or is missing. */
+/** Runs git and returns its trimmed output; null if git fails or is not installed. */
 export function git(
   words: readonly string[],
   cwd: string,
@@ -22,9 +21,9 @@ export function git(
 }
 
 /**
- * Returns why git does not work in a directory, with what to do; null if it works. Git refuses a repository that
- * belongs to another user (git-config, safe.directory). That happens in a CI job that runs in a container: the step
- * that checked the repository out has allowed it for itself alone.
+ * Returns why git does not work in a directory, with a remedy; null if it works. Git refuses a repository that another
+ * user owns (git-config, safe.directory). This happens in CI jobs that run in a container, because the checkout step
+ * marks the repository as safe only for itself.
  */
 export function whyNoGit(directory: string): string | null {
   const { error, status, stderr } = spawnSync("git", ["rev-parse", "--git-dir"], {
@@ -42,7 +41,7 @@ export function whyNoGit(directory: string): string | null {
     : `git refuses the repository, which belongs to another user; run: git config --global --add safe.directory ${refused}`;
 }
 
-/** Returns the root of the repository's working tree, or null. */
+/** Returns the root of the working tree that contains `directory`; null if there is none. */
 export function repositoryRoot(directory: string): string | null {
   return git(["rev-parse", "--show-toplevel"], directory);
 }

@@ -58,7 +58,7 @@ const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["suite", "suite --all", "every packaged model"],
 ];
 
-/** Returns the help of the tool, or of one command. */
+/** Returns the help for one command, or the general help if `command` is null. */
 export function helpText(command: Command | null): string {
   const options = Object.entries(OPTIONS).filter(([, option]) => option.of.includes(command ?? "check"));
   const examples = EXAMPLES.filter(([of]) => command === null || of === command);
@@ -132,7 +132,7 @@ const CODES_OF_CHECK: Codes = [
   [`${EXIT.system}, ${EXIT.internal}`, "the system failed, an error in dscheck"],
 ];
 
-/** Commands that are not listed end with the codes of a check, or with 0. */
+/** A command that is not listed exits with 0 or with the codes of a check. */
 const EXIT_CODES: Partial<Readonly<Record<Command, Codes>>> = {
   check: CODES_OF_CHECK,
   resume: CODES_OF_CHECK,

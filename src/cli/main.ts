@@ -1,7 +1,7 @@
 /**
- * The command `dscheck`: reads the arguments, runs a command, prints, and exits with the code of the contract. Only the
- * report goes to standard output; errors and progress go to standard error. Modules are imported when they are needed,
- * because a small model is checked faster than all of them load.
+ * The entry point of `dscheck`: parses the arguments, runs a command and exits with its code. Only the report goes to
+ * standard output; errors and progress go to standard error. Modules are imported lazily, because loading them all
+ * takes longer than checking a small model.
  */
 
 import { EXIT, InternalError, UserError, writeInternalError } from "../check/errors.ts";
@@ -14,7 +14,7 @@ import { jsonText, print } from "./terminal.ts";
 
 let finished = false;
 
-/** Runs a command line (without node and script). Ends the process. */
+/** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
   watchProcess(words);
   let code: number;
@@ -24,7 +24,7 @@ export async function main(words: readonly string[]): Promise<void> {
     code = await reportError(error, words);
   }
   finished = true;
-  // A full pipe may not have taken all of standard error yet, and `exit` would drop the rest.
+  // If standard error is a full pipe, `exit` would drop the text that is still buffered.
   if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   process.exit(code);
 }
@@ -59,7 +59,7 @@ async function run(words: readonly string[]): Promise<number> {
 
 type RunCommand = (given: Arguments, json: boolean) => Promise<number>;
 
-/** Loads the module of one command, and no other. */
+/** Imports only the module of the given command. */
 async function commandOf(command: Command): Promise<RunCommand> {
   switch (command) {
     case "bugs":
@@ -97,12 +97,7 @@ async function commandOf(command: Command): Promise<RunCommand> {
   }
 }
 
-// --- errors and signals --------------------------------------------------------------------------------
-
-/**
- * Prints an error: in one line or, for an error of dscheck itself, with what a report of it needs. Returns the exit
- * code.
- */
+/** Prints an error in one line, or with the details for a bug report if it is internal. Returns the exit code. */
 async function reportError(error: unknown, words: readonly string[]): Promise<number> {
   const { errorData } = await import("../check/error-data.ts");
   const { code, message, stack } = errorData(error);
@@ -114,29 +109,27 @@ async function reportError(error: unknown, words: readonly string[]): Promise<nu
     const { packageVersion } = await import("../check/version.ts");
     const reported: ReportedError = { code, message, action: null };
     const document: CheckReport = errorReport(packageVersion(), reported);
-    // If standard output cannot be written to, an earlier message has said so.
+    // If standard output is not writable, the message above has already reported that.
     await print(jsonText(document)).catch(() => {});
   }
   return code;
 }
 
 function watchProcess(words: readonly string[]): void {
-  // Exit handlers, which remove temporary files, do not run when a signal ends the process by itself.
+  // Exit handlers remove temporary files, but they do not run if a signal kills the process directly.
   exitOnInterrupt();
-  // Write errors are reported to the caller of `print()`; see terminal.ts.
+  // `print()` in terminal.ts reports write errors to its caller.
   process.stdout.on("error", () => {});
-  // The terminal may have been closed. Progress that cannot be written must not end the search before its checkpoint is
-  // written.
+  // The terminal may be closed. A failed progress write must not end the search before it writes its checkpoint.
   process.stderr.on("error", () => {});
   const fatal = (error: unknown): void => {
-    // This failed while it reported an error, for instance because files of the installation are missing. It must not
-    // report that again.
+    // If reporting the error fails too, for example in an incomplete installation, exit instead of looping.
     const failed = (): void => process.exit(EXIT.internal);
     reportError(error, words).then((code) => process.exit(code), failed);
   };
   process.on("uncaughtException", fatal);
   process.on("unhandledRejection", fatal);
-  // The process has nothing left to wait for and has not finished: some promise will never be settled.
+  // The event loop is empty although the command has not finished, so some promise will never settle.
   process.once("beforeExit", () => {
     if (!finished) fatal(new InternalError("the process has nothing left to do, but no result"));
   });

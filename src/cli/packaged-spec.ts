@@ -1,14 +1,11 @@
-/**
- * Finds specs of this package by name, for projects that have only installed it: `dscheck raft`, `dscheck
- * specs/raft.ts`.
- */
+/** Resolves the names of packaged specs, so that `dscheck raft` and `dscheck specs/raft.ts` work in any project. */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { displayPath } from "../check/load/bundle.ts";
 import { SPECS } from "../check/packaged.ts";
 import { slashed } from "../check/system/paths.ts";
 
-/** Commands that take specs. */
+/** The commands whose positional arguments are all specs. */
 const OF_SPECS: ReadonlySet<string> = new Set([
   "check",
   "describe",
@@ -19,7 +16,7 @@ const OF_SPECS: ReadonlySet<string> = new Set([
   "spark",
 ]);
 
-/** Returns the absolute path of the packaged spec that a word names, or null. A file of that name comes first. */
+/** Returns the absolute path of the packaged spec that `word` names; null if none, or if `word` is an existing file. */
 export function packagedSpec(word: string): string | null {
   const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(slashed(word)) ?? [];
   if (name === undefined || existsSync(word)) return null;
@@ -28,15 +25,15 @@ export function packagedSpec(word: string): string | null {
 }
 
 /**
- * Replaces the names of packaged specs by their paths. If a word looks like a path, the user may have meant a file of
- * their own, so `tell` says what is used.
+ * Replaces the names of packaged specs with their paths. Calls `warn` if a replaced word looks like a path, since the
+ * user may have meant a local file.
  */
 export function withPackagedSpecs(
   command: string,
   words: readonly string[],
   warn: (message: string) => void,
 ): readonly string[] {
-  // The words before the last one are logs.
+  // Only the last word is a spec; the others are logs.
   if (command === "conform")
     return [...words.slice(0, -1), ...withPackagedSpecs("check", words.slice(-1), warn)];
   if (!OF_SPECS.has(command)) return words;

@@ -1,4 +1,4 @@
-/** Turns the words of a command line into the options of a check. */
+/** Converts parsed command-line arguments into the options of a check. */
 
 import { EXIT, UserError } from "../check/errors.ts";
 import { OPTION_ROWS } from "../check/options/option-table.ts";
@@ -14,7 +14,7 @@ export function formatOf({ values }: Arguments): "text" | "json" {
   );
 }
 
-/** Returns what was given on the command line, by the names that `check()` uses; unchecked. */
+/** Returns the given options under the names that `check()` uses, without validating their values. */
 export function rawOptions({ values, flags }: Arguments): RawOptions {
   const raw = OPTION_ROWS.map(([name, { on, off }]) => {
     const texts = on === undefined ? undefined : values.get(on.name);
@@ -27,11 +27,11 @@ export function rawOptions({ values, flags }: Arguments): RawOptions {
     if (on.value === undefined) return [name, flags.has(on.name) ? true : undefined];
     return [name, on.repeatable === true ? texts : texts?.[0]];
   });
-  // The command `resume` sets this option.
+  // Only `dscheck resume` sets this flag; it is not a command-line option.
   return { ...Object.fromEntries(raw), resume: flags.has("resume") ? true : undefined };
 }
 
-/** Options that a command which runs several checks passes on to each of them. */
+/** The options that a command with several checks passes on to each check. */
 export type Resources = Pick<RawOptions, "workers" | "maxMemory">;
 
 export function resources(given: Arguments): Resources {

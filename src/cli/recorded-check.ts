@@ -1,7 +1,6 @@
 /**
- * A check that is stored together with its expected result: in the configuration of a user, in the manifest of the
- * packaged specs, or as a run of a published bug. This file has its options, the command that runs it, and the
- * comparison with a result.
+ * Helpers for a check that is stored with its expected result: in a user's configuration, in the manifest of packaged
+ * specs, or with a published bug. They derive its options and command line, and compare it with a report.
  */
 
 import { traceLengthOf } from "../check/exit-code.ts";
@@ -20,7 +19,7 @@ import type { CiCheck } from "./ci/ci-check.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
 
-/** The options that a check in a configuration can have, by the names that `check()` has for them. */
+/** The options that a check in a configuration may set, under the names that `check()` uses. */
 const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "faults" | "counts" | "allow">[] =
   OPTION_ROWS.filter(([, row]) => row.inConfig === true).map(([name]) => name as ConfigOption);
 
@@ -47,7 +46,7 @@ export function optionsOf(
   };
 }
 
-/** Returns the options of a check that decide its result and its exit code. */
+/** Returns the options of a check that affect its result or its exit code. */
 export function decisiveOptions(check: { readonly [K in keyof CheckConfig]?: unknown }): RawOptions {
   const options = Object.entries(given(check)) as [OptionName, unknown][];
   return Object.fromEntries(
@@ -61,7 +60,7 @@ function given(check: { readonly [name: string]: unknown }): RawOptions {
   );
 }
 
-/** Returns the words of the command that runs a check. `resources`: what a command passes on to each of its checks. */
+/** Returns the command-line arguments that run a check. */
 export function wordsOf(file: string, check: CheckConfig, resources: Resources = {}): string[] {
   const { set, faults, ...options } = optionsOf(check) as CheckOptions;
   const parameters = [
@@ -71,13 +70,13 @@ export function wordsOf(file: string, check: CheckConfig, resources: Resources =
   return [file, ...parameterWords(parameters), ...optionWords({ ...options, ...resources })];
 }
 
-/** The words in which a command reports that a result differs from the expected one. */
+/** The phrases with which a command reports a difference from the expected result. */
 export interface Wording {
   readonly outcome: (expected: string) => string;
   readonly count: (name: keyof ExpectedCounts, found: number | null, expected: number) => string;
 }
 
-/** Returns a line for each value of a report that differs from what its check says. */
+/** Returns one message for each outcome or count in `report` that differs from what the check expects. */
 export function differencesFrom(
   { expect = "holds", counts = {} }: CheckConfig,
   report: CheckReport,

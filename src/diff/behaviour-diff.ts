@@ -1,7 +1,6 @@
 /**
- * The differences between two versions of a spec: verdicts, counts, and the behaviours that only one of them allows.
- * This is the JSON document of `dscheck diff`, from which the texts are made. (What a step changes in a state is in
- * report/changes.ts.)
+ * The JSON document of `dscheck diff`, from which the text formats are made. It compares two versions of a spec:
+ * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
 import { type ReportedError, type ReportedStep, reportedStep } from "../report/formats/json.ts";
@@ -17,13 +16,13 @@ export interface ParameterChange {
   readonly new: { readonly default: ParameterValue; readonly value: ParameterValue } | null;
 }
 
-/** The answer to whether every behaviour of one version is one of the other. */
+/** The result of one inclusion check: is every behaviour of one version also a behaviour of the other? */
 export interface DirectionInput {
-  /** The number of pairs, of a state and a set of states, that were compared. */
+  /** The number of pairs (a state of one version, a set of states of the other) that were explored. */
   readonly pairs: number;
   readonly undecided: "pairs" | "states" | null;
   readonly difference: {
-    /** The observed steps. The other version cannot do the last. */
+    /** The observed steps. The other version cannot take the last step. */
     readonly word: readonly string[];
     readonly instead: readonly string[];
     readonly isShortest: boolean;
@@ -32,7 +31,7 @@ export interface DirectionInput {
 }
 
 export interface VersionInput {
-  /** The name as a user reads it: a path, or `REVISION:path`. */
+  /** The name shown to the user: a path, or `REVISION:path`. */
   readonly name: string;
   readonly run: RunInfo;
   readonly result: SearchResult;
@@ -44,26 +43,26 @@ export interface DiffInput {
   readonly old: VersionInput;
   readonly new: VersionInput;
   readonly observe: readonly string[];
-  /** Parameter values as they were given. */
+  /** The parameter values from the command line, as `name=value`. */
   readonly given: readonly string[];
   readonly limits: { readonly states: number; readonly pairs: number };
   readonly parameters: readonly ParameterChange[];
   readonly code: CodeChanges;
-  /** Behaviours that only the new version has, and behaviours that only the old one has. */
+  /** `gained`: behaviours that only the new version has. `lost`: behaviours that only the old version has. */
   readonly gained: DirectionInput;
   readonly lost: DirectionInput;
   readonly seconds: number;
 }
 
-/** Lists the differences in the text of two versions, also if they behave alike. */
+/** The differences in the source of the two versions, even if their behaviours are equal. */
 export interface CodeChanges {
-  /** Whether anything but comments and layout differs. That may be outside of all functions below. */
+  /** Whether anything other than comments and layout differs. This can be true while `functions` is empty. */
   readonly differs: boolean;
   readonly functions: readonly FunctionChange[];
 }
 
 export interface FunctionChange {
-  /** `action`, `invariant` and other kinds of properties, `constraint`, `final`, `fairness`, `ignore`, `helper`. */
+  /** `action`, a kind of property such as `invariant`, `constraint`, `final`, `fairness`, `ignore` or `helper`. */
   readonly kind: string;
   readonly name: string;
   readonly change: "added" | "removed" | "text";
@@ -74,7 +73,7 @@ export interface PropertyChange {
   readonly change: "added" | "removed" | "verdict";
   readonly old: PropertyVerdict | null;
   readonly new: PropertyVerdict | null;
-  /** Steps of the shortest counterexample or witness. */
+  /** The length of the shortest counterexample or witness; null if there is none. */
   readonly oldSteps: number | null;
   readonly newSteps: number | null;
 }
@@ -99,7 +98,7 @@ export interface BoundChange {
 
 /** A failure that belongs to no property: a deadlock, an assertion in an action, an action or property that threw. */
 export interface FailureChange {
-  /** `deadlock`, `assertion in Timeout`, ... */
+  /** For example `deadlock` or `assertion in Timeout`. */
   readonly name: string;
   readonly change: "added" | "removed";
 }
@@ -118,7 +117,7 @@ export interface ReportedVersion {
 export interface ReportedDirection {
   readonly outcome: "none" | "found" | "undecided";
   readonly pairs: number;
-  /** The limit at which the search ended without an answer: `max-pairs` or `max-states`. */
+  /** The limit that stopped the comparison; null unless the outcome is `undecided`. */
   readonly limit: "max-pairs" | "max-states" | null;
   /** Null unless the outcome is `found`. */
   readonly isShortest: boolean | null;
@@ -131,7 +130,7 @@ export interface DiffReport {
   readonly dscheck: string;
   readonly schemaVersion: 1;
   readonly kind: "diff";
-  /** True: same behaviours and verdicts. Null: undecided, because a limit was reached. */
+  /** True if behaviours and verdicts are equal; null if a limit was reached before any difference was found. */
   readonly same: boolean | null;
   readonly old: ReportedVersion;
   readonly new: ReportedVersion;
@@ -151,7 +150,7 @@ export interface DiffReport {
   readonly exitCode: number;
 }
 
-/** Returns the document. Its exit codes are those of the command: 0 same, 1 different, 152 undecided. */
+/** Builds the document. Its exit code is 0 for same, 1 for different and 152 for undecided. */
 export function diffReport(input: DiffInput): DiffReport {
   const { old: before, new: after } = input;
   const verdict =
@@ -166,7 +165,7 @@ export function diffReport(input: DiffInput): DiffReport {
   };
   const outcomes = [behaviours.newNotOld.outcome, behaviours.oldNotNew.outcome];
   const isStopped = before.result.stopped !== null || after.result.stopped !== null;
-  // A check that was stopped has no verdict, so there is no difference of verdicts.
+  // A check that stopped at a limit has no verdict, so verdicts are compared only if both checks finished.
   const isDifferent =
     outcomes.includes("found") ||
     (!isStopped && (verdict !== null || properties.length > 0 || failures.length > 0));

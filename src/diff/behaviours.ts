@@ -1,13 +1,12 @@
 /**
- * The behaviours of a model as an explicit labelled transition system. States are numbers, and the label of a step is
- * the text that an observer gives it. There is no reduction and no symmetry; all steps come from the spec's own
- * functions (stepper.ts). It is made to compare two versions of a spec (inclusion.ts), and for small models only.
+ * The behaviours of a small model as an explicit labelled transition system, for comparing two versions of a spec
+ * (inclusion.ts). States are numbers, and an observer gives each step its label. No reduction or symmetry is applied:
+ * all steps come from the spec's own functions (walk/stepper.ts).
  *
- * State 0 is before the beginning: its steps lead to the initial states, so that what is observed of these is part of
- * the behaviour. State 1 is after an end. The others are numbered in the order in which a breadth-first search meets
- * them, and are expanded in that order. At a limit the states below `expandedCount` have all their steps, the others
- * have none. A state outside the constraint is kept, because a step into it can be taken. It is not expanded, as in a
- * search.
+ * State 0 (BEFORE) is an artificial root. Its steps lead to the initial states, so that their observed values are part
+ * of the behaviour. State 1 (ENDED) is the target of an observed end. The other states are numbered and expanded in
+ * breadth-first order. If the limit is reached, the states below `expandedCount` have all their steps and the rest have
+ * none. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
@@ -17,16 +16,13 @@ export const BEFORE = 0;
 export const ENDED = 1;
 const FIRST = 2;
 
-/** The label of a step of which nothing is observed. */
+/** The label of a step that the observer does not see. */
 export const HIDDEN = 0;
 
-/**
- * Why a state has no successor: it is declared final; no action is enabled; or a bound, budget or constraint prevents
- * all steps.
- */
+/** Why a state has no successor: it is final, it is a deadlock, or a bound, budget or constraint blocks every step. */
 export type End = "final" | "deadlock" | "bound";
 
-/** Returns what is observed of a behaviour. Equal texts are not told apart. An empty text hides the step. */
+/** Labels initial states, steps and ends. Steps with equal labels are indistinguishable; "" hides the step. */
 export interface Observer {
   readonly initial: (parts: Parts) => string;
   readonly step: (before: Parts, successor: Successor) => string;
@@ -34,17 +30,17 @@ export interface Observer {
 }
 
 export interface TransitionSystem {
-  /** The number of all states, with 0 and 1. */
+  /** The number of states, including BEFORE and ENDED. */
   readonly stateCount: number;
   /** States below this number have all their steps. Equal to `stateCount` unless a limit was reached. */
   readonly expandedCount: number;
-  /** The steps of state s are those from `firstStep[s]` up to `firstStep[s + 1]`. */
+  /** The steps of state s have the indexes [firstStep[s], firstStep[s + 1]). */
   readonly firstStep: Int32Array;
-  /** By step: its label, the state that it leads to, and its position among all successors (or initial states). */
+  /** Indexed by step: its label, its target state, and its index among the successors (or the initial states). */
   readonly label: Int32Array;
   readonly target: Int32Array;
   readonly choice: Int32Array;
-  /** Texts of labels. The first is empty, and is that of hidden steps. */
+  /** The text of each label. Label 0 (HIDDEN) has the empty text. */
   readonly labels: readonly string[];
 }
 
@@ -53,18 +49,18 @@ export function isComplete({ expandedCount, stateCount }: TransitionSystem): boo
 }
 
 export function sizeOf(system: TransitionSystem): { states: number; steps: number; isComplete: boolean } {
-  // Without the states 0 and 1, and without the steps to the initial states.
+  // Do not count BEFORE and ENDED, or the steps from BEFORE to the initial states.
   const steps = system.label.length - system.firstStep[1];
   return { states: system.stateCount - FIRST, steps, isComplete: isComplete(system) };
 }
 
-/** Explores at most `statesMax` states. Throws a RuleError if the spec breaks a rule. */
+/** Explores the model until it has found more than `statesMax` states. Throws a RuleError on a spec error. */
 export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: number): TransitionSystem {
   const labels = new Labels();
   const steps = new StepList();
   const memoized = new MemoizedSteps(stepper);
   const idOf = new Map<string, number>();
-  // States that are not expanded yet, by id minus FIRST; null once they are.
+  // The queue, indexed by state id minus FIRST. An entry becomes null when its state is expanded.
   const waiting: (Numbers | null)[] = [];
   const enter = (state: Numbers): number => {
     const key = state.join();
@@ -82,7 +78,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   steps.endState();
   steps.endState();
   let next = 0;
-  // A state whose successors could pass the limit is not expanded: it would have only some of its steps.
+  // The limit is tested only between states, so that no state has just some of its steps.
   for (; next < waiting.length && waiting.length <= statesMax; next++) {
     const state = waiting[next]!;
     waiting[next] = null;
@@ -107,7 +103,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   };
 }
 
-/** Follows steps from the beginning. Returns the initial state, and the successor for each step except an end. */
+/** Replays a path of step indexes from BEFORE. Returns the initial state and each later successor, up to an end. */
 export function replay(
   stepper: Stepper,
   system: TransitionSystem,
@@ -126,7 +122,7 @@ export function replay(
   return { initial, successors };
 }
 
-/** Gives two systems one numbering of labels: the same text has the same number in both. */
+/** Renumbers the labels of two systems so that equal texts have equal numbers. */
 export function withCommonLabels(
   a: TransitionSystem,
   b: TransitionSystem,
@@ -158,9 +154,7 @@ class Labels {
   }
 }
 
-/**
- * Steps in the order of their states. Of several steps with the same label to the same state only the first is kept.
- */
+/** The steps, ordered by source state. Of steps with equal source, label and target, only the first is stored. */
 class StepList {
   readonly #firstStep: number[] = [0];
   readonly #label: number[] = [];

@@ -1,11 +1,10 @@
 /**
- * Finds what a version of a spec declares, in the text of its bundle. Whether two versions behave alike is found by
- * exploring them. But a property that says less than before may have the same verdict, and only its text shows the
- * change.
+ * Extracts the source text of a spec's declarations from its bundle, and compares two versions. Exploration alone
+ * cannot reveal a weakened property, because its verdict may stay the same.
  *
- * A declaration is the whole call: `m.invariant("Few", (s) => ..., { premise: ... })`. A helper is anything else with a
- * name in the modules of the spec, if it contains no declaration. A bundle has no comments, and all its text is laid
- * out alike.
+ * A declaration is the whole call: `m.invariant("Few", (s) => ..., { premise: ... })`. A helper is any other named
+ * variable, function or class of the spec that contains no declaration. The bundle has no comments and a uniform
+ * layout, so neither counts as a change.
  */
 
 import { beforeEdits } from "../guard/lint/edits.ts";
@@ -16,7 +15,7 @@ import type { Model } from "../spec/model/model.ts";
 import type { CodeChanges, FunctionChange } from "./behaviour-diff.ts";
 
 export interface DeclaredText {
-  /** `action`, `invariant`, `constraint`, `fairness`, `helper`, ... */
+  /** For example `action`, `invariant`, `constraint`, `fairness` or `helper`. */
   readonly kind: string;
   readonly name: string;
   readonly text: string;
@@ -24,7 +23,7 @@ export interface DeclaredText {
 
 type Place = Omit<DeclaredText, "text"> & { readonly location: SourceLocation | null };
 
-/** Returns all declarations. `file`: the bundle. */
+/** Returns all declarations and helpers. `file` is the path of the bundle. */
 export function declaredTexts(file: string, { text, shifts }: Printed, model: Model): DeclaredText[] {
   const starts = lineStarts(text);
   const offsets = placesIn(model).flatMap(({ location, ...of }) =>
@@ -51,7 +50,7 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
     const name = nameOf(node);
     if (name !== null && !hasDeclaration(node))
       declared.push({ kind: "helper", name, text: text.slice(node.start, node.end) });
-    // The text of a declaration is in the list already, with all that is in it.
+    // Do not descend into a declaration: its whole text is already in the list.
     else if (node.type !== "CallExpression" || !offsets.some(({ at }) => isCalledAt(node, at)))
       for (const part of partsOf(node)) addHelpers(part);
   };
@@ -88,15 +87,12 @@ function lineStarts(text: string): number[] {
 }
 
 export interface SpecCode {
-  /** See codeHash. */
+  /** The `codeHash` of the bundle. */
   readonly hash: string;
   readonly texts: readonly DeclaredText[];
 }
 
-/**
- * Returns what differs in the code. Actions and properties that only one version has are left out: they are listed with
- * the others of their kind.
- */
+/** Compares the code. Added and removed actions and properties are omitted: the report lists them elsewhere. */
 export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
   const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
   const functions = textChanges(before.texts, after.texts).filter(
@@ -105,10 +101,7 @@ export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
   return { differs: before.hash !== after.hash, functions };
 }
 
-/**
- * Returns what only one version declares, or both with different texts. Several declarations of one kind and name count
- * as one.
- */
+/** Returns the declarations that were added, removed or edited. Those of equal kind and name count as one. */
 function textChanges(before: readonly DeclaredText[], after: readonly DeclaredText[]): FunctionChange[] {
   const [olds, news] = [byName(before), byName(after)];
   return [...new Map([...olds, ...news]).keys()].flatMap((key): FunctionChange[] => {

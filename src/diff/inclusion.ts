@@ -1,46 +1,45 @@
 /**
- * Decides whether every behaviour of one transition system is one of another: inclusion of their sets of finite
- * observed sequences (traces, in the words of process algebra). Ends, endless repetition and branching are not
- * compared, unless an observer makes an end a step (behaviours.ts).
+ * Decides trace inclusion: whether every finite sequence of observed steps of transition system A is also one of B.
+ * Termination, infinite repetition and branching are not compared, unless the observer turns an end into a step
+ * (behaviours.ts).
  *
- * It is a breadth-first search over pairs: a state of A, and the set of all states in which B can be after the same
- * observations. It ends at an observed step of A that no state of the set can take. The sequence so far and this step
- * are then a shortest one that A has and B has not. Hidden steps cost nothing in this search, so pairs are taken level
- * by level, and each level is closed under hidden steps. The sets are made when they are needed (subset construction,
- * at worst exponential in B), therefore `pairsMax`.
+ * The search is breadth-first over pairs (a, S): a state a of A, and the set S of all states that B can be in after the
+ * same observations. It stops at an observed step of a that no state in S can take; that step completes a shortest
+ * sequence that A has and B lacks. Hidden steps have length 0, so each level is closed under them. The sets are built
+ * on demand. This subset construction can be exponential in the size of B, hence `pairsMax`.
  *
- * A pair (a, S) is left out if (a, T) with T within S was taken before: whatever shows a difference from the former
- * shows it from the latter, and no later (antichains: De Wulf, Doyen, Henzinger, Raskin, CAV 2006).
+ * A pair (a, S) is skipped if (a, T) with a subset T of S was already explored: every difference that is reachable from
+ * (a, S) is reachable from (a, T), and no later (antichains: De Wulf, Doyen, Henzinger, Raskin, CAV 2006).
  *
- * Nothing is claimed of states that were not expanded because of a limit. From such a state of A nothing is followed. A
- * set with such a state of B might take any step. So a difference that is found is one, but perhaps not a shortest, and
- * if none is found that is no answer.
+ * A limit may have left states unexpanded. The search does not continue from such a state of A, or from a set with such
+ * a state of B, which might take any step. A difference that is found is then still real but may not be a shortest one,
+ * and finding none means "undecided".
  */
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface Difference {
-  /** Labels of the observed steps. B can do all but the last. */
+  /** The labels of the observed steps. B can take all of them except the last. */
   readonly word: readonly number[];
-  /** Steps of A that are observed as `word`, as few as possible. The first leads to an initial state. */
+  /** A shortest path of step indexes in A that is observed as `word`. The first step leads to an initial state. */
   readonly path: readonly number[];
-  /** B could take these steps instead of the last one; labels in ascending order. */
+  /** The labels that B could take instead of the last label of `word`, in ascending order. */
   readonly instead: readonly number[];
-  /** Whether no shorter sequence is a difference. */
+  /** False if unexpanded states might hide a shorter difference. */
   readonly isShortest: boolean;
 }
 
 export interface Inclusion {
-  /** Number of pairs that were taken. */
+  /** The number of pairs that were explored. */
   readonly pairs: number;
   readonly difference: Difference | null;
-  /** If no difference was found: why there may be one. Null if there is none. */
+  /** The limit that left the question open; null if a difference was found or inclusion holds. */
   readonly undecided: "pairs" | "states" | null;
 }
 
-/** Number of pairs after which the caller gets control. */
+/** The number of pairs between two yields. */
 const PAIRS_AT_ONCE = 4096;
 
-/** The same, for callers that must be able to end it: yields again and again, and returns the answer in the end. */
+/** Decides whether `b` includes `a`; both must have common labels. Yields regularly so that the caller can abort. */
 export function* inclusionInParts(
   a: TransitionSystem,
   b: TransitionSystem,
@@ -56,11 +55,11 @@ export function* inclusionInParts(
     else into.add(state, set, before, label);
   };
   enter(level, BEFORE, sets.initial(), -1, HIDDEN);
-  // All pairs that were taken, each with the one before it. They give the observations that lead to a pair.
+  // All explored pairs with their predecessors, for reconstructing the observations that lead to a pair.
   const history = new Pairs();
   while (level.size > 0) {
     const next = new Pairs();
-    // Pairs that were left out up to this level can only show differences that are not shorter.
+    // A difference at this level is a shortest one only if no earlier level met an unexpanded state.
     const isShortest = !isPartial;
     for (let at = 0; at < level.size; at++) {
       const state = level.state[at];
@@ -96,12 +95,12 @@ export function* inclusionInParts(
   return { pairs, difference: null, undecided: isPartial ? "states" : null };
 }
 
-/** Largest number of members of all sets of B together, for each pair that is allowed. */
+/** The sets of B may have `pairsMax` times this many members in total. */
 const MEMBERS_PER_PAIR = 10;
 
 const EMPTY = -1;
 
-/** A list of pairs, each with the pair before it (-1 for none) and the label of the step from there. */
+/** A list of pairs. Each has the index of its predecessor (-1 for none) and the label of the step from there. */
 class Pairs {
   readonly state: number[] = [];
   readonly set: number[] = [];
@@ -120,7 +119,7 @@ class Pairs {
     return this.state.length - 1;
   }
 
-  /** Returns the observed steps on the way to a pair. */
+  /** Returns the labels of the observed steps on the path to a pair. */
   labelsTo(pair: number): number[] {
     const labels: number[] = [];
     for (let at = pair; at >= 0; at = this.before[at])
@@ -129,9 +128,9 @@ class Pairs {
   }
 }
 
-/** The sets that were taken with each state of A. None of them is within another, as far as they were compared. */
+/** For each state of A, the sets that it was explored with. A superset of a recent set is not explored again. */
 class Antichains {
-  /** Number of sets that a new one is compared with. Leaving out pairs saves time only if the comparison is cheap. */
+  /** A new set is compared with at most this many earlier sets. Skipping pairs only pays if the test is cheap. */
   static readonly #LOOKED_AT_MAX = 16;
   readonly #sets: StateSets;
   readonly #least = new Map<number, number[]>();
@@ -141,7 +140,7 @@ class Antichains {
     this.#sets = sets;
   }
 
-  /** Returns false if the pair need not be explored. */
+  /** Registers a pair. Returns false if an earlier pair equals or subsumes it. */
   take(state: number, set: number): boolean {
     const seen = this.#seen.get(state);
     if (seen === undefined) {
@@ -159,18 +158,18 @@ class Antichains {
   }
 }
 
-/** Sets of states of one system, by number. Each is closed under hidden steps. */
+/** Interns sets of states of one system as numbers. Each set is closed under hidden steps. */
 class StateSets {
   readonly #system: TransitionSystem;
   readonly #membersMax: number;
-  /** Sorted members by set. */
+  /** The sorted members of each set. */
   readonly #members: Int32Array[] = [];
   readonly #isOpen: boolean[] = [];
   readonly #byHash = new Map<number, number[]>();
-  /** By set: the states that each label leads to. */
+  /** For each set, the target states of each label. Computed on demand. */
   readonly #targets: (Map<number, number[]> | undefined)[] = [];
   readonly #after: Map<number, number>[] = [];
-  /** The members that were found while a set is closed, marked with the number of the round. */
+  /** Visited marks for `#closed`: a state is visited if its mark equals `#round`. */
   readonly #mark: Int32Array;
   #round = 0;
   #memberCount = 0;
@@ -181,7 +180,6 @@ class StateSets {
     this.#mark = new Int32Array(system.stateCount);
   }
 
-  /** Whether there are more members than allowed. */
   get isFull(): boolean {
     return this.#memberCount > this.#membersMax;
   }
@@ -190,12 +188,12 @@ class StateSets {
     return this.#closed([BEFORE]);
   }
 
-  /** Whether a member of the set has not been expanded. */
+  /** Whether the set contains an unexpanded state. */
   isOpen(set: number): boolean {
     return this.#isOpen[set];
   }
 
-  /** Returns the set after an observed step, or EMPTY. */
+  /** Returns the set that an observed step leads to, or EMPTY if no member can take the step. */
   after(set: number, label: number): number {
     let after = this.#after[set].get(label);
     if (after === undefined) {
@@ -206,12 +204,12 @@ class StateSets {
     return after;
   }
 
-  /** Returns the labels that can be observed next. */
+  /** Returns the labels of the observed steps that some member can take, in ascending order. */
   labelsOf(set: number): number[] {
     return [...this.#targetsOf(set).keys()].sort((x, y) => x - y);
   }
 
-  /** Whether all members of `inner` are members of `outer`. */
+  /** Whether `inner` is a subset of `outer`. */
   isWithin(inner: number, outer: number): boolean {
     const [few, many] = [this.#members[inner], this.#members[outer]];
     if (few.length > many.length) return false;
@@ -275,9 +273,9 @@ class StateSets {
   }
 }
 
-/** Returns a shortest list of steps that are observed as `word`. There is one. */
+/** Returns a shortest path of step indexes that is observed as `word`. Such a path must exist. */
 function shortestPath({ firstStep, label, target }: TransitionSystem, word: readonly number[]): number[] {
-  // A node is a state, together with the number of labels of the word that were seen.
+  // A node encodes a state and the number of labels of `word` that were matched so far.
   const width = word.length + 1;
   const start = BEFORE * width;
   const cameBy = new Map<number, { readonly step: number; readonly from: number }>();

@@ -1,8 +1,8 @@
 /**
- * Takes the steps of a model as the Stepper does, with memory, to explore every state. The outcomes of an action are
- * remembered under the parts that it read, and the result of an operation under the part. States are lists of numbers,
- * one for the value of each part; equal lists are equal states. On Raft this is about four times as fast as the
- * Stepper. Nothing is ever forgotten, so it is for models of some 100,000 states. Single-threaded.
+ * Computes the same successors as the Stepper, but memoized; on Raft this is about four times as fast. The outcomes of
+ * an action are cached by the parts that it read, and the result of an operation by the part that it changes. Part
+ * values are interned, so equal states are equal lists of numbers. Nothing is ever evicted, which limits this to models
+ * of some 100,000 states. Single-threaded.
  */
 
 import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
@@ -20,17 +20,17 @@ import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import type { TraceMessage } from "../walk/trace.ts";
 import { FEW, ReadTree, type TreeLeaf, type TreeNode } from "./read-tree.ts";
 
-/** A state: the number of the part at each location. */
+/** A state: the interned number of the part in each slot. */
 export type Numbers = readonly number[];
 
 export interface NumberedSuccessor extends Successor {
   readonly numbers: Numbers;
 }
 
-/** An instance does this in all states in which it reads the same values. */
+/** The result of an action instance in every state in which it reads the same values. */
 interface Memoized {
   readonly outcomes: readonly (RunOutcome & { readonly text: string })[];
-  /** Whether a bound refused something. */
+  /** Whether a bound blocked an outcome. */
   readonly isCut: boolean;
 }
 
@@ -39,12 +39,12 @@ const BUDGET_SPENT = -2;
 
 export class MemoizedSteps {
   readonly #stepper: Stepper;
-  /** Values by number, and their numbers by canonical encoding. */
+  /** The interned part values by number, and the numbers by canonical encoding. */
   readonly #values: unknown[] = [];
   readonly #numbers = new Map<string, number>();
-  /** By instance. */
+  /** Indexed by the ordinal of the action instance. */
   readonly #trees: readonly ReadTree<Memoized>[];
-  /** By the numbers of a link and its receiver: the link without ignored messages, and those messages. */
+  /** Maps the parts of a link and its receiver to the link without its ignored messages, and to those messages. */
   readonly #withoutIgnored = new Map<
     string,
     { readonly number: number; readonly ignored: readonly TraceMessage[] }
@@ -65,9 +65,9 @@ export class MemoizedSteps {
   }
 
   /**
-   * Returns the successors that `Stepper.expand` returns, in its order, and whether a bound or a budget prevented a
-   * step. An action that throws has no outcomes. Throws a RuleError if the spec breaks a rule, and an IgnoreOffWanted
-   * if an action depends on ignored messages.
+   * Returns the successors in the order of `Stepper.expand`, and whether a bound or budget blocked a step. An action
+   * that throws has no outcomes. Throws a RuleError on a spec error, and IgnoreOffWanted if an action depends on
+   * ignored messages.
    */
   expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
     const successors: NumberedSuccessor[] = [];
@@ -143,7 +143,7 @@ export class MemoizedSteps {
     return isSpent ? BUDGET_SPENT : made;
   }
 
-  /** Removes ignored messages from the links, and returns them. */
+  /** Removes ignored messages from the links in `numbers`, in place, and returns these messages. */
   #dropIgnored(numbers: number[]): readonly TraceMessage[] {
     const all: TraceMessage[] = [];
     for (const link of this.#stepper.ignoringLinks) {
@@ -163,7 +163,7 @@ export class MemoizedSteps {
     return all;
   }
 
-  /** Returns the number of the part that an operation makes of a part. */
+  /** Applies an operation to a part. Returns the number of the new part, NOT_POSSIBLE or BUDGET_SPENT. */
   #applyOne(operation: Operation, number: number): number {
     let known = this.#applied.get(operation);
     if (known === undefined) {
@@ -187,7 +187,7 @@ export class MemoizedSteps {
     if (number === undefined) {
       number = this.#values.length;
       this.#numbers.set(key, number);
-      // The spec gets the decoded value, so that it depends on the content alone, and not on which code built it first.
+      // Store the decoded value, so that the spec sees only the content and not which code built the value first.
       this.#values.push(this.#stepper.codec.decode(encoded));
     }
     return number;

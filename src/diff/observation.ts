@@ -1,6 +1,6 @@
 /**
  * Labels the steps of a model for a comparison. The label of a step joins everything that is observed of it; a step
- * with an empty label is hidden. Equal values get equal labels, even if two versions order a record's fields differently.
+ * with an empty label is hidden. Equal values get equal labels, whatever the order of a record's fields.
  */
 import { toItf } from "../engine/itf.ts";
 import { format, partPath, recordFields } from "../report/itf.ts";
@@ -12,19 +12,18 @@ import type { Itf, TraceMessage } from "../walk/trace.ts";
 import { messagesOf } from "../walk/trace-step.ts";
 import type { Observer } from "./behaviours.ts";
 
-/** A command line asks to observe these; plain data. */
+/** What to observe of a behaviour: the parsed form of `--observe`. */
 export interface Observation {
-  /** All actions, or these. */
   readonly actions: "all" | readonly string[];
   readonly variables: readonly { readonly name: string; readonly path: readonly string[] }[];
   readonly sent: "all" | readonly string[];
   readonly received: "all" | readonly string[];
   readonly ends: boolean;
-  /** The items as they were written. */
+  /** The items as the user wrote them. */
   readonly items: readonly string[];
 }
 
-/** Observes what was asked for. Notes which of the fields and message types in the request occur. */
+/** Labels steps as an Observation says, and tracks which of the requested fields and message types occur. */
 export class ModelObserver implements Observer {
   readonly #observed: Observation;
   readonly #hidesMessages: boolean;
@@ -32,7 +31,7 @@ export class ModelObserver implements Observer {
   readonly #namesNetworks: boolean;
   readonly #types = new Set<string>();
 
-  /** `namesNetworks`: whether the network of a message is part of the text. */
+  /** `namesNetworks`: whether the label of a message includes the name of its network. */
   constructor(model: Model, observed: Observation, namesNetworks: boolean) {
     this.#observed = observed;
     this.#namesNetworks = namesNetworks;
@@ -65,7 +64,7 @@ export class ModelObserver implements Observer {
     return how === "final" ? "ends (final)" : how === "deadlock" ? "ends (deadlock)" : "ends (bound reached)";
   }
 
-  /** Returns the fields and message types that were asked for and never occurred, as items. */
+  /** Returns the requested fields and message types that never occurred, as `--observe` items. */
   unseen(): string[] {
     const { sent, received } = this.#observed;
     const types = [sent, received].flatMap((those) => (those === "all" ? [] : those));
@@ -98,7 +97,7 @@ export class ModelObserver implements Observer {
   }
 }
 
-/** Observes a variable, or a field in it, for each owner. */
+/** Observes a state variable, or one of its fields, for each owner of the variable (such as each node). */
 class ObservedVariable {
   readonly item: string;
   isSeen: boolean;
@@ -126,12 +125,12 @@ class ObservedVariable {
     return this.#names.map((name, at) => `${name} = ${this.#textAt(parts, at)}`);
   }
 
-  /** Returns the new values, for the owners whose value has changed. */
+  /** Returns `name = value` for each owner whose value has changed. */
   changes(before: Parts, after: Parts): string[] {
     const changed: string[] = [];
     this.#names.forEach((name, at) => {
       const slot = this.#variable.firstSlot + at;
-      // A part that has not changed is the same object.
+      // An unchanged part is the same object.
       if (before[slot] === after[slot]) return;
       const text = this.#textAt(after, at);
       if (text !== this.#textAt(before, at)) changed.push(`${name} = ${text}`);
@@ -161,7 +160,7 @@ class ObservedVariable {
   }
 }
 
-/** Returns a value in one line. Equal values have equal texts, also records that list their fields in another order. */
+/** Formats a value in one line. The text does not depend on the order of record fields or of set and map members. */
 function canonicalText(value: Itf): string {
   return format(canonical(value));
 }

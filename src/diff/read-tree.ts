@@ -1,24 +1,22 @@
 /**
- * Remembered runs of one spec function, as a decision tree.
+ * Memoizes the evaluations of one spec function as a decision tree, for single-threaded code that works on values. (The
+ * engine's own trees are in engine/evaluation/decision-tree.ts.)
  *
- * Which part a function reads next depends on what it has read before, so there is no flat key. A node names what is
- * read next, its edges are the ids of what was found there, a leaf is the result. This is sound because the function is
- * deterministic in what it has observed (see observe.ts).
- *
- * It is for code that goes through a model step by step, with values, in one thread. The engine's own trees are in
- * engine/evaluation/decision-tree.ts.
+ * There is no flat cache key, because the next slot that a function reads depends on the values that it has read so
+ * far. A node names the next read, its edges are the ids of the values found there, and a leaf holds the result. This
+ * is sound because the function depends only on its reads (engine/evaluation/observe.ts).
  */
 import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
 
 export interface TreeNode<Leaf> {
-  /** The run reads this next; the owner of the tree knows what the number means. */
+  /** The position that the function reads next. The owner of the tree defines what a position means. */
   readonly at: number;
-  /** Edges for ids below FEW are in an array, all others in a map. */
+  /** The children by value id: ids below FEW in the array, all others in the map. */
   readonly few: (TreeNode<Leaf> | TreeLeaf<Leaf> | undefined)[];
   readonly many: Map<number, TreeNode<Leaf> | TreeLeaf<Leaf>>;
 }
 
-/** Ids below this have their edges in an array: a look-up costs a few nanoseconds, and the array stays small. */
+/** The size limit of a node's array of children. An array look-up costs only a few nanoseconds. */
 export const FEW = 8192;
 
 export interface TreeLeaf<Leaf> {
@@ -29,7 +27,7 @@ export interface TreeLeaf<Leaf> {
 export class ReadTree<Leaf> {
   root: TreeNode<Leaf> | TreeLeaf<Leaf> | null = null;
 
-  /** Remembers a result under the reads that it needed, in order. */
+  /** Stores a result under the sequence of reads that produced it. `idAt` returns the value id at a position. */
   add(reads: readonly number[], idAt: (at: number) => number, result: Leaf): void {
     const leaf: TreeLeaf<Leaf> = { at: -1, result };
     if (reads.length === 0) {
@@ -42,7 +40,7 @@ export class ReadTree<Leaf> {
       this.root = node;
     } else node = this.root as TreeNode<Leaf>;
     for (let n = 0; ; n++) {
-      // A deterministic function always reads the same thing first, and so on down the path.
+      // After equal earlier reads, a deterministic function reads the same position next.
       if (node.at !== reads[n]) throw new NotDeterministicError();
       const id = idAt(node.at);
       if (n === reads.length - 1) {

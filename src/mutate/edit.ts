@@ -1,4 +1,4 @@
-/** A change of a source text: the text from `start` to `end` is replaced. */
+/** Replaces the source text from `start` to `end` with `text`. */
 export interface Edit {
   readonly start: number;
   readonly end: number;
@@ -6,13 +6,13 @@ export interface Edit {
 }
 
 export interface ChangedLines {
-  /** The first line that differs, from 1. */
+  /** The number of the first line that differs, from 1. */
   readonly line: number;
   readonly before: readonly string[];
   readonly after: readonly string[];
 }
 
-/** Returns the lines of a text that an edit changes, without their common indentation. */
+/** Returns the lines that an edit changes, before and after, without their common indentation. */
 export function changedLines(source: string, { start, end, text }: Edit): ChangedLines {
   const first = source.lastIndexOf("\n", start - 1) + 1;
   const next = source.indexOf("\n", end);
@@ -36,7 +36,7 @@ export function changedLines(source: string, { start, end, text }: Edit): Change
   return { line, before: old.map((one) => one.slice(depth)), after: now.map((one) => one.slice(depth)) };
 }
 
-/** Whether an edit leaves out the text from `start` to `end`, and more. */
+/** Whether `edit` removes a stretch of text that strictly contains the range from `start` to `end`. */
 export function leavesOut(source: string, edit: Edit, { start, end }: Pick<Edit, "start" | "end">): boolean {
   return removedBy(source, edit).some(([from, to]) => from <= start && end <= to && end - start < to - from);
 }
@@ -46,7 +46,7 @@ function removedBy(source: string, { start, end, text }: Edit): readonly (readon
   let same = 0;
   while (same < text.length && old[same] === text[same]) same++;
   if (old.endsWith(text.slice(same))) return [[start + same, end - (text.length - same)]];
-  // The new text is one part of the old expression, so what is before and after that part is left out.
+  // If the new text is a piece of the old expression, the edit removes the text before and after that piece.
   const kept = old.indexOf(text);
   if (kept === -1) return [[start, end]];
   return [

@@ -1,15 +1,15 @@
-/** Judges the searches with mutants: whether a mutant is noticed, and which mutants show the same. */
+/** Judges the search of each mutant: whether the spec notices the mutant, and which survivors are redundant. */
 
 import { changedLines, leavesOut } from "./edit.ts";
 import type { TriedChange } from "./mutation-report.ts";
 import type { Placed } from "./read-mutants.ts";
 import type { Searched } from "./search.ts";
 
-/** A mutant, by its position among all, with the result of its search. */
+/** A mutant with the result of its search. `at` is its index among all mutants. */
 export interface Tried extends Judged {
   readonly at: number;
   readonly placed: Placed;
-  /** Null if the search did not end in time. */
+  /** Null if the search ran out of time or memory. */
   readonly searched: Searched | null;
 }
 
@@ -23,10 +23,7 @@ export function judge(searched: Searched | null, original: Searched): Judged {
   return { outcome: seenIn(searched) === seenIn(original) ? "same-counts" : "survived", noticedBy };
 }
 
-/**
- * Returns what shows that something is wrong; null if nothing does. That is a failure, or a warning that the spec as it
- * is written does not have.
- */
+/** Returns the failure, or the new warning, that reveals a mutant; null if there is neither. */
 function noticedIn(
   { error, violated, properties, actions, isComplete }: Searched,
   original: Searched,
@@ -46,14 +43,14 @@ function noticedIn(
 }
 
 /**
- * Returns all that a property could see. States and steps are compared by content, because a mutant may have as many of
- * both, and others.
+ * Returns a fingerprint of the explored graph. It includes a hash of the content of states and steps, because a mutant
+ * can change them and leave their counts equal.
  */
 function seenIn({ states, levels, actions, reached, steps }: Searched): string {
   return JSON.stringify([states, levels, actions, reached, steps]);
 }
 
-/** `tried`: in the order of their positions. */
+/** Converts the results into the entries of the report. `tried` must be sorted by `at`. */
 export function changesOf(tried: readonly Tried[]): TriedChange[] {
   const changes: TriedChange[] = [];
   for (const one of tried) {
@@ -67,14 +64,14 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
       outcome,
       noticedBy,
       states: outcome === "noticed" ? null : (searched?.states ?? null),
-      // If this one is like a change that is itself like another, the other is named.
+      // If the subsuming survivor is itself subsumed, point to the head of that chain.
       like: other === -1 ? null : (changes[other].like ?? other),
     });
   }
   return changes;
 }
 
-/** Whether an earlier survivor makes it needless to look at another one. */
+/** Whether `one` is an earlier survivor that removes the text of `other`, or that has the same states and steps. */
 function subsumes(one: Tried, other: Tried): boolean {
   if (one.outcome !== "survived" || one.at >= other.at) return false;
   const { source, mutant } = one.placed;

@@ -1,8 +1,8 @@
 /**
- * Finds the changes that are tried on a spec. Each replaces one expression. The operators are those of the literature
- * on mutation testing, as far as they say something about a protocol: each leaves out a condition, a bound, an update
- * or a constant. If a change of a whole expression shows as much, its parts are not changed: no `===` becomes `!==`,
- * because the condition is also tried as always true and always false.
+ * Finds the mutants of a source file. Each mutant replaces one expression. The operators are the usual ones of mutation
+ * testing, limited to those that say something about a protocol: each drops or alters a condition, a bound, an update
+ * or a constant. A subexpression is not mutated if a mutant of the whole expression reveals as much. For example, `===`
+ * never becomes `!==`, because the condition is already tried as always true and always false.
  */
 
 import { parse } from "../check/load/typescript-syntax.ts";
@@ -10,42 +10,37 @@ import { type Node, type NodeOf, partsOf } from "../guard/lint/syntax.ts";
 import type { Edit } from "./edit.ts";
 
 export type Operator =
-  /** `if (...) return;` is left out. */
+  /** Removes `if (...) return;`. */
   | "guard"
-  /** A condition is always true, or always false; or one of several is left out. */
+  /** Makes a condition always true or always false, or removes one operand of `&&` or `||`. */
   | "condition"
-  /** `<` is `<=`, or the other way round. */
+  /** Swaps `<` and `<=`, or `>` and `>=`. */
   | "boundary"
-  /** `+ 1` is left out, `+` is `-`, `Math.max(a, b)` is `a`. */
+  /** Removes `+ 1`, swaps `+` and `-`, or replaces `Math.max(a, b)` with one argument. */
   | "arithmetic"
-  /** `true` is `false`, a number is one more. */
+  /** Negates a boolean literal, or adds 1 to a number. */
   | "constant"
-  /** A field of an update is left out. */
+  /** Removes a field from a `merge` or from a record constructor. */
   | "field"
-  /** A call in a chain of updates is left out. */
+  /** Removes a call from a chain of updates. */
   | "update";
 
 export interface Mutant extends Edit {
   readonly operator: Operator;
-  /**
-   * The change as a reader would write it, if that is another edit: a statement is left out, instead of `if (false)`.
-   */
+  /** An equivalent edit that reads better in the report, such as a removed statement instead of `if (false)`. */
   readonly shown?: Edit;
-  /** Whether the expression is a statement. */
+  /** Whether the expression is a whole statement. */
   readonly isStatement: boolean;
 }
 
-/** Returns all changes in the order of the text. Throws a SyntaxError. */
+/** Returns all mutants in source order. Throws a SyntaxError if the source does not parse. */
 export function mutantsIn(source: string): Mutant[] {
   const finder = new Finder(source);
   finder.visit(parse(source));
   return finder.found.sort((a, b) => a.start - b.start || b.end - a.end);
 }
 
-/**
- * Methods that return a value of the kind that they are called on, so that the call can be left out. Methods of bounds
- * and histories are not among them.
- */
+/** Methods that return the type of their receiver, so a call can be removed. Excludes those of bounds and histories. */
 const UPDATES: ReadonlySet<string> = new Set(
   [
     "set setIn update updateIn merge mergeIn delete deleteIn remove add push union subtract intersect insert concat",
@@ -53,28 +48,26 @@ const UPDATES: ReadonlySet<string> = new Set(
   ].flatMap((names) => names.split(" ")),
 );
 
-/** `next = next.record(...);` is for properties, and changes nothing of what the protocol does. */
+/** Matches `next = next.record(...);`, which only feeds properties and does not affect the protocol. */
 const RECORDS = /^\w+ = \w+\.record\([^;]*;$/;
 
 const BOUNDARIES: Readonly<Record<string, string>> = { "<": "<=", "<=": "<", ">": ">=", ">=": ">" };
 const COMPARISONS: ReadonlySet<string> = new Set(["===", "!==", "==", "!=", ...Object.keys(BOUNDARIES)]);
 
-/** Names of functions and variables that are true or false. */
+/** Names that suggest a boolean function or variable. */
 const BOOLEAN_NAMES = /^(?:is|has|may|can|does|must|should|includes|every|some|equals)(?![a-z])/;
 
 class Finder {
   readonly found: Mutant[] = [];
   readonly #source: string;
-  /** The innermost statement that consists of an expression. */
+  /** The expression of the innermost enclosing expression statement. */
   #statement: Node | null = null;
 
   constructor(source: string) {
     this.#source = source;
   }
 
-  /**
-   * `isTold`: whether the surrounding expression is already tried with all values that this one can have as a whole.
-   */
+  /** `isCovered`: whether mutants of the enclosing expression already try every value that `node` can have. */
   visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
@@ -125,7 +118,7 @@ class Finder {
         return this.visit(node.body);
       case "WhileStatement":
       case "DoWhileStatement":
-        // A loop whose condition is always true would not end.
+        // Do not mutate the condition: an always-true loop would never end.
         this.visit(node.test, true);
         return this.visit(node.body);
       case "ForStatement":
@@ -154,7 +147,7 @@ class Finder {
     }
   }
 
-  /** Returns the text of an expression with its parentheses, so that it can be part of another one. */
+  /** Returns the source of an expression including its parentheses, so that it can be embedded in another. */
   #text(node: Node): string {
     const { start, end } = this.#withParentheses(node);
     return this.#source.slice(start, end);
@@ -162,7 +155,7 @@ class Finder {
 
   #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
     const isStatement = start === this.#statement?.start;
-    // A statement must not begin with a parenthesis; see switched-source.ts.
+    // Skip a proper prefix of a statement, which would then begin with a parenthesis (see switched-source.ts).
     if (isStatement && end !== this.#statement!.end) return;
     this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
   }
@@ -176,7 +169,7 @@ class Finder {
     if (node.operator !== "??") {
       if (!isCovered && operands.every(isBoolean)) this.#condition(node);
       for (const [at, operand] of operands.entries()) {
-        // The rest of `isLeader && s.set(...)` must be a state, so the last operand is kept.
+        // `isLeader && s.set(...)` must still return a state, so never remove such a last operand.
         if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
         const ends = operands.map((one) => this.#withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
@@ -191,7 +184,7 @@ class Finder {
     for (const operand of operands) this.visit(operand, isCovered || operand !== last || isBoolean(operand));
   }
 
-  /** Returns all three operands of `a && b && c`. An operand in parentheses is one. */
+  /** Flattens `a && b && c` into its three operands. A parenthesized operand is not flattened. */
   #operands(node: NodeOf<"LogicalExpression">): Node[] {
     const { left, operator, right } = node;
     const isSame = left.type === "LogicalExpression" && left.operator === operator;
@@ -233,14 +226,14 @@ class Finder {
         for (const kept of given) this.#add("arithmetic", node, this.#text(kept));
       if (name === "merge") for (const fields of given) this.#fields(fields);
     }
-    // The arguments of a record are the fields that it has.
+    // A capitalized function is taken to be a record constructor, whose argument lists the fields.
     if (callee.type === "Identifier" && /^[A-Z]/.test(callee.name))
       for (const fields of given) this.#fields(fields);
     this.visit(callee);
     for (const one of given) this.visit(one);
   }
 
-  /** Leaves out each field once, with its comma. */
+  /** Adds one mutant for each field, which removes the field and its comma. */
   #fields(node: Node): void {
     if (node.type !== "ObjectExpression" || node.properties.length < 2) return;
     const { properties } = node;
@@ -252,10 +245,7 @@ class Finder {
     }
   }
 
-  /**
-   * Finds what can be replaced in `a?.b(c).d(e)`: only `c` and `e`, because all that follows `?.` is left out together
-   * with it.
-   */
+  /** Visits only `c` and `e` in `a?.b(c).d(e)`. The chain itself must stay whole, because `?.` short-circuits it. */
   #optional(node: Node): void {
     if (node.type === "CallExpression") {
       this.#optional(node.callee);
@@ -265,13 +255,13 @@ class Finder {
   }
 }
 
-/** Whether a statement returns, throws, or leaves a loop, so that the next one does not run. */
+/** Whether a statement ends in `return`, `throw`, `continue` or `break`. */
 function leaves(node: Node): boolean {
   if (node.type === "BlockStatement") return node.body.length > 0 && leaves(node.body.at(-1)!);
   return /^(?:Return|Throw|Continue|Break)Statement$/.test(node.type);
 }
 
-/** Whether an expression looks like one that is true or false. */
+/** Guesses from syntax and names whether an expression is boolean. */
 function isBoolean(node: Node): boolean {
   switch (node.type) {
     case "BinaryExpression":

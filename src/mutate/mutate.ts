@@ -1,8 +1,8 @@
 /**
- * Changes the rules of a spec one at a time, and finds out which changes no property notices.
+ * Mutation testing: changes the rules of a spec one at a time, and finds the mutants that no property notices.
  *
- * All changes are in one module, which threads load once. Without any change it must give the counts of the spec as it
- * is written, which has been checked before. Only text that the rules run with the given parameters is changed.
+ * All mutants are compiled into one module, which each thread loads once. With no mutant active, that module must
+ * reproduce the counts of the original spec. Only code that the rules execute with the given parameters is mutated.
  */
 
 import { InternalError } from "../check/errors.ts";
@@ -14,10 +14,7 @@ import type { MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
 import { EXECUTED, type MutantSpec, type Searched } from "./search.ts";
 
-/**
- * The search with a change is given up if it has so many times the states, or takes so many times the time, of the spec
- * as it is written.
- */
+/** A mutant's search is abandoned when it exceeds these multiples of the original spec's states or time. */
 const STATES_FACTOR = 10;
 const STATES_MIN = 10_000;
 const TIME_FACTOR = 20;
@@ -25,7 +22,7 @@ const TIME_MS_MIN = 10_000;
 
 /** Runs the functions of search.ts in another thread, which the caller provides. */
 export interface Searcher {
-  /** Searches with a mutant, or with the original spec if `mutant` is null. Resolves to null if time or memory ran out. */
+  /** Searches with a mutant (null: the original spec). Resolves to null if the search ran out of time or memory. */
   search(mutant: number | null, audit: boolean, msMax: number | null): Promise<Searched | null>;
   placesRun(): Promise<Uint8Array>;
   end(): Promise<void>;
@@ -34,14 +31,14 @@ export interface Searcher {
 export interface MutationOptions {
   readonly options: CheckedOptions;
   readonly searcherFor: (spec: MutantSpec) => Searcher;
-  /** The number of changes that are checked at a time. */
+  /** The number of mutants that are searched in parallel. */
   readonly together: number;
   readonly onProgress: (tried: number, of: number, survived: number) => void;
 }
 
 export type Mutation = Pick<MutationReport, "changes" | "notRun" | "untried">;
 
-/** `checked`: the spec as it is written, which holds. */
+/** Tries all mutants. The first argument is the check of the original spec, which must hold. */
 export async function mutate(
   { run, report }: FinishedRun,
   { all, bundle: { file, inputs, readers, links } }: Mutants,
@@ -102,10 +99,7 @@ async function unchanged(thread: Searcher, { file, states }: FinishedRun["report
   return searched;
 }
 
-/**
- * Searches with a change, and returns what `dscheck` would find. The audit takes long, so it is done only if nothing
- * else fails.
- */
+/** Searches with a mutant as a normal check would. The audit is slow, so it runs only if nothing else fails. */
 async function searchWith(
   mutant: number,
   thread: Searcher,

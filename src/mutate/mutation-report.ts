@@ -1,25 +1,25 @@
-/** The document of `dscheck mutate`: the results of changing a spec's rules one at a time. */
+/** The JSON document of `dscheck mutate`. It calls a mutant a "change". */
 
 /**
- * Noticed: something fails. Same counts: the states and steps are the same as before. Survived: they are others, and
- * nothing fails.
+ * `noticed`: the check fails or warns. `survived`: states or steps differ, but nothing fails. `same-counts`: states and
+ * steps are unchanged. `undecided`: the search hit a limit.
  */
 export type ChangeOutcome = "noticed" | "survived" | "same-counts" | "undecided";
 
 export interface TriedChange {
   readonly file: string;
-  /** The first line that it changes. */
+  /** The first line that the mutant changes. */
   readonly line: number;
   readonly operator: string;
   readonly before: readonly string[];
   readonly after: readonly string[];
   readonly outcome: ChangeOutcome;
-  /** Names the failure: a property, `deadlock`, or the text of an error or a warning; else null. */
+  /** The property, `deadlock`, or the text of the error or warning that noticed the mutant; otherwise null. */
   readonly noticedBy: string | null;
   readonly states: Counts | null;
   /**
-   * For a change that survived: the position in the list of one that shows the same. That one leaves out the text of
-   * this one and more, or leads to the same states by the same steps.
+   * For a survivor, the index of an earlier survivor that makes it redundant; otherwise null. The earlier mutant
+   * removes a larger piece of text that contains this mutant, or has the same states and steps.
    */
   readonly like: number | null;
 }
@@ -35,18 +35,18 @@ export interface MutationReport {
   readonly schemaVersion: 1;
   readonly spec: string;
   readonly file: string;
-  /** The command that checks the spec as it is written. */
+  /** The command that checks the original spec. */
   readonly command: string;
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The counts of the spec as it is written. */
+  /** The counts of the original spec. */
   readonly states: Counts;
-  /** In the order of the names of files, and of their texts. */
+  /** Ordered by file name, then by position in the file. */
   readonly changes: readonly TriedChange[];
-  /** Number of changes that were not tried, because the rules do not run that text with these parameters. */
+  /** The number of mutants that were skipped because their code is never executed with these parameters. */
   readonly notRun: number;
-  /** Number of changes that an interrupt left untried. */
+  /** The number of mutants that were skipped because of an interrupt. */
   readonly untried: number;
-  /** Files that were not changed, and why. */
+  /** The files that could not be parsed and so were not mutated. */
   readonly unread: readonly { readonly file: string; readonly message: string }[];
   readonly seconds: number;
   readonly exitCode: number;

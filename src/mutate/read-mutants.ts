@@ -1,6 +1,4 @@
-/**
- * Finds all changes that can be tried on a spec: in its file, and in the modules of the same project that it imports.
- */
+/** Collects the mutants of a spec's file and of the modules that it imports from the same package. */
 import { readFileSync } from "node:fs";
 import { oneLine } from "../check/errors.ts";
 import { type Bundle, bundle, displayPath } from "../check/load/bundle.ts";
@@ -8,14 +6,14 @@ import { type Mutant, mutantsIn } from "./mutants.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";
 
-/** A mutant, with the text that it changes. */
+/** A mutant with the file and the source that it applies to. */
 export interface Placed {
   readonly file: string;
   readonly source: string;
   readonly mutant: Mutant;
 }
 
-/** The changes of a spec, and the module that has all of them. */
+/** All mutants of a spec, and the bundle that contains them. */
 export interface Mutants {
   readonly all: readonly Placed[];
   readonly unread: MutationReport["unread"];
@@ -42,7 +40,7 @@ export async function readMutants(path: string): Promise<Mutants> {
   return { all, unread, bundle: await bundle(path, texts) };
 }
 
-/** Returns the directory of the installed package that a file belongs to; "" for a file of the user. */
+/** Returns the directory of the installed package that contains a file; "" for the user's own files. */
 function packageOf(file: string): string {
   return /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0] ?? "";
 }

@@ -1,7 +1,7 @@
 /**
- * The thread in which mutants are checked. It loads the spec with all mutants once, and then searches with one after
- * another. A mutant changes only the rules of the protocol: properties that use the same helpers run them as they are
- * written.
+ * Searches a spec with one mutant at a time. This module keeps global state, so it needs a thread of its own. The
+ * thread loads the spec once, with all mutants compiled in. A mutant affects only the rules of the protocol: a property
+ * that calls the same helper runs the original code.
  */
 
 import { type BundleFile, openBundle } from "../check/load/bundle.ts";
@@ -23,36 +23,35 @@ import type { Violation } from "../walk/trace.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
-  /** The spec's path as a user reads it. */
+  /** The spec's path as shown to the user. */
   readonly file: string;
-  /** The spec with all mutants in it. */
+  /** The bundle that contains all mutants (switched-source.ts). */
   readonly bundle: BundleFile;
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly options: SearchOptions;
   readonly mutantCount: number;
 }
 
-/** The result of a search. */
 export interface Searched {
   readonly states: { readonly generated: number; readonly distinct: number; readonly depth: number };
   readonly levels: readonly number[];
   readonly actions: Outcomes["actions"];
   readonly properties: Outcomes["properties"];
   readonly reached: Outcomes["reached"];
-  /** See StepsHash. */
+  /** The StepsHash of all steps. */
   readonly steps: string;
-  /** The property, action or deadlock that has the shortest trace. */
+  /** The failure with the shortest trace: the name of a property or action, or "deadlock". Null if nothing failed. */
   readonly violated: string | null;
-  /** The error that the spec threw, or the rule that it broke. */
+  /** The message of an exception in the spec or of a spec error; null if there was none. */
   readonly error: string | null;
-  /** Whether the search came to its end. */
+  /** False if a limit or an exception cut the search short. */
   readonly isComplete: boolean;
 }
 
-/** Which functions have run the text of a mutant, as bits. */
+/** Bit flags: whether a rule of the protocol, or another function of the spec, has reached the code of a mutant. */
 export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
 
-/** Memory for a search; it is cleared for the next one. */
+/** The most memory that a search gets. It is wiped and reused for the next search. */
 const MEMORY_BYTES = 2 ** 30;
 
 let spec: LoadedFile;
@@ -60,13 +59,13 @@ let setup: MutantSpec;
 let control: Int32Array;
 let memory: SharedMemory;
 let ran: Uint8Array;
-/** The mutant of the present search; -1 for none. */
+/** The index of the active mutant; -1 for none. */
 let current = -1;
 
-/** Functions of a spec that are rules of the protocol. */
+/** The kinds of spec functions that count as rules of the protocol. */
 const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"] as const);
 
-/** The functions of the spec that are running, the outermost first. */
+/** The stack of spec functions that are being evaluated, outermost first. */
 const running: FunctionKind[] = [];
 
 /** Loads the spec. The starting thread stops a search by writing to `controlWords`. */
@@ -89,7 +88,7 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
       const kind = running.at(-1);
       const isRule = RULES.has(kind);
       ran[mutant] |= isRule ? EXECUTED.byRules : EXECUTED.elsewhere;
-      // Which messages a receiver ignores depends on its rules, so `ignore` runs the mutant, too.
+      // A receiver's rules determine the messages that it ignores, so `ignore` must run the mutant too.
       return mutant === current && (isRule || kind === "ignore");
     },
   });
@@ -99,12 +98,12 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
   );
 }
 
-/** Returns for each mutant which functions have run its text so far. */
+/** Returns the EXECUTED flags of each mutant, accumulated over all searches so far. */
 export function placesRun(): Uint8Array {
   return ran;
 }
 
-/** Searches with a mutant, or with the spec as it is written. */
+/** Searches with a mutant, or with the original spec if `mutant` is null. */
 export function search(mutant: number | null, audit: boolean): Searched {
   current = mutant ?? -1;
   return searchWith([], audit);

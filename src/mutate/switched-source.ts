@@ -1,13 +1,13 @@
 /**
- * Writes a source text that has all its mutants in it, each behind a question: `(mutated(7) ? (b) : (a))`. So a spec is
- * bundled and loaded only once, and a thread that has run its functions many times runs them fast.
+ * Compiles all mutants into one source text, each behind a switch: `(dscheckMutated(7) ? (mutant) : (original))`. The
+ * spec is then bundled and loaded only once, and its functions stay JIT-compiled from one mutant to the next.
  */
 import type { Mutant } from "./mutants.ts";
 
-/** The function that answers these questions. The thread that loads the module defines it before. */
+/** The global function that says whether a mutant is active. A thread must define it before loading the module. */
 export const SWITCH = "dscheckMutated";
 
-/** `first`: the number of the first mutant. The mutants are in the order of the text. */
+/** Returns `source` with the switches. `mutants` must be in source order; they are numbered from `first`. */
 export function switchedSource(source: string, mutants: readonly Mutant[], first: number): string {
   let next = 0;
 
@@ -25,7 +25,7 @@ export function switchedSource(source: string, mutants: readonly Mutant[], first
     let choices = "";
     for (let mutant = mutants[next]; mutant?.start === start && mutant.end === end; mutant = mutants[next])
       choices += `${SWITCH}(${first + next++}) ? (${mutant.text}) : `;
-    // After a line without a semicolon, a statement that begins with a parenthesis would be part of that line.
+    // Without `void`, a statement that begins with a parenthesis would continue a previous line that has no semicolon.
     return `${isStatement ? "void " : ""}(${choices}(${written(start, end)}))`;
   };
 

@@ -1,17 +1,13 @@
-/**
- * Published bugs as text: the table of `dscheck bugs`, and what `dscheck reproduce` prints about a bug besides its
- * traces.
- */
+/** Formats published bugs: the table of `dscheck bugs`, and the text around the traces of `dscheck reproduce`. */
 import { columns, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { PublishedBug } from "./registry.ts";
 
-/** A row of the table. */
 export interface BugRow {
   readonly id: string;
   readonly system: string;
   readonly symptom: string;
-  /** The property that fails in the first run of the bug; null if that run holds. */
+  /** The property that the bug's first run violates; null if that run holds. */
   readonly property: string | null;
   readonly steps: number | null;
   readonly seconds: number;
@@ -47,12 +43,11 @@ export function bugStory(bug: PublishedBug, paint: Paint, width: number): string
   ].join("\n");
 }
 
-/** Returns the heading of a run. */
 export function runHeading(at: number, of: number, shows: string, paint: Paint, width: number): string {
   return `${hang("", `${at} of ${of}: ${shows}`, width).map(paint.strong).join("\n")}\n`;
 }
 
-/** Returns the result of a run that has no trace, or is not as recorded. */
+/** Returns the line that says whether a run matched its recorded result, with its command if it did not. */
 export function runResult(
   { differences, command }: { readonly differences: readonly string[]; readonly command: string },
   verdict: string,

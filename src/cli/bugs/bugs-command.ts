@@ -1,4 +1,4 @@
-/** `dscheck bugs`: the patterns and the published bugs that can be reproduced, or those with certain words. */
+/** `dscheck bugs`: lists the patterns and published bugs that can be reproduced, optionally filtered by words. */
 
 import { EXIT } from "../../check/errors.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -10,7 +10,7 @@ import { type Pattern, readPatterns } from "./patterns.ts";
 import { type BugRun, matching, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
 
-/** Returns the property that fails. A failed assertion is reported under the name of its action. */
+/** Returns the property that a run violates, or null. For a failed assertion, `expect` holds the action's name. */
 function propertyOf({ expect, properties }: BugRun): string | null {
   const name = /^violated:(.+)$/.exec(expect)?.[1] ?? null;
   return properties?.length === 0 ? `an assertion in ${name}` : name;

@@ -1,4 +1,4 @@
-/** Patterns as text: their part of `dscheck bugs`, and what `dscheck reproduce` prints before the traces. */
+/** Formats patterns: their table in `dscheck bugs`, and the introduction that `dscheck reproduce` prints. */
 import { columns, hang } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Pattern } from "./patterns.ts";

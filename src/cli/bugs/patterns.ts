@@ -1,4 +1,4 @@
-/** The catalogue of patterns of fault tolerance (specs/patterns): the headline of each, and its recorded runs. */
+/** Reads the catalogue of fault-tolerance patterns (specs/patterns), each with a summary and its recorded runs. */
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
@@ -9,17 +9,17 @@ export type PatternRun = Omit<BugRun, "spec" | "seconds">;
 
 export interface Pattern {
   readonly id: string;
-  /** What the field calls it. */
+  /** The established name of the pattern. */
   readonly name: string;
-  /** The spec's file, relative to specs/. */
+  /** The spec's path, relative to specs/. */
   readonly spec: string;
-  /** The headline: one sentence each. */
+  /** `symptom`, `cause` and `remedy` summarize the pattern in one sentence each. */
   readonly symptom: string;
   readonly cause: string;
   readonly remedy: string;
-  /** Other words in which people describe the problem; only the search reads them. */
+  /** More keywords for the problem. They are used only by the search of `dscheck bugs`. */
   readonly words: string;
-  /** The naive version comes first, and a repaired one last. */
+  /** The first run checks the naive version, and the last run a repaired version. */
   readonly runs: readonly PatternRun[];
 }
 
@@ -38,7 +38,7 @@ export async function findPattern(id: string): Promise<Pattern> {
   throw new UserError(EXIT.option, `--pattern ${id}: there is no such pattern; choose one of ${ids}`);
 }
 
-/** Returns a run in the form that the suite has. */
+/** Converts a run of a pattern into a check of the suite. */
 export function checkOf({ id, spec }: Pattern, { shows, steps, ...check }: PatternRun): RecordedCheck {
   const counts = { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) };
   return { ...check, spec, counts, source: `dscheck reproduce ${id}: ${shows}` };

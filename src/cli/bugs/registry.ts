@@ -1,7 +1,4 @@
-/**
- * The registry of published bugs (specs/bugs): what each bug is, and the runs that show it and its repair, with their
- * recorded results.
- */
+/** Reads the registry of published bugs (specs/bugs), each with the recorded runs that show the bug and its repair. */
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
@@ -9,15 +6,15 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { CheckConfig, RecordedCheck } from "../ci/config.ts";
 
-/** A check that shows a bug or its repair; the spec's file is relative to specs/. */
+/** A check that shows a bug or its repair. The spec's path is relative to specs/. */
 export interface BugRun extends CheckConfig {
   /** What the run shows, in a few words. */
   readonly shows: string;
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly expect: string;
-  /** The length of the shortest trace; null if there is none. */
+  /** The length of the shortest counterexample; null if there is none. */
   readonly steps: number | null;
-  /** How long the run takes with two cores, about. */
+  /** The approximate duration on two cores. */
   readonly seconds: number;
 }
 
@@ -26,12 +23,12 @@ export interface PublishedBug {
   readonly system: string;
   /** The symptom that was observed, in one line. */
   readonly symptom: string;
-  /** The facts that were published. */
+  /** The published account of the bug. */
   readonly happened: string;
-  /** What was not published and is assumed here; null if nothing is. */
+  /** The details that the spec assumes because they were not published; null if there are none. */
   readonly inference: string | null;
   readonly sources: readonly string[];
-  /** What another checker needed to find the bug, as published: the steps of its trace, and the time. */
+  /** The published trace length and time with which another checker found the bug. */
   readonly elsewhere?: { readonly steps: number; readonly seconds: number };
   /** The run that shows the bug best comes first. */
   readonly runs: readonly BugRun[];
@@ -43,7 +40,7 @@ export async function readBugs(): Promise<readonly PublishedBug[]> {
   return (await loadDefaultExport(fileURLToPath(REGISTRY))) as readonly PublishedBug[];
 }
 
-/** `others`: ids that the user may have meant, too. */
+/** Returns the bug with this id, or throws a UserError that suggests a similar bug id or one of `others`. */
 export async function findBug(id: string, others: readonly string[]): Promise<PublishedBug> {
   const bugs = await readBugs();
   const found = bugs.find((bug) => bug.id === id.toLowerCase());
@@ -55,7 +52,7 @@ export async function findBug(id: string, others: readonly string[]): Promise<Pu
   );
 }
 
-/** Returns the bugs in whose texts all words occur, in any case. */
+/** Returns the bugs whose texts contain all the words, ignoring case. */
 export function matching(bugs: readonly PublishedBug[], words: readonly string[]): readonly PublishedBug[] {
   return bugs.filter((bug) => {
     const text = JSON.stringify(bug).toLowerCase();
@@ -63,12 +60,12 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
   });
 }
 
-/** Runs up to this long are small enough for every run of the suite. */
+/** `dscheck suite` without --all includes the runs that take at most this long. */
 const SMALL_SECONDS_MAX = 5;
-/** The limit for a repair is lower: it cannot show a missed violation. */
+/** The limit is lower for the run of a repair, because it cannot reveal that the checker misses a violation. */
 const SMALL_REPAIR_SECONDS_MAX = 1;
 
-/** Returns a run in the form that the suite has. */
+/** Converts a run of a bug into a check of the suite. */
 export function recordedCheck({ id }: PublishedBug, run: BugRun): RecordedCheck {
   const { shows, steps, seconds, ...check } = run;
   return {

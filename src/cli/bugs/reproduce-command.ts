@@ -1,6 +1,6 @@
 /**
- * `dscheck reproduce`: runs the checks that show a published bug or a pattern, and its repair. The exit code is 0 if all
- * results are as recorded. Traces are printed. Reports are written of the first run only, which shows the bug best.
+ * `dscheck reproduce`: runs the checks that show a published bug or a pattern and its repair, and prints their traces.
+ * Exits with 0 if all results are as recorded. --report covers only the first run, which shows the bug best.
  */
 import { EXIT } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
@@ -54,9 +54,9 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   return exitCode;
 }
 
-/** A published bug or a pattern. */
+/** The published bug or pattern to reproduce. */
 interface Subject {
-  /** Its field of the JSON document. */
+  /** The field `bug` or `pattern` of the JSON document. */
   readonly json: object;
   readonly story: (paint: Paint, width: number) => string;
   readonly runs: readonly { readonly shows: string; readonly recorded: RecordedCheck }[];

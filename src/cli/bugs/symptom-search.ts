@@ -1,4 +1,4 @@
-/** Finds patterns by the words of a person who has the problem. Case, order, endings and filler words do not count. */
+/** Finds patterns from a user's description of a problem, ignoring case, word order, word endings and filler words. */
 import type { Pattern } from "./patterns.ts";
 
 const FILLERS: ReadonlySet<string> = new Set(
@@ -8,7 +8,7 @@ const FILLERS: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Forms that no ending explains, each with the word that stands for it. */
+/** Irregular word forms, each with its base word. */
 const FORMS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     2: "two",
@@ -27,9 +27,9 @@ const FORMS: ReadonlyMap<string, string> = new Map(
 );
 
 export interface Found {
-  /** The patterns that have all the words. Those with more of them in their symptom come first. */
+  /** The patterns that contain all the words, sorted by how many of the words occur in their id and symptom. */
   readonly all: readonly Pattern[];
-  /** The patterns that have the most of the words, if that is at least half of them. */
+  /** The patterns that contain the largest number of the words, if that is at least half of them. */
   readonly most: readonly Pattern[];
 }
 
@@ -55,7 +55,7 @@ function stemsOf(text: string): Set<string> {
   return new Set(words.filter((word) => !FILLERS.has(word)).map(stemOf));
 }
 
-/** Returns the same text for "retry", "retries" and "retrying"; it need not be a word. */
+/** Returns a stem that is equal for "retry", "retries" and "retrying". The stem need not be a word. */
 function stemOf(word: string): string {
   return (FORMS.get(word) ?? word)
     .replace(/(?<=..[^s])s$/, "")

@@ -1,4 +1,4 @@
-/** `dscheck check`. */
+/** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { type OfCommand, runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
@@ -58,13 +58,12 @@ export async function checkAndReport(
   await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
   if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
-  // Wait for the process, so that tools which measure this command count its time and memory: the system counts a child
-  // process only after its parent has waited for it.
+  // Wait for the child process: tools that measure this command see a child's time and memory only after that.
   await started?.end();
   return checked;
 }
 
-/** Throws a UserError for an option about output that would change nothing. */
+/** Throws a UserError if an output option would have no effect. */
 export function expectEffect({ flags }: Arguments, json: boolean, targets: readonly Target[]): void {
   const quiet = flags.has("quiet");
   if (quiet && flags.has("full-states") && !json && !targets.some(({ kind }) => kind === "json"))
@@ -76,10 +75,7 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
     );
 }
 
-/**
- * Removes or keeps the checkpoint. Called after the report, so that no result is lost if the process is killed in
- * between.
- */
+/** Removes or keeps the checkpoint. Call this after the report is out, so that a kill in between loses no result. */
 async function finishCheckpoint(
   directory: string,
   { result }: FinishedRun,

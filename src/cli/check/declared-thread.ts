@@ -1,4 +1,4 @@
-/** The thread that declares the model for each combination of `--minimal-faults`, to list its properties. */
+/** The thread program that lists the model's properties for each fault combination of `--minimal-faults`. */
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
@@ -6,7 +6,7 @@ import type { DeclaredProperty } from "./minimal-faults.ts";
 
 let loaded: LoadedFile | null = null;
 
-/** Returns the properties that a check with these options has. A selected name that the model lacks is left out. */
+/** Returns the properties that these options check. Ignores selected names that the model does not declare. */
 export async function propertiesOf(path: string, options: CheckedOptions): Promise<DeclaredProperty[]> {
   loaded ??= await loadSpec(path);
   const model = loaded.instantiate(loaded.resolve(givenParameters(loaded.spec, options)));

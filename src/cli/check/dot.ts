@@ -1,7 +1,7 @@
 /**
- * A state graph for Graphviz. A state's label is its number and what changed since the state from which it was first
- * found (for initial states: everything); the whole state is in its tooltip, which SVG shows. Nothing is told by
- * colour alone.
+ * Formats a state graph for Graphviz. A node's label has the state's number and its changes from the state that first
+ * reached it; an initial state is shown in full. The tooltip, which SVG displays, has the whole state. No information
+ * is conveyed by colour alone.
  */
 
 import { changesOf } from "../../report/changes.ts";
@@ -13,7 +13,6 @@ import { changeText } from "../../report/text/trace-text.ts";
 import type { ItfState } from "../../walk/trace.ts";
 import type { GraphState, GraphStep, StateGraph } from "./state-graph.ts";
 
-/** The file says this of the run. */
 export type DotRun = Pick<RunInfo, "spec" | "file" | "parameters" | "version" | "networks">;
 
 export function dotGraph(run: DotRun, graph: StateGraph): string {
@@ -46,7 +45,7 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
 function nodeLine(state: GraphState, graph: StateGraph, run: DotRun): string {
   const lines = [heading(state), ...labelLines(state, graph, run)];
   const attributes = [
-    // \l ends a line and sets it to the left.
+    // In DOT, \l ends a left-aligned line.
     `label="${lines.map((line) => escaped(line)).join("\\l")}\\l"`,
     `tooltip="${stateLines(state.state).map(escaped).join("\\n")}"`,
     ...looks(state),
@@ -54,7 +53,7 @@ function nodeLine(state: GraphState, graph: StateGraph, run: DotRun): string {
   return `  ${state.number} [${attributes.join(", ")}];`;
 }
 
-/** `7 deadlock, violates Agreement(n1)` */
+/** Returns a text such as `7 deadlock, violates Agreement(n1)`. */
 function heading(state: GraphState): string {
   const marks = [
     state.initial ? "initial" : "",
@@ -110,7 +109,7 @@ function quoted(text: string): string {
   return `"${escaped(text)}"`;
 }
 
-/** Escapes text inside quotes: Graphviz reads \N and the like, and decodes entities as HTML does. */
+/** Escapes text for a quoted DOT string, in which Graphviz would expand sequences such as \N and HTML entities. */
 function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s/g, " ")

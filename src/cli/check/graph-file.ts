@@ -1,4 +1,4 @@
-/** `--dump-graph FILE`: the state graph of a small model, for Graphviz. Runs functions of the spec. */
+/** The thread program of `--dump-graph`: explores a small model and writes its state graph for Graphviz. */
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { loadSpec } from "../../check/load/load-spec.ts";
@@ -14,13 +14,10 @@ import { attempt } from "../files.ts";
 import { rawOptions } from "../raw-options.ts";
 import { exploreGraph } from "./graph.ts";
 
-/** Largest number of states that Graphviz can lay out and a person can read. */
+/** Roughly the most states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;
 
-/**
- * Explores the states and writes the graph, or says why not. Throws a UserError, before anything is written, if the
- * model is too large.
- */
+/** Writes the graph, or a warning on a spec error. Throws a UserError and writes nothing if the model is too large. */
 export async function writeGraph(given: Arguments, file: string): Promise<void> {
   checkPlace(file, given.spec!);
   const options = checkOptions(rawOptions(given), "command");
@@ -50,7 +47,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
     const text = dotGraph(run, graph);
     attempt(`cannot write the graph ${file}`, () => writeFileSync(file, text));
   } catch (error) {
-    // The search finds the same error, and says more about it.
+    // The check that follows finds the same error and reports it in detail.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
     const why = error instanceof RuleError ? "the spec breaks a rule" : "the spec cannot be evaluated";
     process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) is not written\n`);
@@ -59,7 +56,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
   }
 }
 
-/** Checks the place of the file before anything is explored. */
+/** Validates the output path before the exploration starts. */
 function checkPlace(file: string, spec: string): void {
   const directory = statOf(dirname(resolve(file)));
   if (directory === undefined || !directory.isDirectory())

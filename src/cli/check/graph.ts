@@ -1,8 +1,7 @@
 /**
- * Explores the whole state graph of a small model, breadth-first through the Stepper: without symmetry, without
- * remembered runs, in one thread. Its states are those that a search without symmetry stores, and it has one step for
- * each successor that such a search generates. It also has the states outside a constraint, because a search checks
- * them, too.
+ * Explores the whole state graph of a small model breadth-first with the Stepper: in one thread, without symmetry or
+ * memoization. The graph has the states that a search without symmetry stores, and one step for each successor that it
+ * generates. It also has the states outside a constraint, because a search checks them too.
  */
 import type { Model } from "../../spec/model/model.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
@@ -13,7 +12,7 @@ export interface GraphOptions {
   readonly statesMax: number;
   /** States at this depth are not expanded. */
   readonly depthMax: number | null;
-  /** Only these properties, by name; null for all. */
+  /** The names of the properties to evaluate; null for all. */
   readonly properties: readonly string[] | null;
   readonly deadlock: boolean;
 }
@@ -30,8 +29,8 @@ interface Found {
 }
 
 /**
- * Returns null if there are more than `statesMax` states. Throws a RuleError if the spec breaks a rule.
- * Switches `m.ignore` off in the model where a check would.
+ * Returns the graph, or null if it has more than `statesMax` states. Throws a RuleError on a spec error. Switches
+ * `m.ignore` off in the model wherever a check would.
  */
 export function exploreGraph(model: Model, options: GraphOptions): StateGraph | null {
   const stepper = new Stepper(withNeededMessages(model, options));
@@ -64,9 +63,7 @@ export function exploreGraph(model: Model, options: GraphOptions): StateGraph | 
   return { states, steps };
 }
 
-/**
- * Finds all states, without evaluating properties. So a model that is too large is refused before these cost anything.
- */
+/** Finds all states without evaluating properties, so that a model that is too large is rejected cheaply. */
 function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Found[] | null {
   const byKey = new Map<string, Found>();
   const states: Found[] = [];
@@ -88,7 +85,7 @@ function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Fo
     states.push(found);
   };
   for (const parts of stepper.initialStates()) add(parts, null);
-  // The list is also the queue: it grows while this loop goes through it.
+  // The list is also the queue: it grows during the iteration.
   for (const state of states) {
     if (states.length > statesMax) return null;
     if (state.unexplored !== null) continue;

@@ -1,4 +1,4 @@
-/** `dscheck <spec> --faults ... --minimal-faults`. */
+/** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { specPath } from "../../check/load/bundle.ts";
@@ -23,10 +23,10 @@ import {
 } from "./minimal-faults.ts";
 import { minimalFaultsText } from "./minimal-faults-text.ts";
 
-/** Each combination is a search, so their number is limited. */
+/** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;
 
-/** With a short `--max-seconds` the spec still gets so long to declare its models. */
+/** The spec gets at least this long to declare its models, even if --max-seconds is shorter. */
 const LOADING_MS = 10_000;
 
 export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
@@ -68,7 +68,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     };
     const options = checkOptions(asked, "command");
     const { report } = await new CheckProcess().check(path, options, { signal: interrupted });
-    // An error is no verdict: nothing is known of this combination, nor of any larger one.
+    // An error gives no verdict for this combination or any larger one, so give up.
     if (report.error !== null && !interrupted.aborted) {
       showProgress("");
       throw new UserError(report.error.code, `with ${faults.join(" ")}: ${report.error.message}`);
@@ -118,7 +118,10 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   return exitCode;
 }
 
-/** Declares the model for each combination. Throws a UserError if one fails, or if none has a property that is asked for. */
+/**
+ * Declares the model for each combination, and returns a look-up of its properties. Throws a UserError if a declaration
+ * fails, or if no combination has a property that --property names.
+ */
 async function declaredProperties(
   path: string,
   raw: RawOptions,
@@ -135,7 +138,7 @@ async function declaredProperties(
         throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
       });
   const { secondsMax } = checkOptions(raw, "command").search;
-  // A spec may never finish loading.
+  // Apply --max-seconds here too, because a spec may never finish loading.
   const timer =
     secondsMax === null ? undefined : setTimeout(thread.interrupt, Math.max(1000 * secondsMax, LOADING_MS));
   const all = new Map<string, readonly DeclaredProperty[]>();
@@ -179,11 +182,8 @@ function wordsOf(budgets: Budgets): string[] {
   return Object.entries(budgets).map(([name, count]) => `${name}=${count}`);
 }
 
-/**
- * Returns the command that prints how a combination breaks a property. A deadlock or a failed assertion cannot be
- * selected as a property.
- */
+/** Returns the command that prints the trace for a combination. `properties` is empty for a deadlock or assertion. */
 function commandOf(spec: string, raw: RawOptions, faults: Budgets, properties: readonly string[]): string {
-  // A budget of 0 is named too, because the default of the spec may be another.
+  // Budgets of 0 are included, because the spec's default may not be 0.
   return commandFor(spec, checkOptions({ ...raw, faults: wordsOf(faults), properties }, "command"), false);
 }

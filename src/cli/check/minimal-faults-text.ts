@@ -1,4 +1,4 @@
-/** The answer of `--minimal-faults`: for each property, the smallest combinations of faults that break it. */
+/** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 import { columns, hang, plural } from "../../report/layout.ts";
 import { assumedInWords } from "../../report/run-info.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -6,9 +6,9 @@ import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
 interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
-  /** Faults that the spec has in every combination, as by a default of its own. */
+  /** The faults that every combination has because --faults does not vary them, such as defaults of the spec. */
   readonly fixed: Budgets;
-  /** The command that prints the first trace; null if nothing breaks. */
+  /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;
   readonly properties: readonly { readonly property: string; readonly breaking: readonly Breaking[] }[];
 }

@@ -1,11 +1,11 @@
 /**
- * Finds which faults break which property, and how few are enough. It checks every combination of fault budgets up to
- * the given ones, fewest faults first, for the properties that no smaller combination breaks. A property that a checked
- * combination does not break holds there, within the other bounds. A spec may declare other properties for other budgets,
- * so each combination is checked for its own.
+ * Finds the smallest combinations of faults that violate each property. It checks every combination of fault budgets up
+ * to the limits, fewest faults first, for the properties that no smaller combination violates. A property that a
+ * checked combination does not violate holds there, within the other bounds. A spec may declare different properties
+ * for different budgets, so each combination is checked for the properties that it declares.
  *
- * The absence of deadlocks counts as a property, unless only some properties were asked for. A failed assertion is
- * reported where it is found, but no combination is checked for assertions alone.
+ * Deadlock freedom counts as a property unless the user selected specific properties. A failed assertion is reported
+ * when it is found, but no combination is checked only for assertions.
  */
 import type { CheckReport } from "../../report/formats/json.ts";
 
@@ -16,7 +16,7 @@ export interface DeclaredProperty {
   readonly kind: CheckReport["properties"][number]["kind"];
 }
 
-/** A smallest combination of budgets that breaks a property. */
+/** A minimal combination of budgets that violates a property. */
 export interface Breaking {
   readonly faults: Budgets;
   /** The length of the shortest trace. */
@@ -24,27 +24,24 @@ export interface Breaking {
 }
 
 export interface MinimalFaults {
-  /** By property, in the order of their declaration; deadlocks and failed assertions, if there are any, last. */
+  /** Keyed by property, in declaration order. Deadlocks and failed assertions come last. */
   readonly breaking: ReadonlyMap<string, readonly Breaking[]>;
-  /** The properties that any combination declares. A deadlock is not among them; it is reported as DEADLOCK. */
+  /** The properties that at least one combination declares. Does not include DEADLOCK. */
   readonly declared: readonly string[];
-  /** Those of them that some combination does not declare. */
+  /** The properties that only some combinations declare. */
   readonly partlyDeclared: readonly string[];
   /** The claims of `m.assume` in the combinations that were checked. */
   readonly assumed: readonly string[];
-  /** Names of the goals (m.reachable). No combination is checked for them. */
+  /** The names of the `m.reachable` goals. No combination is checked for them. */
   readonly goals: readonly string[];
   /** The number of combinations that were checked. */
   readonly checked: number;
   /**
-   * A combination whose search left a property undecided, because it ended at a limit or because a reduction of the
-   * spec rests on what is broken; null if none did.
+   * The first combination that left a property undecided; null if none did. This happens when a search stops at a
+   * limit, or when a reduction of the spec relies on a property that is violated.
    */
   readonly undecided: Budgets | null;
-  /**
-   * A combination with which some state can be left by another fault alone, and so may be a deadlock; null if there is
-   * none.
-   */
+  /** The first combination with a state that only another fault can leave, which may be a deadlock; null if none. */
   readonly waiting: Budgets | null;
 }
 
@@ -52,13 +49,13 @@ export interface MinimalFaults {
 export const DEADLOCK = "deadlock";
 
 export interface Combinations {
-  /** Returns the properties that are asked for, of those that the spec declares with these budgets. */
+  /** Returns the selected properties that the spec declares with these budgets. */
   readonly propertiesOf: (budgets: Budgets) => readonly DeclaredProperty[];
   /** Checks a combination. Resolves to null if there is no time left. */
   readonly check: (budgets: Budgets, properties: readonly string[]) => Promise<CheckReport | null>;
 }
 
-/** `others`: what must not happen besides violations of properties: DEADLOCK, or nothing. */
+/** Checks the combinations. `others` lists failures to track besides the properties: DEADLOCK, or nothing. */
 export async function minimalFaults(
   limits: Budgets,
   { propertiesOf, check }: Combinations,
@@ -103,7 +100,7 @@ export async function minimalFaults(
   return { breaking, declared, partlyDeclared, assumed: [...assumed], goals, checked, undecided, waiting };
 }
 
-/** All combinations within the limits, those with fewer faults first. */
+/** Returns all combinations within the limits, sorted by their total number of faults. */
 export function combinationsOf(limits: Budgets): Budgets[] {
   let all: Budgets[] = [{}];
   for (const [name, limit] of Object.entries(limits))

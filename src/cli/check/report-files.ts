@@ -1,6 +1,6 @@
 /**
- * `--report kind=FILE`: where reports go, and writing them. FILE may be `-`, standard output, for kinds of one file a
- * run: there the report follows what the command prints.
+ * `--report KIND=FILE`: validates the targets and writes the reports. For a kind that produces one file for the whole
+ * run, FILE may be `-`; the report then follows the command's own text on standard output.
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
@@ -22,9 +22,7 @@ export interface Target {
 
 const STANDARD_OUTPUT = "-";
 
-/**
- * Returns where reports are to be written. A place that cannot be written to is refused now, not after hours of search.
- */
+/** Parses the --report options. Rejects an unusable path now, not after hours of search. */
 export async function reportTargets({ values, specs }: Arguments): Promise<Target[]> {
   const { REPORT_KINDS } = await import("../../report/kinds.ts");
   const kinds = Object.keys(REPORT_KINDS);
@@ -72,7 +70,7 @@ function standardOutput(kind: string, of: "run" | "trace", values: Arguments["va
   return { kind, file: STANDARD_OUTPUT };
 }
 
-/** Writes the files. Returns the text for standard output, which must be printed last. */
+/** Writes the report files. Returns the reports for standard output, which the caller must print last. */
 export async function writeReports(targets: readonly Target[], given: ReportInput): Promise<string> {
   if (targets.length === 0) return "";
   const { REPORT_KINDS, reportFiles } = await import("../../report/kinds.ts");
@@ -86,7 +84,7 @@ export async function writeReports(targets: readonly Target[], given: ReportInpu
   return printed;
 }
 
-/** Returns a function that gives the path of the spec as seen from a file in another directory. */
+/** Returns a function that maps an output file to the spec's path relative to that file's directory. */
 export function specFrom({ run }: { readonly run: Pick<RunInfo, "file"> }): (file: string) => string {
   return (file) => {
     const path = slashed(relative(dirname(resolve(file)), resolve(run.file)));
@@ -94,23 +92,20 @@ export function specFrom({ run }: { readonly run: Pick<RunInfo, "file"> }): (fil
   };
 }
 
-/** GitHub names files by their place in the repository, whatever the working directory of a step is. */
+/** Returns GitHub's workspace, if set. GitHub wants paths relative to it, whatever the step's working directory is. */
 export function sourceRoot(): SourceRoot | undefined {
   const { GITHUB_WORKSPACE: root } = process.env;
   return root === undefined || root === "" ? undefined : { root: resolve(root), directory: process.cwd() };
 }
 
-/**
- * Returns the category by which code scanning recognizes the findings of a run. It is an environment variable, because
- * the CI system knows the jobs, and a run does not.
- */
+/** Returns the code scanning category. It comes from the environment because only the CI system knows the jobs. */
 export function categoryOfEnvironment({ DSCHECK_CATEGORY: category }: NodeJS.ProcessEnv): string | undefined {
   return category === "" ? undefined : category;
 }
 
 /**
- * Writes reports of a run that never began, because the spec or an option is wrong. CI systems read reports in any
- * case, and would take those of an earlier run for this one's.
+ * Writes the reports for a run that could not start because the spec or an option is wrong. CI systems read the report
+ * files in any case, and would otherwise find those of an earlier run.
  */
 export async function writeFailedReports(targets: readonly Target[], failed: FailedRun): Promise<string> {
   if (targets.length === 0) return "";
@@ -121,7 +116,7 @@ export async function writeFailedReports(targets: readonly Target[], failed: Fai
 export function writeReport(kind: string, { file, text }: ReportFile): void {
   attempt(`cannot write the report ${file}`, () => {
     if (text !== null) return writeFileSync(file, text);
-    // A file of an earlier run would be taken for this one's.
+    // Remove the file of an earlier run, which could be mistaken for this run's.
     rmSync(file, { force: true });
     process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) is not written\n`);
   });

@@ -1,6 +1,6 @@
 /**
- * `dscheck resume`: goes on with the check that wrote a checkpoint. Options that decide its result are taken from the
- * checkpoint; limits and the number of workers are those that are given now.
+ * `dscheck resume`: continues the check that wrote a checkpoint. The options that affect the result come from the
+ * checkpoint; limits and the number of workers come from the current command line.
  */
 import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
 import { displayPath } from "../../check/load/bundle.ts";

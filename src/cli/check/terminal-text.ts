@@ -1,4 +1,4 @@
-/** The report of a check, as a terminal shows it. */
+/** Formats the report of a check with the colours and width of standard output. */
 import { documentPath } from "../../check/documents.ts";
 import type { ReportInput } from "../../report/kinds.ts";
 import { paint, width } from "../terminal.ts";

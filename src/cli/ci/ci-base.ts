@@ -1,8 +1,9 @@
 /**
- * Finds what has changed since a base revision. The files of the base are written to a temporary directory. A check is
- * unchanged if its key (result-cache.ts) is the same there, so changes of files that a spec imports count, too. What is
- * in no key must also be the same in the configuration: counts, allowances and budgets.
- * Packages are not tracked by git, so a spec that has one in its bundle counts as changed. So does one that may read data files.
+ * Finds the checks that have changed since a base revision, whose files are written to a temporary directory.
+ *
+ * A check is unchanged if its cache key (result-cache.ts) is the same in the base, so imported files count too. Its
+ * counts, allowances and budgets are not in the key and are compared separately. A spec always counts as changed if it
+ * may read data files, or if it bundles a package, since git does not track packages.
  */
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -14,26 +15,23 @@ import { type LoadedConfig, readConfig } from "./load-config.ts";
 import { type Key, keyOf } from "./result-cache.ts";
 
 export interface Base {
-  /** The revision as it was given. */
+  /** The revision as the user or the CI system named it. */
   readonly revision: string;
-  /** The abbreviated commit; null if the base cannot be read. Then every check counts as changed. */
+  /** The abbreviated commit; null if the base cannot be read, in which case every check counts as changed. */
   readonly commit: string | null;
-  /** The checks of the base; none if it cannot be read. */
+  /** The checks of the base's configuration; empty if the base cannot be read. */
   readonly checks: readonly CiCheck[];
   isUnchanged(check: CiCheck, key: Key): Promise<boolean>;
   dispose(): void;
 }
 
-/** Returns the branch that a change is for, according to the CI system; null outside of such a run. */
+/** Returns the target branch of the pull or merge request that the CI system is building; null if there is none. */
 export function baseOfEnvironment(environment: NodeJS.ProcessEnv): string | null {
   const { GITHUB_BASE_REF: github, CI_MERGE_REQUEST_TARGET_BRANCH_NAME: gitlab } = environment;
   return github || gitlab || null;
 }
 
-/**
- * Reads a base. `given`: whether an option names it. In that case it must exist; if the environment names one that does
- * not, `warn` says so.
- */
+/** Reads the base. A missing revision is an error if `given` by --base, and a warning if the environment named it. */
 export async function readBase(
   config: LoadedConfig,
   revision: string,
@@ -44,7 +42,7 @@ export async function readBase(
     warn(`${why}; every check counts as changed`);
     return { revision, commit: null, checks: [], isUnchanged: async () => false, dispose() {} };
   };
-  // The environment names a branch of the remote. A local branch of that name may be old, or missing.
+  // The environment names a remote branch. A local branch of the same name may be outdated or missing.
   const names = given ? [revision, `origin/${revision}`] : [`origin/${revision}`, revision];
   const found = commitOf(names, config.directory);
   if (found === null) {
@@ -85,12 +83,12 @@ export async function readBase(
   }
 }
 
-/** Returns what a check asks beyond its key: the counts that it expects, what it allows, and its budget. */
+/** Serializes the settings of a check that are not in its key: expected counts, allowances and budgets. */
 function expectationsOf({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCheck): string {
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), maxSeconds, maxMemory]);
 }
 
-/** Returns the commit at which the branch that is checked left the base, or the base itself. */
+/** Resolves the first valid name. Returns its merge base with HEAD, else the commit itself; null if none is valid. */
 function commitOf(names: readonly string[], directory: string): string | null {
   for (const name of names.filter((name) => !name.startsWith("-"))) {
     const commit = git(["rev-parse", "--verify", "--quiet", `${name}^{commit}`], directory);

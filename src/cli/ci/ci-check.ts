@@ -1,19 +1,19 @@
 import type { Place } from "../../walk/trace.ts";
 import type { CheckConfig } from "./config.ts";
 
-/** A check as it will run. */
+/** A validated check of the configuration. */
 export interface CiCheck extends CheckConfig {
-  /** Its position in the list, from 0. */
+  /** The position in the configuration, from 0. */
   readonly index: number;
-  /** The spec's file, absolute. */
+  /** The absolute path of the spec. */
   readonly path: string;
-  /** `config` and `library` as they are named from the working directory; left out if it has neither. */
+  /** `config` and `library`, relative to the working directory; absent if the check has neither. */
   readonly files?: Pick<CheckConfig, "config" | "library">;
   /** `holds` if the configuration names no outcome. */
   readonly expect: string;
-  /** `specs/raft.ts nodes=3 no-symmetry`; the same for no two checks of a configuration. */
+  /** For example `specs/raft.ts nodes=3 no-symmetry`. Unique within a configuration. */
   readonly name: string;
-  /** `dscheck.config.ts:5`, for messages. */
+  /** The position for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
 }

@@ -1,11 +1,13 @@
 /**
- * Searches of `dscheck ci` that a budget ended. The cache keeps them until the next run resumes them.
+ * Stores checkpoints in the cache for searches of `dscheck ci` that ran out of budget, so that the next run resumes
+ * them.
  *
- * Each search has a directory, which is named by the configuration, the check, and the code of its spec. So a change
- * and its base, which may share a cache, never resume each other's search unless it is the same. Searches that no run
- * would resume are removed, with a line that says why, because no user does it: searches of another code of the spec,
- * but for the one that the base has; those of checks that are gone; and damaged ones. The search of another version of
- * dscheck is never changed or removed (check/upgrade/versions.ts).
+ * The directory of a search is named after the configuration, the check and the spec's code. A branch and its base can
+ * therefore share a cache: they resume each other's search only if it is identical.
+ *
+ * No user cleans the cache, so checkpoints that no run would resume are removed, each with a warning: those of other
+ * code of the spec (except the base's code), those of deleted checks, and damaged ones. A checkpoint of another dscheck
+ * version is never changed or removed (check/upgrade/versions.ts).
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -34,25 +36,22 @@ import type { Base } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
 import type { LoadedConfig } from "./load-config.ts";
 
-/** The number of digits that a hash has in a name. */
+/** The number of hash digits in a directory name. */
 const DIGITS = 16;
 
-/** The search of one check. No other process may resume it until it is settled. */
+/** The checkpoint directory of one check. It is locked against other processes until `settle` is called. */
 export interface SavedSearch {
   readonly directory: string;
-  /** The number of distinct states that this run begins with; 0 if the search begins anew. */
+  /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
   readonly statesBefore: number;
-  /**
-   * Called when the run is over, with its result if it has one. Returns the number of distinct states that the next run
-   * goes on from, or 0.
-   */
+  /** Unlocks after the run, and removes the checkpoint if the search is over. Returns the states left in it, or 0. */
   settle(result: SearchResult | null): number;
 }
 
 export class CiCheckpoints {
   readonly #directory: string;
   readonly #config: LoadedConfig;
-  /** The names of all directories that belong to the configuration begin with this, wherever the repository is. */
+  /** The prefix of all directories of this configuration. It does not depend on where the repository is cloned. */
   readonly #prefix: string;
   readonly #base: Base | null;
   readonly #warn: (message: string) => void;
@@ -66,7 +65,7 @@ export class CiCheckpoints {
     this.#warn = warn;
   }
 
-  /** Removes the searches of checks that are gone. */
+  /** Removes the checkpoints of checks that are neither in the configuration nor in the base. */
   removeGone(): void {
     const checks = [...this.#config.checks, ...(this.#base?.checks ?? [])];
     const known = checks.map((check) => this.#startOf(check));
@@ -84,20 +83,20 @@ export class CiCheckpoints {
   }
 
   /**
-   * Takes the search of a check, to resume it or to begin it. Returns null if nothing is to be kept, or if another
-   * process has the search. Throws a UserError if the cache cannot be written.
+   * Locks the checkpoint directory of a check, to resume or start its search. Returns null if the check must run
+   * without a checkpoint, or if another process holds the lock. Throws a UserError if the cache cannot be written.
    */
   async begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
     const raw = { ...optionsOf(check), ...resources, checkpoint: this.#directory };
     const options = checkOptions(raw, "program");
-    // A check that is expected to stop has come to its end when it stops.
+    // A check that is expected to stop at a limit is finished when it stops.
     if (options.expect?.outcome === "stopped") return null;
-    // If the spec cannot be bundled, the run of the check reports why.
+    // If the spec cannot be bundled, the check itself reports why.
     const bundled = await bundleSpec(check.path, options.files).catch(() => null);
     if (bundled === null) return null;
     const about = await searchedSpec(check.path, bundled, options);
     bundled.dispose();
-    // The next run could not know whether the files that the spec reads are still the same.
+    // If the spec may read files, the next run could not know whether they have changed.
     if (about.readers.length > 0) return null;
     const name = this.#nameOf(check, about);
     await this.#settleOthers(check, about, name);
@@ -125,7 +124,7 @@ export class CiCheckpoints {
     };
   }
 
-  /** Continues in `own` the search that another version has of a check, if one is the same and no correction affects it. */
+  /** Copies a checkpoint of another dscheck version into `own`, if it is of the same search and not outdated. */
   #upgrade(check: CiCheck, own: string, now: PresentSpec): void {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
@@ -147,7 +146,7 @@ export class CiCheckpoints {
     }
   }
 
-  /** Returns the beginning of the names of all searches of a check. */
+  /** Returns the prefix of all directory names of a check. */
   #startOf(check: CiCheck): string {
     return `${this.#prefix}-${short(check.name)}-`;
   }
@@ -157,8 +156,8 @@ export class CiCheckpoints {
   }
 
   /**
-   * Settles this version's searches of the same check by another code. The same search may have another name from another build of
-   * dscheck: then it is taken over. Others are removed, but for that of the base.
+   * Removes this version's checkpoints of the same check with other code, except the base's. If one holds the same
+   * search under another name, as another build of dscheck may produce, it is renamed to `own` instead.
    */
   async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
     const others = this.#names(this.#startOf(check)).filter((name) => name !== own);
@@ -191,7 +190,7 @@ export class CiCheckpoints {
     }
   }
 
-  /** Returns false if the name is taken, if another version needs the old one, or if another process has the search. */
+  /** Returns false if `own` exists, another dscheck version needs the old name, or another process holds the lock. */
   #rename(name: string, own: string): boolean {
     const [from, to] = [name, own].map((one) => join(this.#directory, one)) as [string, string];
     if (existsSync(to) || otherSearches(from).length > 0) return false;
@@ -212,13 +211,13 @@ export class CiCheckpoints {
       if (!isEmpty(own)) this.#warn(why);
       if (otherSearches(directory).length > 0) removeCheckpoint(own);
       else {
-        // Windows may keep a directory that has an open file. `release` closes the lock, and then removes both.
+        // Windows may refuse to remove a directory with an open file. `release` closes the lock file and removes both.
         for (const file of readdirSync(directory))
           if (file !== LOCK) rmSync(join(directory, file), { recursive: true, force: true });
       }
       release();
     } catch {
-      // Another process has the search, or removes it.
+      // Another process holds the lock or is removing the directory.
     }
   }
 
@@ -226,7 +225,7 @@ export class CiCheckpoints {
     try {
       rmdirSync(this.#directory);
     } catch {
-      // There are other searches in it.
+      // The directory still contains other checkpoints.
     }
   }
 }
@@ -252,7 +251,7 @@ function manifestIn(directory: string): Manifest | null {
   }
 }
 
-/** Whether there is no checkpoint, because a run was killed before it wrote one. */
+/** Whether the directory has no checkpoint, for example because a run was killed before it wrote one. */
 function isEmpty(directory: string): boolean {
   try {
     return readManifest(directory) === null;
@@ -261,7 +260,7 @@ function isEmpty(directory: string): boolean {
   }
 }
 
-/** Returns why a search cannot be resumed from a directory, as "is damaged"; null if it can, or if nothing is there. */
+/** Returns why a checkpoint cannot be resumed, such as "is damaged"; null if it can, or if there is none. */
 function whyNot(directory: string, about: SearchedSpec): string | null {
   try {
     const manifest = readManifest(directory);
@@ -273,7 +272,7 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
   }
 }
 
-/** Continues the search of another version in `own`, and returns null; or returns why that is not possible. */
+/** Copies the checkpoint of another dscheck version into `own`. Returns null on success, otherwise the reason. */
 function takeOver(directory: string, own: string, now: PresentSpec): string | null {
   try {
     const manifest = readManifest(directory)!;
@@ -286,12 +285,9 @@ function takeOver(directory: string, own: string, now: PresentSpec): string | nu
   }
 }
 
-/**
- * Whether a search is not to be resumed. An error of dscheck may come from what was kept, and must not return in every
- * run.
- */
+/** Whether to discard the checkpoint. An internal error discards it too: it might be the cause, in every later run. */
 function isOver(result: SearchResult): boolean {
-  // A violation decides a check of ci, whatever else the search might find.
+  // In ci a violation decides the check, whatever else the search might find.
   const { failure } = result;
   return (
     !isResumable(result, false) || failure?.kind === "internal" || failure?.isCheckpointUnusable === true

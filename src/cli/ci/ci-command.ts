@@ -1,4 +1,4 @@
-/** `dscheck ci`: the checks of a configuration, as a gate for changes. */
+/** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -43,7 +43,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
-  // Options that are passed on to the checks are checked before anything runs.
+  // Validate the options that are passed on to the checks before anything runs.
   const { secondsMax } = checkOptions(rawOptions(given), "command").search;
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const base = await baseFor(given, config);
@@ -89,7 +89,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const shown = { version: packageVersion(), config: displayPath(config.file), base: shownBase };
     await print(jsonText(ciReport({ ...shown, rows, files, exitCode })));
-    // Standard output has the document alone. The runner of GitHub reads annotations from standard error, too.
+    // Standard output holds only the JSON document. GitHub's runner also reads annotations from standard error.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
@@ -98,7 +98,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   return exitCode;
 }
 
-/** Shows the progress of the check that runs, with its name. Checks run one after another. */
+/** Shows the name and progress of the current check. Checks run one after another. */
 class CheckProgress {
   readonly #count: number;
   #shown: { readonly check: CiCheck; readonly line: ProgressLine } | null = null;
@@ -122,7 +122,7 @@ class CheckProgress {
   }
 }
 
-/** Reports what is wrong with each check that does not fit its spec. If there is one, it throws, and nothing runs. */
+/** Reports every check whose options do not fit its spec, and throws if there is any, so that no check runs. */
 async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   const asked = checks.filter(({ runs }) => runs).map(({ check }) => check);
   const wrong = (await wrongChecks(asked)).map(({ index, message }) => {
@@ -140,7 +140,7 @@ function exitCodeOf(rows: readonly CiRow[]): number {
   return rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
-/** Whether an option or parameter of the check is wrong. That is a fault of the configuration, not of the spec. */
+/** Whether the check failed on a wrong option or parameter, which is the configuration's fault and not the spec's. */
 function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
   return code === EXIT.option || code === EXIT.assumption;
@@ -150,7 +150,7 @@ function warn(message: string): void {
   process.stderr.write(`${logLine(`dscheck: ${message}`)}\n`);
 }
 
-/** Returns the directory of the cache; null if nothing is kept. */
+/** Returns the cache directory; null with --no-cache. */
 function cacheDirectory({ values, flags }: Arguments, { directory }: LoadedConfig): string | null {
   const named = values.get("cache")?.[0];
   if (!flags.has("no-cache")) return named ?? join(directory, "node_modules", ".cache", "dscheck");
@@ -167,7 +167,7 @@ async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Prom
   return null;
 }
 
-/** Returns the root of the repository, as CI systems look for files relative to it. */
+/** Returns the root of the repository, because CI systems resolve the paths in reports against it. */
 function rootOf(directory: string): SourceRoot | undefined {
   const root = repositoryRoot(directory) ?? process.env.GITHUB_WORKSPACE ?? process.env.CI_PROJECT_DIR;
   return root === undefined || root === "" ? undefined : { root, directory: realPath(process.cwd()) };

@@ -1,4 +1,4 @@
-/** Documents of all checks of a configuration together: JUnit, SARIF, annotations, a summary. */
+/** The reports that cover all checks of a configuration: JUnit, SARIF, annotations and the Markdown summary. */
 
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
 import { markdownReport } from "../../report/formats/markdown.ts";
@@ -28,8 +28,6 @@ function inputsOf(rows: readonly CiRow[]): ReportInput[] {
   return rows.flatMap(({ input }) => (input === null ? [] : [input]));
 }
 
-// --- SARIF -----------------------------------------------------------------------------------------
-
 interface SarifRule {
   readonly id: string;
 }
@@ -54,11 +52,11 @@ interface SarifDocument {
 }
 
 /**
- * Returns a SARIF document with one run for all checks: GitHub takes 20 runs in a document, and refuses two of the same
- * category. A failure that the configuration expects is no finding. It is left out, because a viewer may not know
- * suppressions. If several checks find the same thing at one place, in the same words, that is one finding.
+ * Returns one SARIF run for all checks, because GitHub accepts at most 20 runs and no two of the same category. Returns
+ * null if no check has a result. Expected failures are omitted instead of suppressed, since a viewer may ignore
+ * suppressions. Findings with equal rule, message and location are merged.
  *
- * An upload replaces the last one of its category. Without a `category` each configuration has its own.
+ * An upload replaces the previous upload of its category, so by default each configuration has its own category.
  */
 export function ciSarif(rows: readonly CiRow[], config: string, category = ""): string | null {
   const inputs = inputsOf(rows);
@@ -90,9 +88,7 @@ export function ciSarif(rows: readonly CiRow[], config: string, category = ""): 
   return `${JSON.stringify({ ...first, runs: [combined] }, null, 2)}\n`;
 }
 
-/**
- * Returns the category of a configuration. If it is the only one of a repository, in its usual place, it needs no name.
- */
+/** Returns the default category. It includes the configuration's path, except for the usual file in the root. */
 function categoryOf(config: string): string {
   return /^dscheck\.config\.\w+$/.test(config) ? "dscheck/ci" : `dscheck/ci/${config}`;
 }
@@ -103,13 +99,11 @@ function firstOfEach<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   return [...firsts.values()];
 }
 
-// --- annotations -----------------------------------------------------------------------------------
-
 const LEVELS = ["error", "warning", "notice"] as const;
 
 /**
- * Returns the annotations, errors first, because GitHub shows ten of a kind. Checks that are as expected get only those
- * of warnings. If several checks say the same of a spec, that is one line.
+ * Returns the annotation lines, errors first, because GitHub shows only ten of each level. A check that met its
+ * expectation contributes only warnings. Equal annotations of several checks are merged.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const shown = new Map<string, { readonly first: Annotation; others: number }>();
@@ -154,9 +148,7 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   ];
 }
 
-// --- summary ---------------------------------------------------------------------------------------
-
-/** Returns a table of all checks, then each failed check with as much of its trace as there is room for. */
+/** Returns a table of all checks, then each failed check with as much of its trace as fits into `bytesMax`. */
 export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMARY_BYTES_MAX): string {
   const listed = rowsWithin(rows, bytesMax / 4, tableRow, ({ good }) => good === false);
   const table = [
@@ -179,7 +171,7 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
   return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
 }
 
-/** Returns the lines that say how many were left out. The first is empty. */
+/** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */
 function leftOut(count: number, what: string): string[] {
   if (count === 0) return [];
   return ["", `${plural(count, what)} ${count === 1 ? "is" : "are"} left out here, ${WHY_LEFT_OUT}.`];
@@ -201,7 +193,7 @@ function tableRow(row: CiRow): string {
   return `| ${cells.join(" | ")} |`;
 }
 
-/** Writes every character that has a meaning in Markdown or HTML by its number, so that it has none. */
+/** Replaces the characters that are special in Markdown or HTML with numeric character references. */
 function escaped(text: string): string {
   return text
     .replaceAll(/\s+/g, " ")

@@ -1,7 +1,4 @@
-/**
- * The function that the thread of ci-preflight.ts runs: it loads the specs of checks, and returns the checks that are
- * wrong.
- */
+/** The thread program of ci-preflight.ts: loads the specs and returns the checks whose options do not fit them. */
 import { EXIT } from "../../check/errors.ts";
 import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";

@@ -1,8 +1,7 @@
 /**
- * Tests whether the checks of a configuration fit their specs: parameters, their values, names of properties. This is
- * done before any check runs, so that a misspelt name is reported at once, and not after the checks before it. It runs
- * in a thread of its own, because it loads specs. If a spec throws or never finishes loading, the run of its check
- * reports that.
+ * Validates the parameters and property names of all checks against their specs before any check runs, so that a typo
+ * is reported at once. This loads specs, so it runs in a separate thread. A spec that throws or never finishes loading
+ * is ignored here; its check reports that later.
  */
 import { setTimeout as timeout } from "node:timers/promises";
 import { SpecThread } from "../../check/load/spec-thread.ts";

@@ -1,7 +1,7 @@
 /**
- * Writes the files of `dscheck ci` to its report directory, and what GitHub reads: annotations on standard output, a
- * job summary, and the outputs of the step. The directory has a list of the files, so that the next run can remove
- * them: a trace of an earlier run would be taken for one of the last.
+ * Writes the report files of `dscheck ci`, and the annotations, job summary and step outputs for GitHub. The report
+ * directory lists its files in LIST, so that the next run can remove them: an old trace could be mistaken for a new
+ * one.
  */
 import {
   appendFileSync,
@@ -27,7 +27,7 @@ import { isCacheable } from "./result-cache.ts";
 
 const LIST = "files.json";
 
-/** Reports about one check. They are written if it has a counterexample. */
+/** The reports that are written for each check that has a counterexample. */
 const TRACE_FILES: readonly (readonly [kind: CiReport, ending: string])[] = [
   ["html", ".html"],
   ["itf", ".itf.json"],
@@ -35,10 +35,10 @@ const TRACE_FILES: readonly (readonly [kind: CiReport, ending: string])[] = [
 ];
 
 export interface WrittenFile {
-  /** The position of the check; null for documents of all checks. */
+  /** The index of the check; null for a report that covers all checks. */
   readonly index: number | null;
   readonly kind: string;
-  /** The path as a user reads it. */
+  /** The path as shown to the user. */
   readonly file: string;
 }
 
@@ -49,7 +49,7 @@ export class ReportDirectory {
   readonly #category: string | undefined;
   readonly #files: WrittenFile[] = [];
 
-  /** Makes the directory and removes what an earlier run left in it. */
+  /** Creates the directory and removes the files of the previous run. */
   constructor({ reportDirectory, reports, file }: LoadedConfig, environment: NodeJS.ProcessEnv) {
     this.#category = categoryOfEnvironment(environment);
     this.#directory = reportDirectory;
@@ -61,7 +61,6 @@ export class ReportDirectory {
     });
   }
 
-  /** Writes all files and returns their list. */
   async write(rows: readonly CiRow[], end: string): Promise<readonly WrittenFile[]> {
     const wants = (report: CiReport): boolean => this.#reports.has(report);
     if (wants("junit")) this.#write(null, "junit", "junit.xml", await ciJunit(rows));
@@ -94,7 +93,7 @@ export class ReportDirectory {
     this.#files.push({ index, kind, file: displayPath(file) });
   }
 
-  /** Returns the files inside the directory that the list of an earlier run names. */
+  /** Returns the files that the previous run listed, ignoring any path outside the directory. */
   #listed(): string[] {
     const list = join(this.#directory, LIST);
     if (!existsSync(list)) return [];
@@ -109,7 +108,7 @@ export class ReportDirectory {
   }
 }
 
-/** Returns the names in a list; none if the list was cut off, as by a full disk. */
+/** Parses the list of files. Returns no names if it is truncated, for example by a full disk. */
 function listIn(text: string): readonly unknown[] {
   try {
     const names: unknown = JSON.parse(text);
@@ -119,12 +118,11 @@ function listIn(text: string): readonly unknown[] {
   }
 }
 
-/** Whether standard output is read by a runner of GitHub Actions. */
 export function isOnGithub(environment: NodeJS.ProcessEnv): boolean {
   return environment.GITHUB_ACTIONS === "true";
 }
 
-/** Writes the summary of the job and the outputs of the step for GitHub. Returns the annotations, to be printed. */
+/** Appends GitHub's job summary and step outputs. Returns the annotations, which the caller prints. */
 export function reportToGithub(
   rows: readonly CiRow[],
   files: readonly WrittenFile[],
@@ -146,24 +144,21 @@ export function reportToGithub(
   return isOnGithub(environment) ? ciAnnotations(rows) : "";
 }
 
-/**
- * Returns the number of bytes that the summary may have. GitHub limits all that a step writes there, and other
- * commands, or another configuration, may have written before.
- */
+/** Returns the bytes left for the summary. GitHub limits the total of a step, and other commands may have used some. */
 function summaryRoom(file: string): number {
   const { size } = statSync(file, { throwIfNoEntry: false }) ?? { size: 0 };
   return Math.min(SUMMARY_BYTES_MAX, GITHUB_SUMMARY_BYTES_MAX - size);
 }
 
 /**
- * Whether every check came to its end, or was expected not to. Code scanning takes a finding for fixed if the next
- * upload does not have it, so only a complete run may be uploaded.
+ * Whether every check finished or was expected to stop. Only then may the SARIF file be uploaded, because code scanning
+ * marks a finding as fixed when the next upload lacks it.
  */
 function isComplete(rows: readonly CiRow[]): boolean {
   return rows.every(({ good, input }) => input !== null && (good === true || isCacheable(input)));
 }
 
-/** Returns the outputs of the step, each in one line. */
+/** Returns the step outputs. Each value must fit on one line. */
 function outputsOf(
   rows: readonly CiRow[],
   files: readonly WrittenFile[],

@@ -1,4 +1,4 @@
-/** The results of the checks of a configuration: as lines for people, and as the JSON document of `dscheck ci`. */
+/** Formats the results of `dscheck ci` as text and as a JSON document. */
 
 import type { ReportInput } from "../../report/kinds.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
@@ -9,39 +9,38 @@ import type { Place } from "../../walk/trace.ts";
 
 /** One check of the configuration with its result. */
 export interface CiRow {
-  /** Its position in the configuration, from 0. */
+  /** The position in the configuration, from 0. */
   readonly index: number;
-  /** The spec with what the configuration sets. */
+  /** The spec and its settings; see `CiCheck.name`. */
   readonly name: string;
-  /** The spec's file as a user reads it. */
+  /** The spec's path as shown to the user. */
   readonly file: string;
   readonly expect: string;
-  /** `dscheck.config.ts:5` */
+  /** The position for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
-  /** The input of reports; null if the check was not run and its result is not known. */
+  /** The result, as input for reports; null if the check was not run and has no cached result. */
   readonly input: ReportInput | null;
-  /** Whether everything is as expected; null if the check was not run. */
+  /** Whether the result is as expected; null if the check was skipped or interrupted. */
   readonly good: boolean | null;
-  /** Why it was not run. */
+  /** Why the check was not run; null if it has a result. */
   readonly why: string | null;
-  /** Says how a result differs from the expected one. */
+  /** One message for each difference from the expected result. */
   readonly differences: readonly string[];
-  /** Allowances of the configuration that it does not need, in words. */
+  /** One message for each allowance that the check does not need. */
   readonly unusedAllowances: readonly string[];
-  /** The hash of all that decides its result; null if the spec cannot be bundled. */
+  /** The hash of the cache key; null if the check has no key. */
   readonly key: string | null;
-  /** Whether something that decides its result has changed since the base; null without a base. */
+  /** Whether any input of the check has changed since the base; null without a base. */
   readonly changed: boolean | null;
-  /** Whether the result is one of an earlier run. */
   readonly cached: boolean;
-  /** Distinct states of an earlier run that this one went on from; 0 if it began anew. */
+  /** The distinct states in the checkpoint that this run resumed; 0 if it started from scratch. */
   readonly statesBefore: number;
-  /** Distinct states that the next run goes on from; 0 if the check came to its end, or nothing is kept. */
+  /** The distinct states in the checkpoint for the next run; 0 if the check finished or has no checkpoint. */
   readonly statesKept: number;
 }
 
-/** Whether a check did not come to its end for lack of time. The next run resumes it, or begins it. It is no pass. */
+/** Whether a check ran out of time, so that the next run must resume or start it. This does not count as a pass. */
 export function isUnfinished({ good, input, statesKept }: CiRow): boolean {
   return good === false && (input === null || statesKept > 0);
 }
@@ -69,7 +68,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   say(resultText(row));
   if (row.changed !== null) say(row.changed ? "changed since the base" : "unchanged since the base");
   for (const difference of differences) say(difference);
-  // Warnings of the kinds that make a check fail are among the differences.
+  // The warnings that fail a check are already in `differences`.
   const specWarnings =
     input === null
       ? []
@@ -82,7 +81,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   return lines;
 }
 
-/** `holds-within, 89,012 states, 1.20 s` */
+/** Returns a text such as `holds-within, 89,012 states, 1.20 s`. */
 function resultText({ input, why, cached, key, statesBefore }: CiRow): string {
   if (input === null) return why ?? "";
   const { verdict, states, seconds } = input.result;
@@ -106,7 +105,7 @@ export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
   return colour(parts.join(", "));
 }
 
-/** Counts the checks. Each is good, failed, unfinished or not run. */
+/** Counts the checks. Each is exactly one of good, failed, unfinished or not run; `cached` overlaps with these. */
 function totals(
   rows: readonly CiRow[],
 ): Readonly<Record<"good" | "failed" | "unfinished" | "notRun" | "cached", number>> {
@@ -120,18 +119,15 @@ function totals(
   };
 }
 
-/** Returns the check to look at first: one that failed, else one with a counterexample that was expected. */
+/** Returns the first failed check with a counterexample. If none failed, returns the first with an expected one. */
 export function foremost(rows: readonly CiRow[]): CiRow | null {
   const failed = rows.filter(({ good }) => good === false);
-  // A trace of another check would be taken for that of the failure.
+  // If a check failed, the trace of a passing check could be mistaken for the failure's.
   const asked = failed.length > 0 ? failed : rows;
   return asked.find(({ input }) => input !== null && input.result.violations.length > 0) ?? null;
 }
 
-/**
- * Returns one word for all checks: `as-expected`, or the verdict of the first check that failed (else of one
- * unfinished), or `not-run`.
- */
+/** Returns the verdict of the first failed check, else of the first unfinished one, else a word for all checks. */
 export function overallVerdict(rows: readonly CiRow[]): Verdict | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];
@@ -144,7 +140,7 @@ export interface CiDocument {
   readonly config: string;
   readonly base: { readonly revision: string; readonly commit: string | null } | null;
   readonly rows: readonly CiRow[];
-  /** Files that were written, by the index of the check; documents of all checks under null. */
+  /** The files that were written. `index` is that of the check, or null for a report that covers all checks. */
   readonly files: readonly { readonly index: number | null; readonly kind: string; readonly file: string }[];
   readonly exitCode: number;
 }

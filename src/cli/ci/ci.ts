@@ -1,6 +1,6 @@
 /**
- * Runs the checks of a configuration, one after another. Each result is taken from the cache, or the check runs in a
- * process of its own, so that a failure there affects no other check.
+ * Runs the checks of a configuration one after another, unless their results are cached. Each check runs in its own
+ * process, so that a crash affects no other check.
  */
 
 import { errorData } from "../../check/error-data.ts";
@@ -26,32 +26,31 @@ import { coverageOf } from "./coverage.ts";
 import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 
 export interface CiOptions {
-  /** Null: no result is remembered. */
+  /** Null if results are not cached. */
   readonly cache: ResultCache | null;
-  /** Null: a search that a budget ends begins anew in the next run. */
+  /** Null if a search that runs out of budget must restart in the next run. */
   readonly checkpoints: CiCheckpoints | null;
   readonly base: Base | null;
-  /** Leave out checks that are unchanged since the base, also if their results are not known. */
+  /** Skip the checks that are unchanged since the base, even if they have no cached result. */
   readonly changedOnly: boolean;
   readonly failFast: boolean;
-  /** Options for each run. */
   readonly resources: Resources;
-  /** The seconds that all runs may take together. */
+  /** The time budget of all checks together; null for no limit. */
   readonly secondsMax: number | null;
   readonly onProgress: (check: CiCheck, progress: Progress) => void;
   readonly onRow: (row: CiRow) => void;
-  /** Aborting ends the check that runs, without a result; those after it do not run. */
+  /** Aborting ends the current check without a result and skips the remaining checks. */
   readonly signal: AbortSignal;
 }
 
-/** A check, with what is known of it before anything runs. */
+/** A check with its cache key, its cached result (`known`) and its status relative to the base. */
 export interface LookedUp {
   readonly check: CiCheck;
-  /** Null if the spec cannot be bundled, or may read something that is in no key. */
+  /** Null if the spec cannot be bundled, or may read input that a key cannot cover. */
   readonly key: Key | null;
   readonly isUnchanged: boolean;
   readonly known: ReportInput | null;
-  /** Whether the check has to run: its result is not known, and it is not left out. */
+  /** Whether the check has to run: it has no cached result, and --changed-only does not skip it. */
   readonly runs: boolean;
 }
 
@@ -69,7 +68,7 @@ export async function lookUp(
   return found;
 }
 
-/** About the time that it takes to start a check. */
+/** A check is not started with less time left than this, which is roughly its start-up time. */
 const SECONDS_MIN = 1;
 
 export async function runChecks(checks: readonly LookedUp[], options: CiOptions): Promise<CiRow[]> {
@@ -102,7 +101,7 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
       ...notRun(check, "--changed-only: unchanged since the base, and its result is not known"),
       ...more,
     };
-  // Nothing is known of this check, so it is no pass.
+  // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
     return { ...notRun(check, `--max-seconds ${options.secondsMax} is used up`), ...more, good: false };
   const maxSeconds = Math.min(check.maxSeconds ?? Number.POSITIVE_INFINITY, Number(secondsLeft.toFixed(1)));
@@ -116,13 +115,13 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   return { ...rowFrom(check, found, resumed), ...more };
 }
 
-/** Returns null for a UserError: a spec that cannot be bundled has no key, and the run of its check reports why. */
+/** Swallows a UserError. A spec that cannot be bundled has no key, and its check reports the error later. */
 function expectUserError(error: unknown): null {
   if (error instanceof UserError) return null;
   throw error;
 }
 
-/** Stores a result in the cache. If a file was saved while the search went on, the result belongs to no key. */
+/** Caches a result, unless a source file changed during the search: the result would then match no key. */
 async function cacheResult(
   found: ReportInput,
   check: CiCheck,
@@ -133,8 +132,6 @@ async function cacheResult(
   const after = await keyOf(check, process.cwd()).catch(expectUserError);
   if (after?.hash === key.hash) cache.write(key.hash, found);
 }
-
-// --- rows ------------------------------------------------------------------------------------------
 
 function notRun(check: CiCheck, why: string): CiRow {
   return {
@@ -167,7 +164,7 @@ function rowFrom(
     resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
-  // If reports show what failed, they need not say as well that it was expected to hold.
+  // If the reports show a violation, they need not add that the check was expected to hold.
   const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
     check.expect === "holds" && isShown && differences.length === 1
@@ -188,7 +185,7 @@ function rowFrom(
   };
 }
 
-/** Returns what to say of a check that has not come to its end. Nothing else is known of it yet. */
+/** Returns the messages for a check that stopped early. They replace the comparison with the expected result. */
 function unfinished(
   { maxSeconds }: CiCheck,
   { run, result, report }: ReportInput,
@@ -206,7 +203,6 @@ function unfinished(
   return stopped.growing === "" ? [reported] : [reported, stopped.growing];
 }
 
-/** Returns what is not as the configuration says. */
 function differencesOf(check: CiCheck, { run, result, report }: ReportInput): string[] {
   return differencesFrom(check, report, {
     outcome: (expected) => {
@@ -218,13 +214,10 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
   });
 }
 
-/** The states that this run began with, and those that are kept for the next one. */
+/** The number of states that this run restored from a checkpoint, and the number that it saved for the next run. */
 type Resumed = Pick<CiRow, "statesBefore" | "statesKept">;
 
-/**
- * Resumes the search of an earlier run, if there is one. Keeps the search for the next run if it does not come to its
- * end.
- */
+/** Runs a check, resuming its checkpoint if there is one. Leaves a checkpoint if the search does not finish. */
 async function runWithCheckpoint(
   check: CiCheck,
   key: Key | null,
@@ -232,7 +225,7 @@ async function runWithCheckpoint(
 ): Promise<Resumed & { readonly found: ReportInput | null }> {
   const saved = (await options.checkpoints?.begin(check, options.resources)) ?? null;
   const found = await runCheck(check, options, saved);
-  // The result is stored before the search is removed: whatever ends this process, one of the two is there.
+  // Cache the result before removing the checkpoint, so that one of them exists whenever the process is killed.
   if (found !== null) await cacheResult(found, check, key, options.cache);
   return {
     found,
@@ -241,7 +234,7 @@ async function runWithCheckpoint(
   };
 }
 
-/** Runs a check. Returns the input of reports; null if the check was interrupted. */
+/** Runs a check in a new process. Returns null if it was interrupted; an error becomes a failed result. */
 async function runCheck(
   check: CiCheck,
   { resources, signal, onProgress }: CiOptions,

@@ -1,5 +1,5 @@
 /**
- * `dscheck.config.ts`: what `dscheck ci` checks.
+ * The types of `dscheck.config.ts`, which lists the checks that `dscheck ci` runs.
  *
  *   import { defineConfig } from "dscheck";
  *   export default defineConfig({
@@ -9,100 +9,105 @@
  *     ],
  *   });
  *
- * Specs import this package's main export, so this module imports nothing. Values are checked where the file is
- * loaded (load-config.ts), since a configuration may also be written in JavaScript.
+ * This module imports nothing, because every spec loads it through the package's main export. load-config.ts validates
+ * the values at run time, since a configuration may be written in JavaScript.
  */
 
-/** One check: a spec with parameter values, what to look for, the expected result, and limits. */
+/** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */
 export interface CheckConfig {
-  /** The spec's file, relative to the configuration file. */
+  /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
-  /** For a spec in TLA+: its `.cfg`, if that has another name. Relative to the configuration file, as is `library`. */
+  /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
   readonly config?: string;
-  /** For a spec in TLA+: directories with the modules that are not beside it. */
+  /** TLA+ only: more directories to search for modules, relative to the configuration file. */
   readonly library?: readonly string[];
-  /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
+  /** TLA+ only: apply the spec's VIEW even if it may hide a violation. */
   readonly trustView?: boolean;
-  /** For a spec in TLA+: apply its SYMMETRY without testing that the spec is symmetric. */
+  /** TLA+ only: apply the spec's SYMMETRY without testing that the spec is symmetric. */
   readonly trustSymmetry?: boolean;
-  /** Parameter values by name; the others have their defaults. */
+  /** Parameter values by name, such as `{ nodes: 3 }`. Omitted parameters keep their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the parameters that are fault budgets, by name. They may also stand among the parameters. */
+  /** Fault budgets by name, such as `{ restart: 1 }`. They may also be given in `parameters`. */
   readonly faults?: Readonly<Record<string, number>>;
-  /** Check only these properties; none when the list is empty. */
+  /** The names of the properties to check. Default: all. An empty list checks no property. */
   readonly properties?: readonly string[];
-  /** False turns symmetry reduction off. */
+  /** Set to false to turn off symmetry reduction. */
   readonly symmetry?: boolean;
-  /** False: a state without a successor is not an error. */
+  /** Set to false to allow states without a successor, which otherwise fail the check as a deadlock. */
   readonly deadlock?: boolean;
-  /** Go on after a violation until every property is decided. */
+  /** Continue after a violation until every property is decided. */
   readonly continue?: boolean;
   /**
-   * By default every evaluation is audited for purity and symmetry. "full" tries all renamings for each, "sample" audits
-   * only some, and false none.
+   * Controls the audit, which tests that the spec's functions are pure and symmetric. By default it covers every
+   * evaluation. "full" also tries every permutation of ids, "sample" covers only some evaluations, and false turns the
+   * audit off.
    */
   readonly audit?: boolean | "full" | "sample";
-  /** False keeps the Sets and Maps of cells whole. */
+  /** Set to false to store each Set or Map in a cell as one value, instead of splitting it into parts. */
   readonly split?: boolean;
-  /** Do not expand states at this depth. */
+  /** Do not expand states that are this many steps from an initial state. */
   readonly maxDepth?: number;
-  /** The expected outcome, as for `--expect`; "holds" unless given. */
+  /** The expected outcome, as for `--expect`, such as "violated:ElectionSafety". Default: "holds". */
   readonly expect?: string;
-  /** Numbers that the search must give; a different one fails the check. */
+  /** The exact counts that the search must produce. Any difference fails the check. */
   readonly counts?: ExpectedCounts;
-  /** A check that holds may leave these uncovered. Anything else that it leaves uncovered fails the check. */
+  /** A check that holds still fails if an action is never enabled or a property is vacuous, unless listed here. */
   readonly allow?: Allowances;
-  /** Time that the search may take. */
+  /** The time limit of the search in one run of `dscheck ci`, in seconds. */
   readonly maxSeconds?: number;
-  /** "4GiB", "512MiB", "75%" or bytes. */
+  /** The memory limit: a number of bytes, or a text such as "4GiB", "512MiB" or "75%". */
   readonly maxMemory?: number | string;
 }
 
 export interface ExpectedCounts {
   readonly distinct?: number;
   readonly generated?: number;
-  /** In steps. */
+  /** The depth of the search, in steps from an initial state. */
   readonly depth?: number;
-  /** Steps of the counterexample that `expect` is about. */
+  /** The number of steps in the counterexample that `expect` names. */
   readonly traceLength?: number;
 }
 
-/** A check of a packaged spec, as in specs/manifest.ts. The spec's file is relative to specs/. */
+/** A check of a packaged spec, as in specs/manifest.ts. The spec's path is relative to specs/. */
 export interface RecordedCheck extends CheckConfig {
-  /** Where its numbers come from. */
+  /** Where the expected counts come from. */
   readonly source: string;
   /**
-   * The kind of that source. `published`: a publication, or a repository of others. `tlc`: our run of TLC on the same model.
-   * `formula`: a closed form. `reference`: the reference search confirms them. `recorded`: dscheck's own search alone.
+   * The kind of `source`:
+   * - `published`: a publication or another project's repository.
+   * - `tlc`: our run of TLC on the same model.
+   * - `formula`: a closed form.
+   * - `reference`: confirmed by the reference search.
+   * - `recorded`: only dscheck's own search.
    */
   readonly origin?: "published" | "tlc" | "formula" | "reference" | "recorded";
-  /** False: `dscheck suite` runs it only with `--all`. */
+  /** If false, `dscheck suite` runs the check only with `--all`. */
   readonly small?: boolean;
 }
 
-/** Exceptions by name. `dscheck ci` reports those that are not needed any more. */
+/** The coverage gaps that a check accepts, by name. `dscheck ci` warns about entries that are no longer needed. */
 export interface Allowances {
-  /** Actions that may be enabled in no state. */
+  /** The actions that are allowed never to be enabled. */
   readonly neverEnabled?: readonly string[];
-  /** Invariants whose premise may be true in no state. */
+  /** The properties that are allowed to be vacuous, such as an invariant whose premise is never true. */
   readonly vacuous?: readonly string[];
 }
 
-/** Reports that can be written besides the summary: documents of all checks, and files of each counterexample. */
+/** "junit", "sarif" and "markdown" write one file for all checks; the others write files for each counterexample. */
 export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenario";
 
 export interface CiConfig {
   readonly checks: readonly CheckConfig[];
-  /** Where reports go, relative to the configuration file; "dscheck-report" unless given. */
+  /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */
   readonly reportDirectory?: string;
-  /** All of them unless given. */
+  /** The reports to write. Default: all. */
   readonly reports?: readonly CiReport[];
 }
 
-/** A configuration, with the place in the file at which it was made. */
+/** The value that `defineConfig` returns. */
 export class Config {
   readonly definition: CiConfig;
-  /** The stack of the call of `defineConfig`. */
+  /** Holds the stack of the `defineConfig` call, so that error messages can name its line. */
   readonly made: Error;
 
   constructor(definition: CiConfig) {
@@ -111,7 +116,7 @@ export class Config {
   }
 }
 
-/** Declares what `dscheck ci` checks; the default export of `dscheck.config.ts`. */
+/** Declares the checks that `dscheck ci` runs. Make the result the default export of `dscheck.config.ts`. */
 export function defineConfig(definition: CiConfig): Config {
   return new Config(definition);
 }

@@ -1,8 +1,8 @@
 /**
- * Decides whether a check that holds has covered its spec: every action was enabled in some state, every premise was
- * true in some state, and every property had something to be evaluated on. Otherwise "holds" may say nothing, for
- * instance if a guard is wrong and the protocol never starts. The configuration allows exceptions by name. Checks that
- * expect another outcome are not judged: they end early, or are about something that is not possible.
+ * Fails a check that holds vacuously, for example because a wrong guard keeps the protocol from starting. Every action
+ * must be enabled in some state, every premise must be true in some state, and every property must have been evaluated.
+ * The configuration can allow exceptions by name. Checks that expect another outcome are exempt: they end early, or are
+ * meant to show that something is impossible.
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -19,25 +19,23 @@ import type { Model } from "../../spec/model/model.ts";
 import type { CiCheck } from "./ci-check.ts";
 import type { Allowances } from "./config.ts";
 
-/** The kinds of warnings that make a check fail, by their names in the configuration. */
+/** The kinds of warnings that fail a check, keyed by their field in `allow`. */
 const KINDS: Readonly<Record<keyof Allowances, WarningKind>> = {
   neverEnabled: "never-enabled",
   vacuous: "vacuous",
 };
 
-/** The names of the allowances. */
 export const ALLOWANCES = Object.keys(KINDS) as (keyof Allowances)[];
 
 export interface Coverage {
-  /** Describes the gaps in coverage that are not allowed; the check fails. */
+  /** One message for each coverage gap that is not allowed. Any entry fails the check. */
   readonly missing: readonly string[];
-  /** Allowances without a use, in words. */
+  /** One message for each allowance that is not needed. */
   readonly unused: readonly string[];
-  /** The warnings that are allowed, for reports. */
   readonly allowed: AllowedWarnings;
 }
 
-/** Throws a UserError for a name that the spec does not have: its allowance would never be used. */
+/** Throws a UserError if `allow` names an action or property that the spec lacks. */
 export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Model): void {
   const known: Readonly<Record<keyof Allowances, readonly { readonly name: string }[]>> = {
     neverEnabled: model.actions,

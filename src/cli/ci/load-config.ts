@@ -1,4 +1,4 @@
-/** Loads `dscheck.config.ts` and checks it. Errors say in one line, with file and line, what is wrong with it. */
+/** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { documentPath } from "../../check/documents.ts";
@@ -17,7 +17,7 @@ import { ALLOWANCES } from "./coverage.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
-/** Names that configurations of other tools have. */
+/** File names that users may try but that are not ES modules. They get a specific error message. */
 const NO_MODULES = ["dscheck.config.cjs", "dscheck.config.cts", "dscheck.config.json"];
 
 const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "itf", "scenario"];
@@ -33,7 +33,7 @@ export interface LoadedConfig {
   readonly reports: readonly CiReport[];
 }
 
-/** Returns the configuration file that is named, or the one in the working directory. */
+/** Returns the absolute path of the file `given`, or if that is null, of the configuration in the working directory. */
 export function configFile(given: string | null): string {
   const names = given === null ? CONFIG_FILES : [given];
   const found = names.map((name) => resolve(name)).find((path) => isFile(path));
@@ -52,7 +52,7 @@ export function configFile(given: string | null): string {
   );
 }
 
-/** Loads a configuration in a thread of its own, because it is a program that may not end. */
+/** Loads a configuration in a separate thread, because it is a program and may never finish. */
 export function readConfig(file: string): Promise<LoadedConfig> {
   const thread = new SpecThread<typeof import("./load-config.ts")>(
     new URL("./load-config.js", import.meta.url),
@@ -83,7 +83,7 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
   }
 }
 
-/** Checks a definition. Each error begins with the place that it is about. */
+/** Validates the argument of `defineConfig`. */
 class Reader {
   readonly #file: string;
   readonly #line: number;
@@ -177,7 +177,7 @@ class Reader {
     return new UserError(EXIT.option, `${this.#shown(value)}: ${what}: ${message}`, this.#place(value));
   }
 
-  /** Returns the only line that has the value or the field, else the line that calls defineConfig. */
+  /** Returns the line that contains `value` as a string or field name, if unique; else the line of `defineConfig`. */
   #place(value: unknown): Place {
     let found: number[] = [];
     if (typeof value === "string") {

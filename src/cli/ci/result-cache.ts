@@ -1,20 +1,18 @@
 /**
- * A cache of results. Each is stored under a hash of all that decides it, so a check is not run again if nothing of
- * that has changed.
+ * Caches the results of checks, so that a check runs again only when one of its inputs has changed.
  *
  * A key is a hash of:
- * - the source files in the bundle of the spec, also those of packages;
- * - the bundle, which also changes with a tsconfig or if an import leads to another file;
- * - the environment variables that the spec may ask for;
- * - the parameters and options that decide a verdict;
+ * - the source files in the spec's bundle, including those of packages;
+ * - the bundle, which also changes with a tsconfig or when an import resolves to another file;
+ * - the environment variables that the spec may read;
+ * - the parameters and options that affect the verdict;
  * - the files and the version of dscheck, and the versions of Immutable.js and Node.js.
- * Limits of time and memory and the number of workers are not in it: a result is stored only if the search came to its
- * end, and then they have decided nothing.
  *
- * An entry also lists the environment variables and files that the search read, and is used only if they are the same.
+ * Time limits, memory limits and the number of workers are not in the key: only finished searches are stored, and these
+ * settings do not affect their results. A TypeScript spec that may read files or the network has no key.
  *
- * An entry has a hash of itself. If that does not match, the entry is not used, and there is a warning.
- * A spec in TypeScript that may read files or the network has no key, as what it reads cannot be in one.
+ * An entry also lists the environment variables and data files that the search read, and is used only if they are
+ * unchanged. An entry whose checksum does not match is ignored with a warning.
  */
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -32,18 +30,18 @@ import { decisiveOptions } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 
 export interface Key {
-  /** Hexadecimal digits. */
+  /** In hexadecimal. */
   readonly hash: string;
   /** The source files whose content is in the hash. */
   readonly inputs: readonly string[];
-  /** Whether the spec may read files that only a result names. */
+  /** Whether a TLA+ spec may read data files. These are not in the hash; only the stored result lists them. */
   readonly readsData: boolean;
 }
 
 /**
- * Returns the key of a check. `root`: the working directory, or the same directory at another revision. Names of files
- * are relative to it, as in reports. Returns null if something that cannot be seen may decide the result. Throws a
- * UserError if the spec cannot be bundled.
+ * Returns the key of a check, or null if the spec may read input that a key cannot cover. File names are hashed
+ * relative to `root`, as in reports: the working directory, or its counterpart in the base revision. Throws a UserError
+ * if the spec cannot be bundled.
  */
 export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
   const bundled = await bundleSpec(check.path, check.files ?? {});
@@ -76,7 +74,7 @@ function name(root: string, file: string): string {
   return inside.startsWith("../") ? file : inside;
 }
 
-/** Whether a result depends only on what is in its key: the search ended by itself. */
+/** Whether a result depends only on its key: the search ran to its end or to maxDepth, and not in TLC's order. */
 export function isCacheable({ result }: ReportInput): boolean {
   return (
     result.failure === null &&
@@ -119,16 +117,13 @@ export class ResultCache {
           : null;
       }
     } catch {
-      // The warning is below.
+      // Fall through to the warning.
     }
     this.#warn(`${file} is damaged, so it is not used and the check runs again`);
     return null;
   }
 
-  /**
-   * Stores a result. Other processes may read and write at the same time, so the file gets its name when it is
-   * complete.
-   */
+  /** Stores a result by an atomic rename, because other processes may use the cache at the same time. */
   write(key: string, data: ReportInput): void {
     const file = this.#file(key);
     const partial = `${file}.${randomUUID()}`;

@@ -1,8 +1,9 @@
 /**
- * Makes a bundled spec tell which conditions it evaluates, so that a report can name the guard that disabled an action.
+ * Instruments a bundled spec to report the conditions that it evaluates, so that a mismatch can name the guard that
+ * disabled an action.
  *
- * A condition is the test of an `if` or of `? :`, or the left side of `&&`; `a || b` and `a && b` in a test are two. Each
- * is wrapped in a call that returns its value. No line of the bundle moves, so its source map stays right.
+ * A condition is the test of an `if` or `? :`, or the left side of `&&`. In a test, `a || b` and `a && b` are two
+ * conditions. Each is wrapped in a call that returns its value. No line moves, so the source map stays valid.
  */
 import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
 import type { Source } from "../../conform/explain.ts";
@@ -14,21 +15,21 @@ import { readPrinted } from "../../guard/printed.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 
-/** Declarations are hoisted, so the top level of the spec can call them. */
+/** Appended to the bundle. The declarations are hoisted, so the spec's top-level code can already call them. */
 const HOOKS = `
 var __conditionListener;
 function __condition(from, to, refusal, value) { __conditionListener?.(from, to, refusal, value); return value; }
 export function __listenToConditions(listener) { __conditionListener = listener; }
 `;
 
-/** The lint rule that wraps the conditions. */
+/** The bundler's lint rule that wraps each condition in a call of `__condition`. */
 export const reportConditions: Rule = (module) => {
-  /** `refusal`: of a test, the value that leads to no outcome, or null; undefined for other nodes. */
+  /** `refusal` is the value with which a test disables the action; null if unknown; undefined if `node` is no test. */
   const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
     if (refusal !== undefined && !isJoint && module.isOwn(node))
       module.edits.wrap(node, `__condition(${node.start},${node.end},${refusal},(`, "))");
-    // The key and the value of `{ a }` may be one node.
+    // In the shorthand `{ a }`, key and value may be the same node.
     const parts = [...new Set(partsOf(node))];
     for (const [at, part] of parts.entries())
       visit(part, isJoint && refusal !== undefined ? refusal : refusalOf(node, part, next), parts[at + 1]);
@@ -41,7 +42,7 @@ export const reportConditions: Rule = (module) => {
   };
 };
 
-/** Returns the `refusal` for a part of a node. `next`: the statement after the node. */
+/** Returns the `refusal` of `part`, a child of `node`. `next` is the statement after `node`. */
 function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | null | undefined {
   if (node.type === "LogicalExpression")
     return node.operator === "&&" && part === node.left ? false : undefined;
@@ -70,7 +71,7 @@ function givesNothing(node: Node | null | undefined): boolean {
   }
 }
 
-/** Returns the source of a spec that is loaded. */
+/** Returns the Source for a bundle that was built with `reportConditions` and is already loaded. */
 export async function sourceOf(bundle: Bundle): Promise<Source> {
   const { text, shifts } = readPrinted(bundle.file);
   const module = (await import(bundle.url)) as { __listenToConditions: (listener: Listener | null) => void };

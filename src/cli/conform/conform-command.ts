@@ -1,4 +1,4 @@
-/** `dscheck conform`: checks logs of a real system against a spec, several at a time. */
+/** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -29,7 +29,7 @@ import { STANDARD_INPUT } from "./json-lines.ts";
 import type { Setup, SubjectInfo } from "./subject.ts";
 import { expandWildcards } from "./wildcards.ts";
 
-/** Time to explain where a search has stopped. */
+/** Extra time that a thread gets after --max-seconds to explain where its search stopped. */
 const GRACE_MS = 3000;
 
 const USAGE = "write dscheck conform LOG... --map MAP SPEC";
@@ -43,7 +43,7 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   const files = logFiles(given);
   const targets = await targetsOf(given, map);
   const setup = await setupOf(given, map, targets);
-  // Opening standard input makes it non-blocking. A thread that is blocked in a read could not be ended.
+  // Opening standard input makes it non-blocking. That is needed because a thread in a blocking read cannot be ended.
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
   const { info, judged } = await judgeAll(setup, setup.isMerged ? [files] : files.map((file) => [file]));
@@ -91,7 +91,7 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
     throw wrongOption(
       `--report ${other.kind}=${other.file}: conform writes ${Object.keys(FORMATS).join(", ")}`,
     );
-  // If this run fails, the file of an earlier one would be taken for its report.
+  // Empty the old reports now. If this run fails, they could be mistaken for its result.
   for (const { kind, file } of targets)
     if (file !== "-" && statOf(file)?.isFile()) writeReport(kind, { file, text: "" });
   return targets;
@@ -135,7 +135,7 @@ function numberOf({ values }: Arguments, name: string, form: RegExp, wanted: str
   return text === undefined ? null : Number(text);
 }
 
-/** Each thread takes the next log when it is free. The answers are in the order of the logs. */
+/** Distributes the logs over threads; each takes the next log when it is free. Results are in the order of `logs`. */
 async function judgeAll(
   setup: Setup,
   logs: readonly (readonly string[])[],
@@ -172,7 +172,7 @@ async function judgeAll(
   }
 }
 
-/** A thread keeps to --max-seconds between calls of the spec and the map. This is for a call that never returns. */
+/** Rejects if a spec or map function never returns. The thread itself tests --max-seconds only between calls. */
 function inTime(
   answer: Promise<Judged>,
   files: readonly string[],
@@ -189,7 +189,7 @@ function inTime(
   });
 }
 
-/** Writes the files. Returns the text for standard output. */
+/** Writes the report files. Returns the text of the reports that go to standard output. */
 function writeFormats(targets: readonly Target[], input: FormatInput): string {
   let printed = "";
   for (const { kind, file } of targets) {

@@ -1,4 +1,4 @@
-/** The files that `dscheck conform --report` writes. Findings stand at the lines of the logs. */
+/** The formats of `dscheck conform --report`. Findings are located at lines of the logs. */
 
 import type { LogPlace, LogResult } from "../../conform/result.ts";
 import { annotationLine } from "../../report/formats/github.ts";
@@ -18,7 +18,7 @@ import { stepLabel } from "./prefix-trace.ts";
 export interface FormatInput {
   readonly report: ConformReport;
   readonly run: RunInfo;
-  /** One for each log. */
+  /** One trace for each log. */
   readonly traces: readonly (readonly TraceStep[])[];
   readonly sourceRoot: SourceRoot | undefined;
   readonly category: string | undefined;
@@ -50,7 +50,7 @@ function sarif({ report, sourceRoot, category }: FormatInput): string {
   };
   const results = findings.map((finding) => {
     const { rule, level, at, location } = finding;
-    // Square brackets make links in a message.
+    // In a SARIF message, square brackets would start a link.
     const text = printable(sentencesOf(finding).join("\n")).replaceAll(/[\\[\]]/g, "\\$&");
     return {
       ruleId: rule,
@@ -72,7 +72,7 @@ function sarif({ report, sourceRoot, category }: FormatInput): string {
   return jsonText({ $schema: SARIF_SCHEMA, version: "2.1.0", runs: [run] });
 }
 
-/** A value that was written before the first of these steps counts as part of their initial state. */
+/** Returns the values that explain a failure. A value written before the first of `steps` is attributed to step 0. */
 function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly TraceStep[]): ReadValue[] {
   const values = first?.cause === "state" ? first.differences : (first ?? violation)?.reads;
   return (values ?? []).map(({ what, spec: value, written }) => {
@@ -81,7 +81,7 @@ function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly 
   });
 }
 
-/** The page has the logs that do not conform; if all conform, the first. */
+/** Returns a page that shows the logs that do not conform, or the first log if all conform. */
 function html({ report, run, traces }: FormatInput): string {
   const shown = report.logs.flatMap((log, at): ShownTrace[] => {
     const [finding] = findingsOf(log);

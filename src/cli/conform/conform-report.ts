@@ -1,4 +1,4 @@
-/** The answer of `dscheck conform` for all logs: the document of `--format json`. */
+/** The JSON document of `dscheck conform`, with the results of all logs. */
 import type { LogResult } from "../../conform/result.ts";
 import { SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { RunInfo } from "../../report/run-info.ts";
@@ -12,13 +12,13 @@ export interface ConformReport
   readonly map: string;
   readonly verdict: LogResult["verdict"];
   readonly logs: readonly LogResult[];
-  /** Actions that no log took, and those that were only assumed between lines. */
+  /** The actions that no log took, and the actions that were taken only as unseen steps between lines. */
   readonly coverage: { readonly never: readonly string[]; readonly onlyUnseen: readonly string[] };
   readonly seconds: number;
   readonly exitCode: number;
 }
 
-/** The first of these that a log has is the verdict of all. */
+/** The verdicts by priority. The overall verdict is the first one that any log has. */
 export const VERDICTS: readonly LogResult["verdict"][] = [
   "mismatch",
   "violated",

@@ -1,4 +1,4 @@
-/** The answer of `dscheck conform` for a terminal. */
+/** Formats the result of `dscheck conform` for a terminal. */
 import type { LogResult } from "../../conform/result.ts";
 import { duration, grouped, hang, plural } from "../../report/layout.ts";
 import { inLine, logLine, unlikeCommand } from "../../report/printable.ts";
@@ -14,7 +14,7 @@ const WORDS: Readonly<Record<LogResult["verdict"], readonly [headline: string, o
   failed: ["NO VERDICT", "not checked because of an error"],
 };
 
-/** Logs that could not be checked are only counted: their errors go to standard error. */
+/** Returns the findings and the summary. Logs that could not be checked are only counted; their errors go to stderr. */
 export function conformText(report: ConformReport, paint: Paint, width: number): string {
   const row = (start: string, text: string): string[] => hang(start, inLine(text), width).map(unlikeCommand);
   const blocks = report.logs

@@ -1,4 +1,4 @@
-/** What a thread of `dscheck conform` does: it opens the spec and the map once, and then judges one log after another. */
+/** The thread program of `dscheck conform`. It opens the spec and the map once, then judges one log after another. */
 import { writeSync } from "node:fs";
 import { EXIT, oneLine } from "../../check/errors.ts";
 import { codeOfKind, exitCodeOfError } from "../../check/exit-code.ts";
@@ -22,7 +22,7 @@ import { openSubject, placeOfError, type Setup, type Subject, type SubjectInfo }
 
 export interface Judged {
   readonly result: LogResult;
-  /** The end of the run that explains the lines, for the viewer; empty unless it is wanted. */
+  /** The last steps of the behaviour that explains the log, for the viewer; empty if no report needs them. */
   readonly trace: readonly TraceStep[];
 }
 
@@ -33,7 +33,7 @@ export async function open(setup: Setup): Promise<SubjectInfo> {
   return subject.info;
 }
 
-/** Judges one log, or with `--merge` the files of one run. Of logs that conform, the viewer shows only the first. */
+/** Judges one log, or with `--merge` the files of one execution. A conforming log gets a trace only if `isFirst`. */
 export function judge(files: readonly string[], isFirst: boolean): Judged {
   const { stepper, source, setup } = subject;
   const { result, path } = new Judge(files).run();
@@ -48,14 +48,14 @@ interface Answer {
 
 class Judge {
   readonly #files: readonly string[];
-  /** Whether the log may still be written. */
+  /** Whether the log is a stream that may still be growing. */
   readonly #isLive: boolean;
   readonly #steps = new Steps(subject.stepper.model);
   readonly #deadline = performance.now() + 1000 * (subject.setup.options.search.secondsMax ?? Infinity);
   readonly #notes: string[] = [];
-  /** The line that the search worked on last. */
+  /** The log line that the search reached last. */
   #at: LogPlace;
-  /** The search so far, once every run violates a property. */
+  /** The state of the search once every candidate behaviour violates a property; null before that. */
   #violated: Ending | null = null;
 
   constructor(files: readonly string[]) {
@@ -64,7 +64,7 @@ class Judge {
     this.#at = { file: files[0], line: 1 };
   }
 
-  /** A violation stands, whatever ends the search after it. */
+  /** Judges the log. A violation is still reported if an error or a limit stops the search later. */
   run(): Answer {
     const answer = this.#answer();
     const { error } = answer.result;
@@ -122,7 +122,7 @@ class Judge {
     });
   }
 
-  /** The report of a log that is still being written may be hours away. */
+  /** Prints a violation immediately, because the final report of a live log may be hours away. */
   #reportViolation({ broken }: Run): void {
     const { property, instance, last } = broken!;
     writeSync(
@@ -164,7 +164,7 @@ class Judge {
     return { result, path: first?.run ?? best.broken ?? best };
   }
 
-  /** Returns the limits that may be the reason why no run explains the log without a violation. */
+  /** Returns a note for each limit that may have hidden a behaviour that explains the log without a violation. */
   #limits({ isCut, frontier, stoppedBy }: Ending): string[] {
     const spent = [...this.#steps.budgetsRead].filter(
       ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,

@@ -1,4 +1,4 @@
-/** What is wrong with a log, in words. The terminal, SARIF, annotations and the viewer all tell these. */
+/** Describes the problems of a log in words, for the terminal, SARIF, annotations and the viewer. */
 import type {
   BrokenProperty,
   LogPlace,
@@ -15,17 +15,17 @@ import type { Itf, Place } from "../../walk/trace.ts";
 type Row = readonly [label: string, text: string];
 
 export interface Finding {
-  /** The id of its rule in SARIF. */
+  /** The SARIF rule id. */
   readonly rule: string;
   readonly level: "error" | "warning";
   readonly at: LogPlace;
   readonly title: string;
   readonly rows: readonly Row[];
-  /** The place in the spec. */
+  /** The related position in the spec, if any. */
   readonly location: Place | null;
 }
 
-/** The JSON report has all that these leave out. */
+/** Limits for the text of a finding. The JSON report is not shortened. */
 const VALUE_LENGTH_MAX = 160;
 const LINE_LENGTH_MAX = 400;
 const ROWS_MAX = 8;
@@ -50,7 +50,6 @@ export function findingsOf(log: LogResult): Finding[] {
   ];
 }
 
-/** Returns a finding as lines of prose. */
 export function sentencesOf({ title, rows }: Finding): string[] {
   return [title, ...rows.map(([label, text]) => `${label}: ${text}`)];
 }

@@ -1,4 +1,4 @@
-/** The lines of a file or of standard input, plain or gzip, read as they are asked for. It blocks, so it runs in a thread. */
+/** Reads JSON lines lazily from a file or standard input, plain or gzip. Blocks, so it must run in a worker thread. */
 import { isUtf8 } from "node:buffer";
 import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
@@ -8,7 +8,7 @@ import { messageOf } from "../../spec/errors.ts";
 
 export const STANDARD_INPUT = "-";
 
-/** A log cannot be read. */
+/** An error in reading or parsing a log, with its position. */
 export class LogError extends Error {
   override readonly name = "LogError";
   readonly at: LogPlace;
@@ -27,11 +27,11 @@ const CHUNK_BYTES = 1 << 16;
 const WAIT_MS = 20;
 const NEWLINE = 0x0a;
 
-/** Yields the bytes of a file as they arrive. `onWait` is called while there are none, and may throw. */
+/** Yields the bytes of a file as they arrive. Calls `onWait` while no bytes are available; `onWait` may throw. */
 export function* chunksOf(file: string, onWait: () => void): Generator<Buffer> {
   let descriptor = 0;
   const buffer = Buffer.alloc(CHUNK_BYTES);
-  // Nothing notifies this word: the wait on it is a sleep.
+  // No thread notifies this word, so waiting on it is just a sleep.
   const sleeper = new Int32Array(new SharedArrayBuffer(4));
   try {
     for (;;) {
@@ -53,7 +53,10 @@ export function* chunksOf(file: string, onWait: () => void): Generator<Buffer> {
   }
 }
 
-/** A pipe is opened twice: to wait for its writer, and so that no read blocks, which would keep the thread from being ended. */
+/**
+ * Opens a file. A FIFO is opened twice: first blocking, to wait for its writer, then non-blocking, because a thread in
+ * a blocking read cannot be ended.
+ */
 function opened(file: string): number {
   const descriptor = openSync(file, "r");
   if (!fstatSync(descriptor).isFIFO()) return descriptor;
@@ -64,7 +67,7 @@ function opened(file: string): number {
   }
 }
 
-/** Yields the lines that are not empty. A last line that its writer has not finished is left out, and `onCut` is told. */
+/** Yields the non-empty lines, parsed. If the last line is incomplete, skips it and calls `onCut`. */
 export function* jsonLines(
   file: string,
   chunks: Iterable<Buffer>,
@@ -73,7 +76,7 @@ export function* jsonLines(
   let line = 0;
   for (const bytes of split(unpacked(file, chunks))) {
     const at = { file, line: ++line };
-    // This also removes a byte order mark.
+    // `trim` also removes a byte order mark.
     const text = bytes.toString().trim();
     if (text === "") continue;
     let event: unknown;
@@ -81,7 +84,7 @@ export function* jsonLines(
       event = JSON.parse(text);
     } catch {
       if (bytes.at(-1) !== NEWLINE && isUnfinished(text)) return onCut(at);
-      // Blanks at the beginning count as columns.
+      // Restore the leading blanks, so that the column in the message is right.
       const mistake = jsonMistake(
         text.padStart(
           bytes
@@ -97,7 +100,7 @@ export function* jsonLines(
   }
 }
 
-/** Whether a text opens an object or an array and does not close it. Whole events without line breaks between them do. */
+/** Whether `text` opens an object or array and never closes it. False for complete values that lack a line break. */
 function isUnfinished(text: string): boolean {
   let depth = 0;
   for (const char of text.replaceAll(/\\./g, "").replaceAll(/"[^"]*"?/g, "")) {
@@ -108,7 +111,7 @@ function isUnfinished(text: string): boolean {
   return depth > 0;
 }
 
-/** Yields lines with their line breaks, and at last what follows the last one. */
+/** Yields each line with its line break, and finally the bytes after the last line break. */
 function* split(chunks: Iterable<Buffer>): Generator<Buffer> {
   let pieces: Buffer[] = [];
   for (const chunk of chunks) {
@@ -123,7 +126,7 @@ function* split(chunks: Iterable<Buffer>): Generator<Buffer> {
   yield Buffer.concat(pieces);
 }
 
-/** The first byte tells the format: no JSON in UTF-8 begins as gzip or UTF-16 do. */
+/** Decompresses gzip and rejects UTF-16. The first byte is enough, since UTF-8 JSON never starts like either. */
 function* unpacked(file: string, chunks: Iterable<Buffer>): Generator<Buffer> {
   const packed: Buffer[] = [];
   let first: number | undefined;

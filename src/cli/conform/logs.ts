@@ -1,4 +1,4 @@
-/** Log files as the search sees them: one order of lines, or one order for each machine. */
+/** Adapts log files for the search: one totally ordered sequence of lines, or one sequence for each machine. */
 import type { EventReader, Line } from "../../conform/claims.ts";
 import { MapError } from "../../conform/pattern.ts";
 import type { Head, Log } from "../../conform/search.ts";
@@ -7,11 +7,11 @@ import { type JsonLine, LogError } from "./json-lines.ts";
 export interface FileLog extends Log {
   /** The indexes of merged files that have no line to check. */
   readonly emptySources: readonly number[];
-  /** Returns what about the order of the lines may have caused a mismatch at these positions. */
+  /** Returns notes on ordering problems that may have caused a mismatch when the machines are at `positions`. */
   doubts(positions: readonly number[]): string[];
 }
 
-/** A log whose lines are in the order in which things happened. It is read no further than the search asks. */
+/** Returns a log whose lines are in the order of the events. Lines are read only when the search needs them. */
 export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLive: boolean): FileLog {
   const lines: Line[] = [];
   const lineAt = (position: number): Line | undefined => {
@@ -32,7 +32,7 @@ export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLi
     },
     doubts([position]) {
       try {
-        // A line that stands too early shows only in the time of the next one.
+        // Read one more line: only its timestamp can reveal that the current line came too early.
         if (!isLive) lineAt(position + 1);
       } catch (error) {
         if (!(error instanceof LogError)) throw error;
@@ -46,7 +46,7 @@ export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLi
   };
 }
 
-/** Logs of one run, in which only the lines of each machine are in order. `skew`: the most by which clocks differ, or null. */
+/** Merges logs that are ordered only within each machine. `skew` bounds the clock difference; null means no bound. */
 export function mergedLog(
   sources: readonly Iterable<JsonLine>[],
   reader: EventReader,
@@ -68,7 +68,7 @@ export function mergedLog(
           line,
           `the clock of ${machine} goes back by ${back}, more than --skew ${skew}; raise it`,
         );
-      // A line is never earlier than the one before it.
+      // Clamp the time so that it never decreases within one machine.
       lines.push(back > 0 ? { ...line, time: lines.at(-1)!.time } : line);
     }
   const machines = [...byMachine.values()];

@@ -1,4 +1,4 @@
-/** The end of a run that explains a log, as a trace for the viewer. */
+/** Converts the last steps of a behaviour that explains a log into a trace for the viewer. */
 import type { Source } from "../../conform/explain.ts";
 import type { StepAt } from "../../conform/result.ts";
 import { type Path, type Replayed, replayed } from "../../conform/runs.ts";
@@ -7,7 +7,7 @@ import type { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { messagesOf } from "../../walk/trace-step.ts";
 
-/** Every step of a trace has the whole state, which grows with the log. */
+/** The trace is limited because each step holds the whole state, which grows with the log. */
 const STEPS_MAX = 200;
 
 export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "unseen" | "line">): string {
@@ -17,7 +17,7 @@ export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "uns
 export function prefixTrace(stepper: Stepper, source: Source, path: Path): TraceStep[] {
   const last: Replayed[] = [];
   for (const made of replayed(path)) if (last.push(made) > STEPS_MAX) last.shift();
-  // The viewer follows a message by its text, so its fields must have one order everywhere.
+  // The viewer identifies a message by its text, so its fields must have the same order everywhere.
   const canonical = (value: unknown): unknown => stepper.codec.decode(stepper.codec.encode(value));
   const known = new Map<unknown, unknown>();
   const stateOf = (parts: readonly unknown[]) =>

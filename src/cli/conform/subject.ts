@@ -22,7 +22,7 @@ import { sourceOf } from "./conditions.ts";
 const UNSEEN_DEFAULT = 8;
 
 export interface Setup {
-  /** Each `file` is the path as a user reads it. */
+  /** In `spec` and `map`, `file` is the path as shown to the user. */
   readonly spec: { readonly file: string; readonly bundle: BundleFile };
   readonly map: { readonly file: string; readonly bundle: BundleFile };
   readonly options: CheckedOptions;
@@ -33,7 +33,7 @@ export interface Setup {
   readonly wantsTraces: boolean;
 }
 
-/** What is the same for all logs, as data. */
+/** The facts that all logs share, as plain data that can be sent between threads. */
 export interface SubjectInfo {
   readonly run: RunInfo;
   readonly actions: readonly string[];
@@ -118,7 +118,7 @@ async function opened(setup: Setup): Promise<Subject> {
   return { setup, info, stepper, starts, reader, properties, source, bundles: [specBundle, mapBundle] };
 }
 
-/** Refuses faults whose actions the map never lets happen. */
+/** Throws a UserError if the map allows none of the actions that `--faults` adds. */
 function checkFaults(model: Model, faultless: Model, { logged, unseen }: EventReader, map: string): void {
   const added = model.actions.filter(({ name }) => !namesOf(faultless.actions).includes(name));
   if (added.length > 0 && !added.some((action) => logged.includes(action) || unseen.includes(action)))
@@ -134,7 +134,7 @@ async function importMap(bundle: Bundle): Promise<AnyMap> {
   return asMap(module.default);
 }
 
-/** Returns ` (map.ts:12)` for an error that was thrown in one of the bundles; else an empty text. */
+/** Returns a suffix such as ` (map.ts:12)` for an error that was thrown in one of the bundles; otherwise "". */
 export function placeOfError(error: unknown, bundles: readonly Bundle[]): string {
   const [place] = bundles.flatMap((bundle) => sourcePlace(bundle.locateError(error), bundle) ?? []);
   return place === undefined ? "" : ` (${place.file}:${place.line})`;

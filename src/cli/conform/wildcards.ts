@@ -1,10 +1,10 @@
-/** Expands `*` and `?` in the names of logs. The shells of Windows leave that to the program. */
+/** Expands `*` and `?` in the names of logs, because Windows shells leave that to the program. */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { slashed } from "../../check/system/paths.ts";
 import { namesIn } from "../files.ts";
 
-/** Returns the files that a word matches, sorted. Returns the word if it names a file, or matches none. */
+/** Returns the sorted files that match `word`, or `word` itself if it names a file or matches nothing. */
 export function expandWildcards(word: string): string[] {
   const found = existsSync(word) ? [] : matches(word);
   return found.length === 0 ? [word] : found.map((file) => slashed(file));
@@ -17,7 +17,7 @@ function matches(path: string): string[] {
     .replaceAll(/[.+^${}()|[\]\\]/g, "\\$&")
     .replaceAll("?", ".")
     .replaceAll("*", ".*");
-  // As in sh, only a dot matches the dot of a hidden file.
+  // As in sh, a wildcard does not match the leading dot of a hidden file.
   const pattern = new RegExp(`^${name.startsWith(".") ? "" : "(?!\\.)"}${source}$`, "u");
   return matches(dirname(path)).flatMap((directory) =>
     namesIn(directory)

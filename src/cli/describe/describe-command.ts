@@ -1,4 +1,4 @@
-/** `dscheck describe`. */
+/** `dscheck describe`: prints the declarations of a spec. */
 
 import { EXIT } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";

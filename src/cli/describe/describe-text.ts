@@ -1,4 +1,4 @@
-/** `dscheck describe`: the declarations of a spec as text. */
+/** Formats the declarations of a spec as text. */
 import { columns, hang, hangProse, unbroken } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -102,7 +102,7 @@ function propertyRow(described: Description, property: Description["properties"]
   ];
 }
 
-/** Returns `line 12`, with the file if it is not that of the spec. */
+/** Returns `line 12`, or `file:12` if the location is not in the spec's own file. */
 function placeIn(described: Description, location: Description["location"]): string[] {
   if (location === null) return [];
   const { file, line } = location;

@@ -1,4 +1,4 @@
-/** `dscheck describe`: the declarations of a spec as data. Runs functions of the spec. */
+/** The thread program of `dscheck describe`: loads a spec and returns its declarations as data. */
 
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
@@ -43,7 +43,7 @@ export interface Description {
     readonly owners: readonly string[];
     readonly network: string | null;
     readonly persistent: readonly string[];
-    /** The feature of the spec that declares it; null if none does. */
+    /** The feature that declares the variable; null if the spec declares it directly. */
     readonly feature: string | null;
   }[];
   readonly bounds: readonly {
@@ -60,7 +60,7 @@ export interface Description {
     readonly feature: string | null;
     readonly location: Place | null;
   }[];
-  /** Standard faults that the model can have, though it declares none of them. */
+  /** The standard faults that --faults can add to the model although the spec does not declare them. */
   readonly faults: readonly { readonly name: string; readonly meaning: string }[];
   readonly properties: readonly {
     readonly name: string;
@@ -93,7 +93,7 @@ export async function describe(spec: string, raw: RawOptions): Promise<Descripti
   }
 }
 
-/** Describes a spec in TLA+ by its own variables and arguments, not by the parts into which they are cut. */
+/** Describes a TLA+ spec by its own variables and action arguments, not by the parts that they are split into. */
 function inOwnTerms(described: Description, model: Model): Description {
   const { idSets, variables } = declaredBy(model);
   return {

@@ -1,4 +1,4 @@
-/** The comparison of two versions in Markdown, for a comment on a change or the summary of a CI job. */
+/** Formats the result of `dscheck diff` as Markdown, for a pull request comment or a CI job summary. */
 
 import type { DiffInput, DiffReport } from "../../diff/behaviour-diff.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
@@ -31,7 +31,7 @@ export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): str
   return cutPage(`${lines.join("\n")}\n`, SUMMARY_BYTES_MAX);
 }
 
-/** Returns text that Markdown shows as it is. */
+/** Escapes the characters that Markdown would interpret. */
 function escaped(text: string): string {
   return text.replaceAll(/[\\`*_[\]<>|#~]/g, (character) => `\\${character}`).replaceAll("\n", " ");
 }

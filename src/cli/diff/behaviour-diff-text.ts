@@ -1,7 +1,4 @@
-/**
- * The comparison of two versions as text, for a review of the change. Differences come first. What is the same takes
- * one line.
- */
+/** Formats the result of `dscheck diff` as text. Differences come first; everything unchanged takes one line. */
 
 import type {
   ActionChange,
@@ -19,10 +16,9 @@ import { type TextOptions, violationLines } from "../../report/text/trace-text.t
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 
-/** Number of steps of the other version that are listed. */
+/** How many steps are listed that the other version could take instead. */
 const INSTEAD_MAX = 8;
 
-/** Returns the whole report; it ends with a line break. */
 export function behaviourDiffText(input: DiffInput, report: DiffReport, options: TextOptions): string {
   const { paint, width } = options;
   const colour = report.same === null ? paint.unsure : report.same ? paint.good : paint.bad;
@@ -49,7 +45,7 @@ export function settingsOf({ given, observe }: DiffInput): string {
   return [...given, `observed: ${observe.join(", ")}`].join("  ");
 }
 
-/** Returns what differs, in one sentence. */
+/** Returns the verdict of the comparison in one sentence. */
 export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffReport): string {
   const { newNotOld, oldNotNew } = behaviours;
   const undecided = undecidedOf(input, { newNotOld, oldNotNew });
@@ -69,7 +65,7 @@ export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffR
   return `DIFFERENT: ${parts.join("; ")}.${open}`;
 }
 
-/** Returns what was not decided, with the limit that was reached. */
+/** Returns a phrase for each question that was left undecided, with the limit that stopped it. */
 function undecidedOf(
   { old, new: now, limits }: DiffInput,
   { newNotOld, oldNotNew }: DiffReport["behaviours"],
@@ -88,9 +84,7 @@ function undecidedOf(
   return texts;
 }
 
-// --- verdicts and counts -------------------------------------------------------------------------------
-
-/** Changes of one kind. `what`: the thing that changed, empty if the label names it; `how`: its change. */
+/** The changes in one category. In a row, `what` names the changed item; it is empty if the label already does. */
 export interface ChangeGroup {
   readonly label: string;
   readonly rows: readonly (readonly [what: string, how: string])[];
@@ -124,13 +118,10 @@ export function changeGroups({ old, new: now }: DiffInput, { changes }: DiffRepo
   return groups.filter(({ rows }) => rows.length > 0);
 }
 
-/** Number of functions that are named. The JSON document has all. */
+/** How many changed functions the text names. The JSON document lists them all. */
 const FUNCTIONS_MAX = 20;
 
-/**
- * Returns the declarations and functions whose text differs. Verdicts alone do not show that a property says less than
- * before.
- */
+/** Lists the declarations and helpers whose source differs. Verdicts alone would not reveal a weakened property. */
 function codeText({ functions }: CodeChanges): string {
   if (functions.length === 0) return "differs outside of actions, properties and helpers";
   const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
@@ -226,9 +217,7 @@ function boundRow({ name, ...of }: BoundChange): [string, string] {
   return [name, `${text(of.old)} -> ${text(of.new)}`];
 }
 
-// --- behaviours ----------------------------------------------------------------------------------------
-
-/** Returns a behaviour that only one version has, as a trace; nothing if there is none. */
+/** Returns the lines that show a behaviour that only `side` has, or at most a remark if none was found. */
 export function behaviourLines(input: DiffInput, side: "old" | "new", options: TextOptions): string[] {
   const { paint, width } = options;
   const { undecided, difference }: DirectionInput = side === "new" ? input.gained : input.lost;
@@ -279,20 +268,18 @@ function traceLines(trace: readonly TraceStep[], { run }: VersionInput, options:
     { ...options, fullStates: false, quiet: false },
     "replay",
   );
-  // Leave out the headline and the legend, which are those of a counterexample.
+  // Drop the headline and the legend, which are written for a counterexample.
   const steps = lines.slice(lines.indexOf("", 2) + 1);
   const isMarked = isHidden && trace.slice(1).some((step) => step.relevant);
   const legend = isMarked ? [options.paint.faint("Steps marked * are observed."), ""] : [];
   return [...legend, ...steps];
 }
 
-// --- the last lines ------------------------------------------------------------------------------------
-
 function lastLines(input: DiffInput, { changes }: DiffReport, width: number): string[] {
   const { old, observe, seconds } = input;
   const same = (
     [
-      // Of properties and actions only the results were compared.
+      // For properties and actions, "the same" refers only to their results.
       ["verdicts of ", "property", old.result.properties.length, changes.properties],
       ["counts of ", "action", Object.keys(old.result.coverage.actions).length, changes.actions],
       ["", "parameter", Object.keys(old.run.parameters).length, changes.parameters],

@@ -1,4 +1,4 @@
-/** `dscheck diff`: what changed between two versions of a spec, in verdicts and in behaviours. */
+/** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
@@ -30,7 +30,7 @@ import { checkObservation, checkSeen, parseObservation } from "./observe-option.
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
 
-/** Ids of states and pairs must fit into numbers and tables. */
+/** The largest value of --max-states and --max-pairs: the ids of states and pairs must fit into keys and tables. */
 const LIMIT_MAX = 10_000_000;
 
 export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
@@ -56,8 +56,6 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   await print(printed);
   return report.exitCode;
 }
-
-// --- what is compared ----------------------------------------------------------------------------------
 
 function versionSources(
   { specs, values }: Arguments,
@@ -95,8 +93,6 @@ function limitOf({ values }: Arguments, name: "max-states" | "max-pairs", otherw
     throw wrongOption(`--${name}: ${count} is out of range; choose 1 to ${LIMIT_MAX}`);
   return count;
 }
-
-// --- comparing -----------------------------------------------------------------------------------------
 
 async function compare(
   given: Arguments,
@@ -163,9 +159,7 @@ function givenTexts({ values }: Arguments): string[] {
   return [...nodes, ...(values.get("set") ?? []), ...faults];
 }
 
-/**
- * Compares two systems in pieces. It runs in this thread and may take minutes, and an interrupt must be able to end it.
- */
+/** Runs the inclusion check. It may take minutes in this thread, so it regularly yields to let an interrupt in. */
 async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: number): Promise<Inclusion> {
   const comparing = inclusionInParts(a, b, pairsMax);
   for (;;) {
@@ -177,7 +171,7 @@ async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: numb
   }
 }
 
-/** Finds behaviours that the version of `thread` has and the other has not. */
+/** Searches for a behaviour that `system` has and `other` lacks. `thread` holds the version of `system`. */
 async function direction(
   thread: VersionThread,
   system: TransitionSystem,
@@ -195,8 +189,6 @@ async function direction(
     difference: { word: textsOf(word), instead: textsOf(instead).sort(), isShortest, trace },
   };
 }
-
-// --- reports -------------------------------------------------------------------------------------------
 
 const KINDS = ["text", "json", "markdown"];
 

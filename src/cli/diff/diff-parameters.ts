@@ -1,8 +1,8 @@
 /**
- * Parameter values of the two versions of a comparison. A given value counts for both versions; `old:NAME=VALUE` and
- * `new:NAME=VALUE` give it for one. That is the only way to set a parameter that only one version has. A parameter of
- * both that is not given has the new version's default in both, so that the same bounds are compared. The report lists
- * defaults that differ.
+ * Resolves the parameter values for the two versions of `dscheck diff`. `NAME=VALUE` applies to both versions.
+ * `old:NAME=VALUE` and `new:NAME=VALUE` apply to one, and are required for a parameter that only one version has. A
+ * shared parameter without a given value takes the new version's default in both, so that equal bounds are compared.
+ * The report lists the defaults that differ.
  */
 
 import { wrongOption } from "../../check/options/options.ts";
@@ -14,20 +14,20 @@ import type { GivenParameters } from "./diff-worker.ts";
 
 export interface DeclaringSide {
   readonly side: Side;
-  /** `the old version (HEAD:specs/raft.ts)`. */
+  /** For example `the old version (HEAD:specs/raft.ts)`. */
   readonly label: string;
   readonly parameters: Readonly<Record<string, Parameter>>;
 }
 
 interface Given {
-  /** Null: for both versions. */
+  /** Null if the value applies to both versions. */
   readonly side: Side | null;
   readonly name: string;
   readonly value: string;
   readonly by: "nodes" | "set" | "faults";
 }
 
-/** Returns the values that are given for each version. Throws a UserError. */
+/** Returns the parameter values of each version. Throws a UserError for a malformed or inapplicable value. */
 export function sidesParameters(
   { values }: Arguments,
   older: DeclaringSide,
@@ -50,10 +50,7 @@ export function sidesParameters(
   return { old: [...forOld, ...filled], new: forNew };
 }
 
-/**
- * Returns the parameters that only one version has, and those that differ in their defaults or in the values that were
- * compared.
- */
+/** Returns the parameters that only one version has, or whose default or used value differs. */
 export function parameterChanges(
   older: DeclaringSide & { readonly values: Readonly<Record<string, ParameterValue>> },
   newer: DeclaringSide & { readonly values: Readonly<Record<string, ParameterValue>> },
@@ -89,7 +86,7 @@ function readPair(text: string, by: "set" | "faults"): Given {
   return { side: side === "old" || side === "new" ? side : null, name: name, value: value, by };
 }
 
-/** Throws if a value for both versions has an effect in only one of them: then different things would be compared. */
+/** Throws if a value without prefix names a parameter that only one version has: the comparison would be uneven. */
 function checkKnown({ side, name, value, by }: Given, older: DeclaringSide, newer: DeclaringSide): void {
   if (side !== null) return;
   const [inOld, inNew] = [older, newer].map(({ parameters }) => Object.hasOwn(parameters, name));

@@ -1,4 +1,4 @@
-/** One of the two versions that are compared: its name, and the thread that has loaded its spec. */
+/** One of the two versions that `dscheck diff` compares, with the thread that loads its spec. */
 import { runCheck } from "../../check/check.ts";
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
@@ -18,9 +18,9 @@ export interface VersionSource {
   readonly side: Side;
   /** The spec file to load. */
   readonly path: string;
-  /** The name as a user reads it: a path, or git's `REVISION:path`. */
+  /** The name shown to the user: a path, or git's `REVISION:path`. */
   readonly name: string;
-  /** For files that were written from a revision: their root, and the name of the revision. */
+  /** For a version from git: the directory with its files, and the revision's name. Otherwise null. */
   readonly root: { readonly path: string; readonly name: string } | null;
 }
 
@@ -45,7 +45,7 @@ export class VersionThread {
     this.source = source;
   }
 
-  /** `the old version (HEAD:specs/raft.ts)`. */
+  /** For example `the old version (HEAD:specs/raft.ts)`. */
   get label(): string {
     return `the ${this.source.side} version (${this.source.name})`;
   }
@@ -62,7 +62,7 @@ export class VersionThread {
     const { values: set, code } = await this.#thread.call("declare", given);
     const raw = { ...options, set, continue: true, signal: interrupted };
     const { run, result, internalError } = await runCheck(this.source.path, raw, "program");
-    // A spec that cannot be explored has no behaviours to compare. A violation is a verdict, and no error here.
+    // A spec that cannot be explored has no behaviours to compare. A violation is just a verdict, not an error.
     if (internalError !== null) throw new InternalError(internalError);
     if (result.failure !== null) throw new UserError(exitCodeOf(result), result.failure.message);
     if (interrupted.aborted) throw new UserError(EXIT.interrupted, result.stopped?.message ?? "interrupted");
@@ -81,7 +81,7 @@ export class VersionThread {
     return this.#thread.end();
   }
 
-  /** Adds the name of the version to errors. */
+  /** Awaits an answer, rewrites its temporary paths, and prefixes any UserError with the version's label. */
   async #labelled<Answer>(asked: Promise<Answer>): Promise<Answer> {
     try {
       return this.#renamed(await asked) as Answer;
@@ -91,7 +91,7 @@ export class VersionThread {
     }
   }
 
-  /** Replaces the paths of files of a revision by their names in git. */
+  /** Replaces temporary paths in all strings of `value` with git's `REVISION:path`. */
   #renamed(value: unknown): unknown {
     const { root } = this.source;
     if (root === null) return value;

@@ -1,7 +1,7 @@
 /**
- * The functions of the thread of one version. They load its spec, declare its model, explore its behaviours, and return
- * paths as traces, in this order. Each version has a thread of its own, because record types are known by name in a
- * thread, and two versions of one spec have types of the same name.
+ * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
+ * order. Each version needs its own thread: a thread registers record types by name, and both versions use the same
+ * names.
  */
 
 import { codeHash } from "../../check/content-hash.ts";
@@ -34,7 +34,7 @@ export interface ExploreRequest {
 
 export interface ExploredVersion {
   readonly system: TransitionSystem;
-  /** Fields and message types that the observation names, and that never occur in this version. */
+  /** The fields and message types that `--observe` names but that never occur in this version. */
   readonly unseen: readonly string[];
 }
 
@@ -54,7 +54,6 @@ export interface DeclaredVersion {
   readonly code: SpecCode;
 }
 
-/** Declares the model. */
 export async function declare(given: GivenParameters): Promise<DeclaredVersion> {
   const { spec, bundle, resolve, instantiate } = loaded;
   const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
@@ -78,7 +77,7 @@ export function explore(request: ExploreRequest): ExploredVersion {
   return { system, unseen: observer.unseen() };
 }
 
-/** Returns a path from the beginning as a trace. Steps of which something is observed are marked. */
+/** Converts a path of step indexes into a trace, and marks the observed steps as relevant. */
 export function trace(path: readonly number[]): TraceStep[] {
   const { initial, successors } = replay(stepper, system, path);
   const steps = [traceStep(stepper, 0, null, initial)];
@@ -86,7 +85,7 @@ export function trace(path: readonly number[]): TraceStep[] {
     steps.push(traceStep(stepper, at + 1, successor, successor.parts));
   return steps.map((step, at) => ({
     ...step,
-    // It is a place in the bundle, which means nothing to a reader.
+    // The location points into the bundle, which is useless to a reader.
     location: null,
     relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,
   }));

@@ -1,12 +1,12 @@
 /**
- * `--observe`: what is observed of a behaviour when two versions are compared. Each item of the command line is
+ * Parses and validates `--observe`, which selects the parts of a behaviour that are compared. An item is one of:
  *
  *   actions                          every step, by its action with arguments
  *   action:NAME,...                  steps of these actions
  *   variable:NAME[.FIELD...],...     new values of a variable, or of a field in it, for each owner
  *   messages[:TYPE,...]              messages sent and received, with their contents
  *   sent[:TYPE,...], received[:TYPE,...]
- *   ends                             that nothing more happens: final, deadlock, or only a bound
+ *   ends                             how a behaviour ends: in a final state, in a deadlock, or at a bound
  */
 import { wrongOption } from "../../check/options/options.ts";
 import { isComplete } from "../../diff/behaviours.ts";
@@ -18,7 +18,7 @@ const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received"
 
 const NOTHING: Observation = { actions: [], variables: [], sent: [], received: [], ends: false, items: [] };
 
-/** Reads the items. Without any, all actions are observed. Throws a UserError. */
+/** Parses the items. Without any, all actions are observed. Throws a UserError for a malformed or redundant item. */
 export function parseObservation(given: readonly string[]): Observation {
   const items = given.length === 0 ? ["actions"] : given;
   const repeated = items.find((item, at) => items.indexOf(item) !== at);
@@ -88,7 +88,7 @@ function redundant(item: string, because: string): Error {
   return wrongOption(`--observe ${item} has no effect beside ${because}; remove one`);
 }
 
-/** Checks the names in an observation: either version must have an action, and both a variable. Throws a UserError. */
+/** Throws a UserError unless each observed action exists in some version and each observed variable in both. */
 export function checkObservation(
   observed: Observation,
   sides: readonly { label: string; declared: Names }[],

@@ -1,6 +1,6 @@
 /**
- * `dscheck explore`: serves the page (explore-thread.ts) until Ctrl-C. That ends it with code 0, because there is no
- * other way to end it. The page reports all that a spec does wrong while it is explored.
+ * `dscheck explore`: serves the page (explore-thread.ts) until Ctrl-C, which is the normal end and exits with code 0.
+ * Errors that the spec makes during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
 import { EXIT } from "../../check/errors.ts";
@@ -11,7 +11,7 @@ import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
 
-/** Limits of the search for violations, because the user waits for it. */
+/** The default limits of the background search for violations. They are low because the user waits for it. */
 const STATES_MAX = 2_000_000;
 const SECONDS_MAX = 60;
 

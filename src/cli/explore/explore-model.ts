@@ -1,4 +1,4 @@
-/** A spec that is explored by hand: loaded, with its session, its background search, and its scenarios as files. */
+/** Loads a spec for `explore` and `repl`, with its session, its background search and the export of scenarios. */
 import { resolve } from "node:path";
 import { sourcePlace } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
@@ -25,26 +25,23 @@ import { SpecSources } from "./spec-sources.ts";
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;
   readonly model: Model;
-  /** Returns a path as a scenario for a file that names the spec by this path. */
+  /** Returns the text of a scenario file for `path`. The file refers to the spec as `spec`. */
   readonly scenarioWith: (path: Path, spec: string) => Promise<string>;
 }
 
 export interface Loading {
-  /** Called with the spec before its parameters are read. */
+  /** Validates the spec before its parameters are resolved. */
   readonly check?: (spec: Spec) => void;
   /** Returns the model to explore in place of the given one. */
   readonly choose?: (model: Model, instantiate: () => Model) => Model;
-  /** Networks on which a search of the previous loading had to keep ignored messages. */
+  /** The networks on which `m.ignore` must be off, as found by the search of the previous load. */
   readonly ignoreOff?: readonly IgnoreOff[];
 }
 
-/** The first states show for most specs whether `m.ignore` must be off. The search finds the rest. */
+/** How many states are probed to see whether `m.ignore` must be off. The background search finds later cases. */
 const PROBED_STATES = 20;
 
-/**
- * Loads a spec to be explored. `command`: the command that loads it. Throws a UserError or a SpecError for a spec that
- * cannot be explored.
- */
+/** Loads a spec for `command`. Throws a UserError or a SpecError if the spec cannot be explored. */
 export async function loadLiveModel(
   file: string,
   options: CheckedOptions,
@@ -80,7 +77,7 @@ export async function loadLiveModel(
       isOutdated: () => sources.areChanged() || search.ignoreOffWanted.length > 0,
       scenario: async (path) => ({
         name: `${run.spec.replaceAll(/[^\w.-]+/g, "-")}-${Math.max(0, path.length - 1)}-steps.yaml`,
-        // The browser may save the scenario anywhere, so it names the spec by its absolute path.
+        // The browser may save the scenario anywhere, so the scenario refers to the spec by its absolute path.
         text: await scenario(run, session, path, resolve(run.file)),
       }),
       scenarioWith: (path, spec) => scenario(run, session, path, spec),
@@ -122,10 +119,7 @@ function commandFor(command: string, { file }: LoadedFile, { parameters, files }
   return shellCommand([command, file, ...parameterWords(parameters), ...optionWords(files)]);
 }
 
-/**
- * Returns a path as a scenario. It claims the violation that is new at the end of the path, and nothing if there is
- * none.
- */
+/** Formats `path` as a scenario. If a violation first appears in the last state, the scenario expects it. */
 async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
   if (cutShort !== null) throw wrongOption(cutShort);

@@ -1,4 +1,4 @@
-/** Serves the page of `dscheck explore`, in the thread that runs the spec's functions for it, until the thread ends. */
+/** The thread program of `dscheck explore`. It runs the spec's functions and serves the page until the thread ends. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
@@ -9,13 +9,13 @@ import { linkedPath, loadLiveModel } from "./explore-model.ts";
 
 export interface Served {
   readonly url: string;
-  /** The spec's name. */
+  /** The name of the spec. */
   readonly spec: string;
-  /** dscheck's version. */
+  /** The version of dscheck. */
   readonly version: string;
 }
 
-/** `at`: the path to begin with, as it was given, or null. */
+/** Loads the spec and starts the server. `at` is the value of --at, or null. */
 export async function explore(
   file: string,
   options: CheckedOptions,

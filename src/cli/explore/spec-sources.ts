@@ -1,18 +1,16 @@
-/** The files that a spec was bundled from. Tells whether their content has changed since. */
+/** Detects whether the source files of a spec have changed since it was bundled. */
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 
 export class SpecSources {
   readonly #files = new Map<string, { stamp: string | null; readonly content: string | null }>();
 
-  /** Create this as soon as the bundle is made, so that it has the content of the same files. */
+  /** Call this right after bundling, so that the hashes match the content that was bundled. */
   constructor(files: readonly string[]) {
     for (const file of files) this.#files.set(file, { stamp: stampOf(file), content: contentOf(file) });
   }
 
-  /**
-   * Whether any file has changed. Reads only files that were written since. A file that was restored has not changed.
-   */
+  /** Whether the content of any file differs. Reads a file only if its time, size or inode has changed. */
   areChanged(): boolean {
     for (const [file, known] of this.#files) {
       const stamp = stampOf(file);

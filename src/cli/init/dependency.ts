@@ -1,7 +1,7 @@
 /**
- * Decides how a project gets dscheck as a dependency. A dscheck that came from a registry is named by its version. If
- * it was built in a clone or packed there, the project gets a packed copy of it, because `npm ci` on another machine
- * has only the files of the project.
+ * Decides how a new project depends on dscheck. A dscheck from a registry is referenced by its version. A dscheck that
+ * was built or packed in a clone is copied into the project as a tarball, because `npm ci` on another machine has only
+ * the project's files.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -15,9 +15,9 @@ import { repositoryRoot } from "../git.ts";
 
 export interface Dependency {
   readonly version: string;
-  /** The range or path that package.json has for it. */
+  /** The version or `file:` path to write into package.json. */
   readonly range: string;
-  /** The packed copy in the project; null if a registry has this version. */
+  /** The path of the tarball in the project; null if a registry has this version. */
   readonly file: string | null;
 }
 
@@ -33,7 +33,7 @@ interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** Returns this dscheck as a dependency. */
+/** Returns the running dscheck as a dependency. */
 export function ownDependency(): Dependency {
   const { version = "", published } = manifestIn(readFileSync(new URL("package.json", PACKAGE), "utf8"));
   if (published === true) return { version, range: version, file: null };
@@ -41,7 +41,7 @@ export function ownDependency(): Dependency {
   return { version, range: `file:${file}`, file };
 }
 
-/** Returns this package, packed as it is. No scripts run, because they would build a clone anew. */
+/** Returns a tarball of the running dscheck. npm's scripts are skipped, because they would rebuild a clone. */
 export function packed(): Buffer {
   const directory = temporaryDirectory("dscheck-pack");
   try {
@@ -55,7 +55,7 @@ export function packed(): Buffer {
         npm_config_pack_destination: directory,
       },
       encoding: "utf8",
-      // On Windows npm is a script.
+      // On Windows npm is a script, which needs a shell.
       shell: process.platform === "win32",
       timeout: PACK_SECONDS_MAX * 1000,
     });
@@ -71,12 +71,12 @@ export function packed(): Buffer {
   }
 }
 
-/** Ranges that are looked up in a registry: `0.1.0`, `^1.2`, `latest`. */
+/** Matches the version ranges that npm resolves in a registry, such as `0.1.0`, `^1.2` or `latest`. */
 const VERSIONS = /^(?:latest|[\d\s.*xX^~<>=|-]+)$/;
 
 /**
- * Returns what is wrong with dscheck among the dependencies of a project; null if nothing is. `text`: of its
- * package.json; `dscheck`: the one that runs; `lockFile`: names what was installed.
+ * Returns the problem with a project's dependency on dscheck, or null if there is none. `text` is the project's
+ * package.json, `dscheck` is the running dscheck, and `lockFile` is the name of the project's lock file.
  */
 export function wrongDependency(
   text: string,
@@ -100,10 +100,7 @@ export function wrongDependency(
     : null;
 }
 
-/**
- * Whether a registry has the dscheck that a project asks for. That is so if it was installed here from a registry, or
- * is in the lock file.
- */
+/** Whether the project's dscheck is known to be in a registry: it was installed from one, or is in the lock file. */
 function isFromRegistry(project: string, lockFile: string): boolean {
   const textOf = (file: string): string => {
     const path = join(project, file);
@@ -115,7 +112,7 @@ function isFromRegistry(project: string, lockFile: string): boolean {
   );
 }
 
-/** Returns the content of a package.json; {} if it is no JSON. */
+/** Parses a package.json; returns {} if it is not valid JSON. */
 function manifestIn(text: string): Manifest {
   try {
     return (JSON.parse(withoutMark(text)) as Manifest | null) ?? {};
@@ -124,12 +121,12 @@ function manifestIn(text: string): Manifest {
   }
 }
 
-/** Returns why the text of a package.json is not JSON; null if it is. */
+/** Returns the syntax error in a package.json; null if it is valid JSON. */
 export function manifestMistake(text: string): string | null {
   return jsonMistake(withoutMark(text));
 }
 
-/** Editors on Windows may write a byte order mark, which npm accepts. */
+/** Strips a byte order mark, which Windows editors may write and npm accepts. */
 function withoutMark(text: string): string {
   return text.replace(/^\ufeff/, "");
 }

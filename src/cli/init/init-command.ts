@@ -1,7 +1,6 @@
 /**
- * `dscheck init [directory]`: writes a first spec, the configuration of `dscheck ci` and a workflow that runs it, to a
- * new or an existing project. It never overwrites or changes a file. It lists the files that are there already, with
- * what they lack.
+ * `dscheck init [directory]`: adds a first spec, a configuration for `dscheck ci` and a workflow to a new or existing
+ * project. It never changes an existing file; it only prints what such a file lacks.
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
@@ -34,17 +33,16 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
     .filter(({ path }) => has(path))
     .map(({ path, lacks }) => ({ path, lacks: lacks(readFileSync(join(directory, path))) }));
   const isLeft = (path: string): boolean => left.some((one) => one.path === path);
-  // A project that gets dscheck from another place needs no copy of this one.
+  // If an existing package.json already has a working dependency on dscheck, the tarball is not needed.
   const isAdded = left.every(({ path, lacks }) => path !== "package.json" || lacks !== null);
   const written = files.filter(({ path }) => !isLeft(path) && (isAdded || path !== dscheck.file));
-  // All contents are made before the first file is written. The packed copy cannot be made if npm is missing, and
-  // package.json names it.
+  // Build all contents before writing any file: packing fails if npm is missing, and package.json names the tarball.
   const contents = written.map(({ path, content }) => [path, content()] as const);
   for (const [path, content] of contents)
     attempt(`cannot write ${path}`, () => {
       const file = join(directory, path);
       mkdirSync(dirname(file), { recursive: true });
-      // Fails if another process has made the file meanwhile.
+      // "wx" fails if another process has created the file in the meantime.
       writeFileSync(file, content, { flag: "wx" });
     });
   const steps = installSteps(project, dscheck, written, isAdded);
@@ -78,7 +76,7 @@ function fileLines(written: readonly InitFile[], left: readonly LeftFile[]): str
   return said;
 }
 
-/** Returns the commands that install dscheck, each with what it does. */
+/** Returns the commands that install dscheck, each with an explanation that may be empty. */
 function installSteps(
   { directory, manager }: Project,
   dscheck: Dependency,
@@ -104,7 +102,7 @@ function table(rows: readonly (readonly string[])[]): string[] {
   return columns(rows, "  ", width()).map((line) => line.trimEnd());
 }
 
-/** Returns a name that npm accepts. */
+/** Derives a valid npm package name from the directory. */
 function projectName(directory: string): string {
   const name = basename(directory)
     .toLowerCase()

@@ -1,4 +1,4 @@
-/** The files that `dscheck init` writes: path and content of each, and what to say if it is there already. */
+/** The files that `dscheck init` writes: the path and content of each, and a test for a file that already exists. */
 
 import { shellWord } from "../../check/system/shell.ts";
 import { jsonText } from "../terminal.ts";
@@ -11,7 +11,7 @@ export interface InitFile {
   readonly content: () => string | Buffer;
   /** A description for the list of files that were written. */
   readonly what: string;
-  /** Returns what a file that is there already lacks; null if nothing. */
+  /** Returns what an existing file at this path lacks; null if it is fine. */
   readonly lacks: (present: Buffer) => string | null;
 }
 
@@ -19,23 +19,23 @@ const IGNORED = ["node_modules/", "dscheck-report/"];
 
 export interface PackageManager {
   readonly name: string;
-  /** The file that it installs from, which the workflow needs. */
+  /** The name of the lock file, from which the workflow installs. */
   readonly lockFile: string;
-  /** Adds a dependency for development. */
+  /** The command that adds a development dependency. */
   readonly add: string;
-  /** Commands of a workflow that come before all others. */
+  /** The commands that a workflow runs first, to install the dependencies. */
   readonly setUp: readonly string[];
-  /** The word before a command of a dependency. */
+  /** The prefix that runs a dependency's binary, such as `npx`. */
   readonly run: string;
-  /** Without this setting it does not install dscheck, or not so that it runs. */
+  /** A setting without which this package manager cannot install a working dscheck. */
   readonly setting?: Setting;
 }
 
 interface Setting {
-  /** Makes it, and leaves others as they are. */
+  /** The command that applies the setting without changing other settings. */
   readonly command: string;
   readonly why: string;
-  /** Whether it is there, or nothing needs it; given what a file of the project says. */
+  /** Whether the setting is already applied or not needed. `textOf` returns a project file's text, or "". */
   readonly isMade: (textOf: (path: string) => string) => boolean;
 }
 
@@ -76,7 +76,7 @@ const MANAGERS: readonly PackageManager[] = [
       why: "dscheck does not run with Plug'n'Play",
       isMade: (textOf) =>
         /^nodeLinker: *["']?(?:node-modules|pnpm)\b/m.test(textOf(".yarnrc.yml")) ||
-        // Yarn 1 has no Plug'n'Play unless it is asked for.
+        // Yarn 1 does not use Plug'n'Play by default.
         textOf("yarn.lock").includes("# yarn lockfile v1"),
     },
   },
@@ -105,7 +105,7 @@ export function initFiles(
           type: "module",
           scripts: { check: "dscheck ci" },
           devDependencies: { dscheck: dscheck.range },
-          // esbuild works without its script, and npm asks the user about every script that has no entry here.
+          // esbuild works without its install script, and npm asks the user about every script that is not listed here.
           allowScripts: { esbuild: false },
         }),
       what: `dscheck ${dscheck.version} and the script "check"`,
@@ -175,7 +175,7 @@ export function initFiles(
   ];
 }
 
-// Specs are bundled, so imports are resolved as a bundler does.
+// Specs are bundled, so the compiler must resolve imports as a bundler does.
 const TSCONFIG = {
   compilerOptions: {
     target: "es2023",

@@ -1,4 +1,4 @@
-/** The spec with which `dscheck init` begins a project, and its checks: the lock service, or a pattern. */
+/** The first spec that `dscheck init` writes, with its checks: the lock service, or a pattern. */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
@@ -56,7 +56,7 @@ ${pattern.runs.map((run) => checkText(spec, run)).join("")}  ],
   return { spec, files, config, firstCheck };
 }
 
-/** Returns a packaged file and all that it imports by relative paths, directly or not. */
+/** Returns a packaged file and all files that it imports by relative path, transitively. */
 function withImports(first: string): string[] {
   const files = new Set([first]);
   for (const file of files)
@@ -65,7 +65,7 @@ function withImports(first: string): string[] {
   return [...files];
 }
 
-/** Counts are left out: they would fail with the user's first change. */
+/** Formats a run as a check of the configuration. Omits the counts, which the user's first edit would break. */
 function checkText(spec: string, { shows, steps: _steps, counts: _counts, ...check }: PatternRun): string {
   const fields = Object.entries({ spec, ...check }).map(
     ([name, value]) => `      ${name}: ${literal(value)},\n`,

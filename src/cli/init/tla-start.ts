@@ -1,12 +1,12 @@
-/** `dscheck init` in a project that has TLA+ models: their checks take the place of a first spec. */
+/** `dscheck init` in a project that already has TLA+ models: configures checks for them instead of writing a spec. */
 import { join, posix } from "node:path";
 import { namesIn } from "../files.ts";
 import type { Start } from "./start.ts";
 
-/** How many directories deep models are looked for. */
+/** The search for models descends at most this many directories. */
 const DEPTH_MAX = 3;
 
-/** Returns null if the project has no module with a configuration of its name. */
+/** Returns null if the project has no `.tla` file with a `.cfg` file of the same name. */
 export function tlaStart(directory: string): Start | null {
   const specs = modelsIn(directory, ".", 0);
   const [first] = specs;

@@ -1,4 +1,4 @@
-/** Searches with mutants in a thread of its own. The thread is replaced if a mutant does not return. */
+/** Runs the searches of mutants in a separate thread, and replaces the thread if it hangs or runs out of memory. */
 
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
@@ -7,7 +7,7 @@ import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { Searcher } from "../../mutate/mutate.ts";
 import type { MutantSpec, Searched } from "../../mutate/search.ts";
 
-/** Time that a search may take to end after it was told to. */
+/** How long a search may take to return after it was asked to stop. */
 const END_MS = 2000;
 
 type MutantThread = SpecThread<typeof import("./mutant-thread.ts")>;
@@ -21,10 +21,6 @@ export class MutantSearch implements Searcher {
     this.#spec = spec;
   }
 
-  /**
-   * Searches with a mutant, or null for the spec as it is written. Resolves to null if the search did not end within
-   * `msMax`.
-   */
   async search(mutant: number | null, audit: boolean, msMax: number | null): Promise<Searched | null> {
     const thread = await this.#started();
     const control = this.#control;
@@ -49,7 +45,6 @@ export class MutantSearch implements Searcher {
     }
   }
 
-  /** Returns for each mutant which functions have run its text so far; see RUN. */
   async placesRun(): Promise<Uint8Array> {
     return (await this.#started()).call("placesRun");
   }
@@ -74,7 +69,7 @@ function controlWords(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
 }
 
-/** Whether the thread was ended because it had no memory left. A mutant can make a value that grows without end. */
+/** Whether the thread ran out of memory. A mutant can make a value grow without limit. */
 function hasNoMemory(error: unknown): boolean {
   return (error as { code?: unknown }).code === "ERR_WORKER_OUT_OF_MEMORY";
 }

@@ -1,2 +1,2 @@
-/** The program of the thread that mutant-search.ts starts. src/pack.js finds such a program only beside its starter. */
+/** The thread program of mutant-search.ts. It must be in this folder, where src/pack.js looks for it. */
 export { load, placesRun, search } from "../../mutate/search.ts";

@@ -1,4 +1,4 @@
-/** `dscheck mutate`. */
+/** `dscheck mutate`: checks a spec, then tries each of its mutants and prints those that no property notices. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/in-this-process.ts";

@@ -1,11 +1,9 @@
-/**
- * The commands of `dscheck repl`, and how they are recognized. A line that is no command is a step or an expression.
- */
+/** The commands of `dscheck repl`, their parser and their help. Any other input line is a step or an expression. */
 import { columns } from "../../report/layout.ts";
 
 interface CommandHelp {
   readonly short?: string;
-  /** The argument; in brackets if it may be left out. */
+  /** The name of the argument, in brackets if it is optional. */
   readonly takes?: string;
   readonly help: string;
 }
@@ -30,13 +28,13 @@ export const COMMAND_NAMES = Object.keys(COMMANDS) as CommandName[];
 
 export interface Given {
   readonly name: CommandName;
-  /** The argument, or "". */
+  /** The argument; "" if there is none. */
   readonly rest: string;
 }
 
-/** Returns the command in a line; null if it has none. Returns a text for the user if an argument is missing. */
+/** Parses a line. Returns null if it is not a command, and an error message if a required argument is missing. */
 export function commandIn(line: string): Given | string | null {
-  // An expression may begin with the same word: `state.size`, `steps = 3`.
+  // Do not match an expression that begins with a command word: `state.size`, `steps = 3`.
   const [, word, rest = ""] = /^([a-z]+|\?)(?:\s+([^=].*))?$/s.exec(line) ?? [];
   if (word === undefined) return null;
   const name = COMMAND_NAMES.find((known) => known === word || helpOf(known).short === word);
@@ -58,7 +56,6 @@ const TLA_EXPRESSIONS = [
   ["(state)", "a variable that is named as a command"],
 ];
 
-/** Returns the help. */
 export function helpLines(width: number, isTla = false): string[] {
   const rows = COMMAND_NAMES.map((name) => {
     const { short, takes, help } = helpOf(name);

@@ -1,7 +1,6 @@
 /**
- * Evaluates expressions of TypeScript about a state, as a user types them. They see the names of the model (names.ts)
- * with the values that these have in the state, and values that the user has kept with `old = server[n1]`, which are
- * the same in every state.
+ * Evaluates the TypeScript expressions that a user types about a state. An expression can use the model's names
+ * (names.ts), whose values depend on the state, and the user's own bindings such as `old = server[n1]`, which do not.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
@@ -22,26 +21,22 @@ export class Expressions {
   constructor(names: ReadonlyMap<string, Meaning>) {
     this.#names = names;
     this.#scope = new Proxy(Object.create(null) as object, {
-      // Every name is looked up here, so that new names can be assigned.
+      // Claim every name, so that an assignment to a new name reaches `set`.
       has: (_, name) => typeof name === "string" && name !== SCOPE,
       get: (_, name) => (typeof name === "string" ? this.#valueOf(name) : undefined),
       set: (_, name, value) => this.#bind(String(name), value),
     });
   }
 
-  /** Returns all names that expressions can use, besides those of JavaScript. */
+  /** Returns all names that an expression can use, other than JavaScript's globals. */
   get names(): string[] {
     return [...this.#names.keys(), ...this.#bindings.keys()];
   }
 
-  /**
-   * Compiles an expression. Throws a UserError if the text is none. Errors of the expression itself are UserErrors,
-   * too.
-   */
+  /** Compiles an expression into a function. Syntax errors and errors during evaluation are thrown as UserErrors. */
   async compile(text: string): Promise<Question<unknown>> {
     const code = await this.#codeOf(text);
-    // The function is strict, so that changing a value fails instead of doing nothing. `with` is not allowed there, so
-    // it is around it.
+    // Strict mode makes a write to a frozen value throw. It forbids `with`, so `with` wraps the strict function.
     const evaluate = functionOf(`with (${SCOPE}) return (() => { "use strict"; return ${code}; })();`, text);
     return (asked) => {
       const before = this.#asked;
@@ -57,17 +52,17 @@ export class Expressions {
   }
 
   /**
-   * Returns the JavaScript of an expression. It is compiled in parentheses, so that braces are an object, and a
-   * statement is an error. `const` is dropped, as an assignment keeps the value anyway.
+   * Strips the types from an expression. Parentheses are added so that braces are an object literal and a statement is
+   * an error. A leading `const`, `let` or `var` is dropped, since a plain assignment already creates a binding.
    */
   async #codeOf(text: string): Promise<string> {
     const expression = text.replace(/^(?:const|let|var)\s+/, "").replace(/;\s*$/, "");
     try {
-      // It is compiled as an assignment, because esbuild drops a statement that consists of a constant.
+      // Compile it as an assignment, because esbuild drops a statement that is only a constant.
       const code = await withoutTypes(`${SCOPE} = (${expression}\n)`);
       return code.slice(`${SCOPE} = `.length).replace(/;\s*$/, "");
     } catch {
-      // Compiled again without the parentheses, which the user did not write, the text gives the right error.
+      // Compile the original text again, so that the error message does not refer to the added parentheses.
       const wrong = await withoutTypes(text).then(
         () => "is no expression",
         (error: Error) => error.message,
@@ -106,18 +101,18 @@ function functionOf(code: string, text: string): (scope: object) => unknown {
   }
 }
 
-/** Returns the text of an error. The name of the error class is left out if the message is one of dscheck. */
+/** Returns the text of an error, without the class name if dscheck wrote the message. */
 function inWords(error: unknown): string {
   const isOwn = error instanceof SpecError || (error instanceof Error && error.name === "Error");
   return isOwn && error.message !== "" ? error.message : describeThrown(error);
 }
 
-/** The parameter that has all names. */
+/** The name of the parameter that holds the scope proxy. */
 const SCOPE = "$scope";
 
-/** Returns a result in a form that can be printed: collections of JavaScript become those of Immutable.js. */
+/** Converts JavaScript collections to Immutable.js collections, which can be printed. */
 export function printable(value: unknown): unknown {
-  // An array of interchangeable ids has no order.
+  // A list of scalarset members has no meaningful order, so print it as a set.
   if (value instanceof Unordered) return value.toSet();
   if (value instanceof Map) return ImmutableMap(value);
   if (value instanceof Set) return ImmutableSet(value);

@@ -1,15 +1,15 @@
 /**
- * The meaning of a model's names in an expression about one state: `server[n1].role` as traces print it, and
- * `s.get(server, n1).role` as the spec has it.
+ * Defines the names that a repl expression can use. Both `server[n1].role`, as traces print it, and
+ * `s.get(server, n1).role`, as the spec writes it, are valid.
  *
- * | | |
+ * | name | value |
  * |---|---|
- * | cells, histories, budgets | their value |
- * | variables with owners | a Map by owner, which also has `server[n1]`; by pairs `nextIndex[n1][n2]` |
- * | networks | the List of the messages in them; `net[n2]` has those to n2 |
+ * | a cell, history or budget | its value in the state |
+ * | a variable with owners | a Map by owner that also supports `server[n1]` and, for pairs, `nextIndex[n1][n2]` |
+ * | a network | the List of its messages; `net[n2]` lists the messages to n2 |
  * | `n1` | the id |
- * | `node`, `nodes` | the id set, by its name and by its plural |
- * | `s`, `p` | the state as properties are given it; the parameters |
+ * | `node`, `nodes` | the id set, under its name and its plural |
+ * | `s`, `p` | the read-only state that properties get; the parameters |
  * | `ElectionSafety` | whether the invariant holds, or the goal is reached |
  */
 import { Map as ImmutableMap, List } from "immutable";
@@ -21,10 +21,10 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 
-/** Returns the value that a name has in a state. */
+/** Returns the value of a name in a state. */
 export type Meaning = (asked: Asked) => unknown;
 
-/** If several things have one name, the first keeps it: variables before ids, ids before all others. */
+/** Returns the model's names. On a clash the first definition wins: variables, then ids, then all others. */
 export function namesOf(
   model: Model,
   parameters: Readonly<Record<string, ParameterValue>>,
@@ -49,7 +49,7 @@ export function namesOf(
   return names;
 }
 
-/** By the value of a variable with owners: the variable. */
+/** Maps the value of a per-node or network variable back to the variable, for `s.get(server, n1)` and the like. */
 const variablesByValue = new WeakMap<object, StateVariable>();
 
 function partsOf(kind: StateVariable, state: StateView): unknown {
@@ -72,7 +72,7 @@ function partsOf(kind: StateVariable, state: StateView): unknown {
   }
 }
 
-/** Returns a Map by the owners that are not in `given`. */
+/** Returns a Map from the next owner to its value, or to a nested Map. `given` holds the owners chosen so far. */
 function byOwner(kind: StateVariable, state: StateView, given: readonly Id[]): object {
   const entries = membersOf(kind.owners[given.length]).map((id): [Id, unknown] => {
     const owners = [...given, id];
@@ -103,7 +103,7 @@ function messagesOn(kind: StateVariable, state: StateView): object {
   return Object.defineProperty(withOwners(all, entries), "get", { value: get });
 }
 
-/** Returns a collection in which the values of owners are also found by name: `server[n1]`. */
+/** Returns `all` with one extra property for each owner, so that `server[n1]` works. */
 function withOwners(all: object, entries: readonly (readonly [Id, unknown])[]): object {
   return Object.create(
     all,
@@ -111,7 +111,7 @@ function withOwners(all: object, entries: readonly (readonly [Id, unknown])[]): 
   ) as object;
 }
 
-/** Methods of a state that only actions may call. */
+/** The methods of a state that only actions may call. */
 const CHANGING = [
   "set",
   "update",
@@ -128,8 +128,8 @@ const CHANGING = [
 ] as const satisfies readonly (keyof State)[];
 
 /**
- * Returns the state as properties have it. In an expression the name of a variable stands for its value, so `get` of a
- * cell returns its argument.
+ * Returns the read-only `s` of expressions. A variable's name already evaluates to its value there, so `get` of a cell
+ * just returns its argument.
  */
 function stateFor(state: StateView): object {
   const variableOf = (method: string, variable: unknown): StateVariable => {

@@ -1,10 +1,8 @@
 /**
- * `dscheck repl`: a walk through a spec in the terminal. This file reads lines and prints answers. The model is in a
- * thread of its own (repl-thread.ts), so that Ctrl-C can end whatever the spec or an expression does, and the walk goes
- * on.
+ * `dscheck repl`: steps through a spec in the terminal. This file reads the input lines; session.ts executes them.
  *
- * Without a terminal the lines are commands of a script. Each is printed before its answer, and the first that fails
- * ends the script with a code other than 0.
+ * If standard input is not a terminal, it is run as a script. Each line is echoed before its answer, and the first line
+ * that fails ends the script with a non-zero exit code.
  */
 
 import { createInterface, type Interface } from "node:readline";
@@ -64,7 +62,7 @@ async function converse(walk: Session): Promise<number> {
   return EXIT.ok;
 }
 
-/** Gives up the line that was typed. It stays visible. */
+/** Discards the line that is being typed, but leaves it visible on the screen. */
 function clear(lines: Interface): void {
   process.stdout.write("\n");
   lines.write(null, { ctrl: true, name: "e" });

@@ -1,4 +1,4 @@
-/** The texts of `dscheck repl`, made of what a session says about a path. */
+/** Formats the answers of an exploration session for `dscheck repl`. */
 import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../explore/api.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { columns, hang, hangProse, plural } from "../../report/layout.ts";
@@ -17,7 +17,7 @@ import type { Itf, TraceMessage, TraceStep, Violation, ViolationKind } from "../
 
 type Run = ModelAnswer["run"];
 
-/** Number of steps that are listed without a request. */
+/** How many enabled steps are listed automatically. The command `steps` lists them all. */
 const LISTED_MAX = 24;
 
 export class ReplText {
@@ -30,14 +30,14 @@ export class ReplText {
     this.#options = { ...options, fullStates: false, quiet: false };
   }
 
-  /** Returns the first lines. `set`: the parameters that do not have their defaults. */
+  /** Returns the banner. `set` lists the parameters that differ from their defaults. */
   opening(set: readonly string[]): string[] {
     const { paint } = this.#options;
     const what = [this.#run.spec, this.#run.file, ...set].join("  ");
     return [`${paint.strong(logLine(what))}${paint.faint("  (help lists the commands)")}`, ""];
   }
 
-  /** Returns the last step of a path. */
+  /** Describes the last step of the path. */
   step(now: StateAnswer): string[] {
     const step = now.steps.at(-1);
     if (step === undefined) return [`${plural(now.offers.length, "initial state")}; pick one.`];
@@ -45,16 +45,14 @@ export class ReplText {
     return stepLines(step, previous, this.#run, this.#options);
   }
 
-  /** Returns the position after going back. */
+  /** Describes the current position in the path, after `back`, `goto` or `reload`. */
   place({ steps }: StateAnswer): string[] {
     const step = steps.at(-1);
     if (step === undefined) return ["before the initial state"];
     return [step.step === 0 ? "at the initial state" : logLine(`after step ${step.step}, ${step.action}`)];
   }
 
-  /**
-   * Returns what holds at the end of a path, and did not before its last step. `before`: the path without that step.
-   */
+  /** Describes the failures, goals and limits after the last step. `before` is the answer without that step. */
   news(now: StateAnswer, before: StateAnswer | null): string[] {
     const { paint, width } = this.#options;
     const isOld = ({ kind, property }: FailureNow): boolean =>
@@ -91,12 +89,12 @@ export class ReplText {
       ...[meaning, failure.message]
         .filter((text) => text !== "")
         .flatMap((text) => hangProse("  ", text, width)),
-      // For a failure of actions the relevant part would be the whole state.
+      // For a deadlock or a failure in an action, the explanation would be the whole state, so it is omitted.
       ...(ABOUT_ACTIONS.has(failure.kind) ? [] : whyLines(violation, this.#run, this.#options)),
     ];
   }
 
-  /** Returns the possible steps, a line each, as far as they fit. */
+  /** Lists up to LISTED_MAX enabled steps, one line each. */
   offers(now: StateAnswer): string[] {
     const { offers, end } = now;
     const { paint } = this.#options;
@@ -122,7 +120,7 @@ export class ReplText {
     return lines;
   }
 
-  /** Returns the possible steps with all that they do. `word`: only steps that have it in their text. */
+  /** Lists the enabled steps whose text contains `word`, each with all its effects. */
   steps(now: StateAnswer, word: string): string[] {
     const { paint, width } = this.#options;
     return now.offers.flatMap((offer, at) => {
@@ -148,11 +146,11 @@ export class ReplText {
     ];
   }
 
-  /** Returns the same in one line, the most important first. Budgets are named only if no other variable changes. */
+  /** Summarizes a step's effects in one line, most important first. Names budgets only if nothing else changes. */
   #summary(offer: Offer, now: StateAnswer): string {
     const own = offer.changes.filter(({ path }) => !this.#run.budgets.includes(path));
     const changes = own.length > 0 ? own : offer.changes;
-    // If all changes are of one owner, it is left out, because the action names it, too.
+    // If all changes belong to one owner, omit that prefix: the action already names the owner.
     const [owner = ""] = /^\w+\[[\w>-]+\]\./.exec(changes[0]?.path ?? "") ?? [];
     const start = changes.every(({ path }) => path.startsWith(owner)) ? owner.length : 0;
     const summary = [
@@ -175,13 +173,13 @@ export class ReplText {
     return stateLines(steps.at(-1)!.state, this.#run, this.#options.width, "  ");
   }
 
-  /** Returns the path from its start, with the reason why something fails at its end. */
+  /** Formats the whole path, and explains the failure in its last state, if any. */
   trace({ steps, failures, relevant }: StateAnswer): string[] {
     const marked = steps.map((step) => ({ ...step, relevant: relevant.includes(step.step) }));
     return violationLines(violationOf(failures[0] ?? null, marked), this.#run, this.#options, "replay");
   }
 
-  /** Returns a value. A variable with owners is printed as in a state. */
+  /** Formats the value of an expression. A variable with owners is laid out as in a state. */
   value(value: Itf, variable: string | null, { steps }: StateAnswer): string[] {
     const { width } = this.#options;
     const owned = this.#run.declared.variables.find(
@@ -200,10 +198,7 @@ function violationOf(failure: FailureNow | null, trace: readonly TraceStep[]): V
   return { kind: "scenario", property: "", instance: "", message: "", reads: [], location: null, trace };
 }
 
-/**
- * Returns the properties that a step would violate and that hold now, and whether the step leads to a state of the
- * path.
- */
+/** Returns remarks on a step: the properties that it would newly violate, and any earlier state that it returns to. */
 function remarks({ violates, repeats }: Offer, { failures, steps }: StateAnswer): string[] {
   const isNew = (name: string): boolean =>
     !failures.some(({ kind, property }) => kind === "invariant" && property === name);

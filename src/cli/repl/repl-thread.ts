@@ -1,6 +1,6 @@
 /**
- * The functions of the thread that runs the spec for `dscheck repl`. It has the model and the values that expressions
- * have kept, but no path. Each request brings its own path, so that another thread can go on if this one was ended.
+ * The thread program of `dscheck repl`. It holds the model and the user's bindings, but not the current path. Each
+ * request carries its path, so that a new thread can continue the session if this one is terminated.
  */
 import { extname } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -19,17 +19,17 @@ import { Expressions, printable } from "./expressions.ts";
 import { namesOf } from "./names.ts";
 import { tlaExpressions } from "./tla-expressions.ts";
 
-/** A session explores a spec, or the path of a scenario or of a recorded trace. */
+/** The start of a session. `file` is a spec, or a scenario or recorded trace whose steps become the path. */
 export interface Beginning {
   readonly file: string;
   readonly options: CheckedOptions;
-  /** The path to begin with, as it was given, or null. */
+  /** The value of --at, or null. */
   readonly at: string | null;
 }
 
 export interface Opened {
   readonly run: LoadedModel["run"];
-  /** Parameters that do not have their defaults. */
+  /** The parameters that differ from their defaults, as `name=value`. */
   readonly set: readonly string[];
   readonly path: Path;
   /** The names that expressions can use. */
@@ -88,11 +88,11 @@ function use(loaded: LoadedModel, path: Path): Opened {
 
 export interface Reloaded {
   readonly opened: Opened;
-  /** Why the path is shorter, or where its states have changed; null if all is as it was. */
+  /** Says why the path became shorter or that its states changed; null if the path is unaffected. */
   readonly remark: string | null;
 }
 
-/** Loads the spec as it is now, and says what became of the path. If the spec is wrong, the old one stays. */
+/** Reloads the spec and carries the path over as far as possible. If loading fails, the old spec stays active. */
 export async function reload(path: Path): Promise<Reloaded> {
   const old = model!;
   const next = await loadLiveModel(old.run.file, options!, "repl");
@@ -111,7 +111,7 @@ export function isOutdated(): boolean {
 
 export interface Evaluated {
   readonly value: Itf;
-  /** All names that expressions can use now. */
+  /** The names that expressions can use, including a binding that this expression created. */
   readonly names: readonly string[];
 }
 
@@ -123,7 +123,7 @@ export async function evaluate(path: Path, text: string): Promise<Evaluated> {
   return { value, names: expressions!.names };
 }
 
-/** Searches for a state in which an expression is true. `stop`: not 0 as soon as the search must end. */
+/** Searches for a state in which an expression is true. The search ends when `stop[0]` becomes non-zero. */
 export async function find(path: Path, text: string, statesMax: number, stop: Int32Array): Promise<Found> {
   const question = await expressions!.compile(text);
   const test: Question<boolean> = (state) => {
@@ -139,12 +139,12 @@ export async function find(path: Path, text: string, statesMax: number, stop: In
   return asked(() => model!.session.find(path, test, { statesMax, isStopped }));
 }
 
-/** Returns the path as a scenario. `spec`: the path by which the file names the spec. */
+/** Returns the text of a scenario file for `path`. The file refers to the spec as `spec`. */
 export function scenario(path: Path, spec: string): Promise<string> {
   return model!.scenarioWith(path, spec);
 }
 
-/** Has the expression named if it does not return. */
+/** Marks the evaluation as a call of the spec, so that a message can name the expression if it never returns. */
 function inCall(question: Question<unknown>): Question<unknown> {
   return (state) => whileTold("the expression", () => question(state));
 }

@@ -1,6 +1,6 @@
 /**
- * A walk through a model: the path so far, and what each line of the user does to it. The model is in a thread of its
- * own (repl-thread.ts), so that whatever the spec or an expression does can be given up, and the walk goes on.
+ * A session of `dscheck repl`: holds the current path and executes the user's lines. The model lives in a separate
+ * thread (repl-thread.ts), so that Ctrl-C can abort a spec function or an expression without ending the session.
  */
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -16,13 +16,13 @@ import { COMMAND_NAMES, type CommandName, commandIn, helpLines } from "./command
 import { ReplText } from "./repl-text.ts";
 import type { Beginning, Opened } from "./repl-thread.ts";
 
-/** Number of states that `until` searches, unless --max-states gives another: some ten seconds with three servers. */
+/** The default of --max-states for `until`. That many states take about ten seconds with three servers. */
 const STATES_MAX = 10_000;
 
-/** Time after which a message says that the search goes on. */
+/** After this long, `until` prints that Ctrl-C ends the search. */
 const SILENCE_MS = 1000;
 
-/** Time that a search may take to report what it knows after it was asked to end. */
+/** How long a search may take to return its partial result after Ctrl-C, before its thread is terminated. */
 const PATIENCE_MS = 1000;
 
 type Thread = SpecThread<typeof import("./repl-thread.ts")>;
@@ -31,14 +31,13 @@ export class Session {
   readonly #beginning: Beginning;
   readonly #print: (text: string) => Promise<void>;
   #thread: Thread = startThread();
-  /** Not 0 if a search must end; see `find` in repl-thread.ts. */
+  /** Non-zero if a search must stop; read by `find` in repl-thread.ts. */
   readonly #stop = new Int32Array(new SharedArrayBuffer(4));
   #opened: Opened | null = null;
   #names: readonly string[] = [];
   #now: StateAnswer | null = null;
   #saidOutdated = false;
 
-  /** `print`: prints all output of the session. */
   constructor(beginning: Beginning, print: (text: string) => Promise<void>) {
     this.#beginning = beginning;
     this.#print = print;
@@ -49,7 +48,7 @@ export class Session {
     const { path, set } = this.#opened!;
     this.#now = await this.#describe(path);
     await this.#say(this.#text.opening(set));
-    // A path that was given is printed as a whole.
+    // If the session starts with a given path, print all of its steps.
     await this.#say(
       this.#now.steps.length > 1
         ? this.#text.trace(this.#now)
@@ -62,10 +61,10 @@ export class Session {
     await this.#thread.end();
   }
 
-  /** Gives up the work that is under way. A search reports what it knows; everything else is ended with its thread. */
+  /** Handles Ctrl-C. A search stops and reports its partial result; any other work is terminated with its thread. */
   interrupt(): void {
     const thread = this.#thread;
-    // Pairs with the loads of a search, which looks at this before every state.
+    // Pairs with the load in `find` (repl-thread.ts), which runs before every state.
     if (Atomics.exchange(this.#stop, 0, 1) === 0)
       setTimeout(() => {
         if (Atomics.load(this.#stop, 0) !== 0) thread.interrupt();
@@ -73,7 +72,7 @@ export class Session {
     else thread.interrupt();
   }
 
-  /** Does what a line says. Returns false if the session ends. Throws a UserError if the line cannot be done. */
+  /** Executes a line. Returns false if it ends the session. Throws a UserError if the line fails. */
   async run(line: string): Promise<boolean> {
     Atomics.store(this.#stop, 0, 0);
     try {
@@ -94,7 +93,7 @@ export class Session {
     }
   }
 
-  /** Returns the possible completions of a line, in the form of readline. */
+  /** Returns the completions of a line in the form that readline expects. */
   complete(line: string): [string[], string] {
     const actions = this.#here.offers.map(({ action }) => action);
     const whole = [...actions, ...COMMAND_NAMES].filter((one) => line !== "" && one.startsWith(line));
@@ -104,8 +103,6 @@ export class Session {
     const names = before.endsWith(".") ? this.#fields() : this.#names;
     return [word === "" && !before.endsWith(".") ? [] : names.filter((name) => name.startsWith(word)), word];
   }
-
-  // --- commands ----------------------------------------------------------------------------------------
 
   async #command(name: Exclude<CommandName, "quit">, rest: string): Promise<void> {
     switch (name) {
@@ -138,7 +135,7 @@ export class Session {
     }
   }
 
-  /** Takes the step that the text names. Returns false if the text is no step. */
+  /** Takes the step that `text` names by number or action. Returns false if `text` does not name a step. */
   async #step(text: string): Promise<boolean> {
     const { offers, path } = this.#here;
     if (/^\d+$/.test(text)) {
@@ -229,9 +226,7 @@ export class Session {
     await this.#offer();
   }
 
-  // --- the path ----------------------------------------------------------------------------------------
-
-  /** Goes on to a path that begins with the present one, and prints each new step. */
+  /** Advances to `path`, which must extend the current path, and prints each new step. */
   async #advance(path: Path): Promise<void> {
     let news: string[] = [];
     for (let length = this.#here.path.length + 1; length <= path.length; length++) {
@@ -244,7 +239,7 @@ export class Session {
     await this.#offer();
   }
 
-  /** Goes back to the state after a step. */
+  /** Goes back to the state after step number `step`. */
   async #return(step: number): Promise<void> {
     const last = this.#here.steps.length - 1;
     if (step < 0 || step > last)
@@ -267,7 +262,7 @@ export class Session {
     await this.#say(["", ...this.#text.offers(this.#here)]);
   }
 
-  /** Starts a new thread after the old one was ended. Its unanswered requests are lost; the path is kept. */
+  /** Replaces a terminated thread, restores the path if the spec is unchanged, and then throws `error` with a note. */
   async #restart(error: Error): Promise<never> {
     const { path, digest } = this.#here;
     await this.#thread.end();
@@ -287,8 +282,6 @@ export class Session {
     this.#saidOutdated = true;
     await this.#say([paint().unsure("The spec has been changed; reload loads it again.")]);
   }
-
-  // --- what is known -----------------------------------------------------------------------------------
 
   #use(opened: Opened): void {
     this.#opened = opened;
@@ -319,7 +312,7 @@ export class Session {
     return [here, here.replace(" repl ", " explore ")];
   }
 
-  /** Returns the names of all fields in the present state. */
+  /** Returns the names of all record fields in the current state, for completion. */
   #fields(): string[] {
     const found = new Set<string>();
     const collect = (value: unknown): void => {

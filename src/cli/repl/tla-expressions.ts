@@ -1,4 +1,4 @@
-/** Expressions of `dscheck repl` about a spec in TLA+. They are TLA+, too, and can use the definitions of its module. */
+/** Evaluates the expressions of `dscheck repl` for a TLA+ spec. They are TLA+ and may use the module's definitions. */
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { messageOf } from "../../spec/errors.ts";

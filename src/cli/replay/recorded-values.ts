@@ -1,4 +1,4 @@
-/** Compares the values in a recorded trace with those that the spec gives now. */
+/** Compares the values in a recorded trace with the values that the current spec produces. */
 import { changesByPosition, isSetChange } from "../../report/changes.ts";
 import type { ReportedChange } from "../../report/formats/json.ts";
 import { fieldText, format, recordFields, same } from "../../report/itf.ts";
@@ -6,7 +6,7 @@ import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 
 type Changes = Readonly<Record<string, ReportedChange>>;
 
-/** Returns the smallest parts in which two states differ. `networks`: the variables that are networks. */
+/** Returns the innermost values in which two states differ. `networks` names the network variables. */
 export function stateDifferences(
   recorded: ItfState,
   now: ItfState,
@@ -17,13 +17,13 @@ export function stateDifferences(
     if (isSetChange(change))
       return { path, recorded: membersText(change.removed), now: membersText(change.added) };
     const [was, is] = [fieldsOf(path, change.before), fieldsOf(path, change.after)];
-    // A record has gained or lost fields.
+    // If both values are records, one has gained or lost fields: compare them field by field.
     if (was !== null && is !== null) return stateDifferences(was, is, []);
     return { path, recorded: valueText(change.before), now: valueText(change.after) };
   });
 }
 
-/** Returns the fields of a record by their paths; null for any other value. */
+/** Returns the fields of a record, keyed by `path.field`; null if the value is not a record. */
 function fieldsOf(path: string, value: Itf | undefined): ItfState | null {
   const fields = value === undefined ? null : recordFields(value);
   return (
@@ -32,7 +32,7 @@ function fieldsOf(path: string, value: Itf | undefined): ItfState | null {
   );
 }
 
-/** Returns how two steps differ in what they change. Both are as `changed` of a JSON document. */
+/** Compares the effects of two steps. Both are in the form of the field `changed` of a JSON report. */
 export function changeDifferences(recorded: Changes, now: Changes): ValueDifference[] {
   return Object.keys({ ...recorded, ...now }).flatMap((path) => {
     const [old, present] = [recorded[path], now[path]];
@@ -45,8 +45,8 @@ export function changeDifferences(recorded: Changes, now: Changes): ValueDiffere
 }
 
 /**
- * Returns how the arguments of two steps differ. Returns null if these are different steps: if an id or a number differs, or
- * the sender or receiver of a message.
+ * Compares the arguments of two steps. Returns null if they are different steps altogether: a scalar argument such as
+ * an id or a number differs, or the sender or receiver of a message does.
  */
 export function argumentDifferences(recorded: ItfState, now: ItfState): ValueDifference[] | null {
   const [was, is] = [byField(recorded), byField(now)];
@@ -61,7 +61,7 @@ export function argumentDifferences(recorded: ItfState, now: ItfState): ValueDif
   return isOther ? null : stateDifferences(was, is, []);
 }
 
-/** Returns each field of an argument that is a record under its own path, because a message may have gained or lost some. */
+/** Flattens record arguments into one entry per field, because a message may have gained or lost fields. */
 function byField(given: ItfState): ItfState {
   return Object.assign(
     {},
@@ -69,7 +69,7 @@ function byField(given: ItfState): ItfState {
   );
 }
 
-/** Returns a value of an ITF trace as dscheck's own documents have it, so that messages print it as usual. */
+/** Converts a standard ITF value into the form of dscheck's JSON reports, so that messages print it as usual. */
 export function fromStandard(value: Itf): Itf {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(fromStandard);

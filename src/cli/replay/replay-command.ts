@@ -1,4 +1,4 @@
-/** `dscheck replay`: replays a scenario or a recorded trace, step by step, with the spec as it is now. */
+/** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
@@ -38,7 +38,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   return report.exitCode;
 }
 
-/** Refuses reports of whole runs: they count states and judge properties, which one trace cannot do. */
+/** Rejects reports of a whole check: they need state counts and verdicts, which a single trace cannot provide. */
 async function checkTargets(targets: readonly Target[]): Promise<void> {
   const { REPORT_KINDS } = await import("../../report/kinds.ts");
   const ofTraces = Object.keys(REPORT_KINDS).filter(
@@ -52,5 +52,5 @@ async function checkTargets(targets: readonly Target[]): Promise<void> {
       );
 }
 
-/** Kinds that write one file for a run, but have only its traces in it. */
+/** The report kinds that write one file for the whole run but contain only its traces. */
 const SHOWS_TRACES: readonly string[] = ["html"];

@@ -1,4 +1,4 @@
-/** Replays a file: a scenario, or a recorded trace. */
+/** The thread program of `dscheck replay`: reads a scenario or a recorded trace, and replays it. */
 import { readFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import type { RawOptions } from "../../check/options/options.ts";
@@ -8,10 +8,10 @@ import { jsonMistake } from "../../report/json-mistake.ts";
 import type { FileRequest } from "./scenario-file.ts";
 
 export interface FileOptions {
-  /** The violation of a JSON document, by its number or its property. */
+  /** The value of --violation, which selects a violation of a JSON report by number or property; or null. */
   readonly violation: string | null;
   readonly fullStates: boolean;
-  /** Whether the values of a recorded trace may differ. */
+  /** Whether to follow the steps of a recorded trace even if its values differ. */
   readonly stepsOnly: boolean;
   /** Parameters that the command line sets. */
   readonly overrides: RawOptions;
@@ -22,7 +22,7 @@ export async function replayFile(
   { violation, fullStates, stepsOnly, overrides }: FileOptions,
 ): Promise<ReplayRun> {
   const request = await requestIn(file, violation);
-  // Only the request of a recorded trace has the field.
+  // Only a recorded trace sets `mayDiffer`, so undefined means a scenario.
   if (stepsOnly && request.mayDiffer === undefined)
     throw new UserError(
       EXIT.option,
@@ -31,7 +31,7 @@ export async function replayFile(
   return runReplay({ ...request, ...(stepsOnly && { mayDiffer: true }), fullStates }, overrides, "command");
 }
 
-/** Reads a file. A JSON document is a trace or a scenario; everything else is a scenario in YAML. */
+/** Reads a file as a recorded trace if it is a JSON report or ITF, and otherwise as a scenario in YAML or JSON. */
 export async function requestIn(file: string, violation: string | null): Promise<FileRequest> {
   const text = readText(file);
   if (text.trimStart().startsWith("{")) {
@@ -68,10 +68,7 @@ function readText(file: string): string {
   }
 }
 
-/**
- * Returns the JSON in a text; null if it is none. It may then be YAML in braces, and the reader of YAML says what is
- * wrong, and where.
- */
+/** Parses JSON, or returns null. Invalid JSON may still be YAML in braces, so the YAML reader reports any error. */
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -1,4 +1,4 @@
-/** A replay as text: what was replayed, the trace, why it fails at its end, and whether the claim is met. */
+/** Formats a replay as text: the spec, the trace, the failure in its last state, and whether the claim is met. */
 
 import { differenceText, type ReplayReport } from "../../report/formats/replay-json.ts";
 import { hang, plural } from "../../report/layout.ts";
@@ -9,7 +9,7 @@ import type { Violation } from "../../walk/trace.ts";
 
 const DIFFERENCES_MAX = 5;
 
-/** `ending`: the trace, with the violation at its end. */
+/** `ending` holds the trace and the violation in its last state, if any. */
 export function replayText(
   run: RunInfo,
   report: ReplayReport,
@@ -67,7 +67,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   return lines;
 }
 
-/** Returns the other failures, each once with its steps. */
+/** Describes the failures other than `ending`, each once, with the steps after which it occurs. */
 function otherFindings({ findings }: ReplayReport, ending: Violation, last: number): string[] {
   const stepsOf = new Map<string, number[]>();
   for (const { step, kind, property, instance, message } of findings) {

@@ -1,4 +1,4 @@
-/** Reads a scenario file (YAML, of which JSON is a subset). All errors name the line. No other file imports yaml. */
+/** Reads a scenario file in YAML, which includes JSON. Every error names its line. No other file imports yaml. */
 import { dirname, resolve } from "node:path";
 import {
   type Document,
@@ -25,14 +25,14 @@ export type FileRequest = Omit<ReplayRequest, "fullStates">;
 const FIELDS = ["format", "spec", "parameters", "initial", "steps", "expect", "config", "library"] as const;
 const STEP_FIELDS = ["action", "message", "arguments", "choice"] as const;
 
-/** `file` is the path as a user reads it. */
+/** Parses `text`. `file` is its path as shown to the user. */
 export function readScenario(file: string, text: string): FileRequest {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const [error] = document.errors;
   if (error !== undefined) {
     const { line } = lines.linePos(error.pos[0]);
-    // A no-break space looks like a blank, but YAML takes it for a letter.
+    // A no-break space looks like a blank, but YAML treats it as a letter.
     const hint =
       text.split("\n")[line - 1]?.includes("\u00a0") === true ? "; replace its no-break space" : "";
     throw new UserError(EXIT.option, `${file}:${line}: this is not YAML: ${error.message}${hint}`);
@@ -185,14 +185,12 @@ class Reader {
     return claim;
   }
 
-  // --- nodes ---------------------------------------------------------------------------------------------
-
   #fieldsOf(map: YAMLMap, known: readonly string[], what: string): ReadonlyMap<string, Node | null> {
     const fields = new Map<string, Node | null>();
     for (const [name, value, key] of this.#entries(map)) {
       if (!known.includes(name)) {
         const hint = didYouMean(name, known);
-        // In braces a comma ends the action. The rest of the action then looks like a field without a value.
+        // Inside braces, a comma ends an unquoted action, and the rest of the action parses as a field without a value.
         const comma = fields.has("action") && value === null && !hint.startsWith("; did");
         throw this.#wrong(
           key,

@@ -1,7 +1,6 @@
 /**
- * Reads a recorded trace as a scenario: from the JSON document of a check or of a replay, or from an ITF trace of
- * `--report itf`. A recorded step must have its recorded arguments, and change exactly what it changed then, unless
- * the request says `mayDiffer`.
+ * Reads a recorded trace as a scenario: from the JSON report of a check or replay, or from a file of `--report itf`.
+ * Unless the request sets `mayDiffer`, each step must have exactly the recorded arguments and effects.
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -21,14 +20,14 @@ import type { FileRequest } from "./scenario-file.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Whether a document is a recorded trace; otherwise it is a scenario. */
+/** Whether a JSON document is a recorded trace and not a scenario. */
 export function isTrace(document: unknown): document is Fields {
   return isFields(document) && ("schemaVersion" in document || "#meta" in document);
 }
 
 /**
- * `violation`: the number (from 1) or the property of one of several; null for the first. Documents name specs as they
- * did when they were made: relative to the working directory.
+ * Reads a trace. `violation` selects one by its number (from 1) or its property; null selects the first. The spec's
+ * path in the document is relative to the working directory, as it was when the document was written.
  */
 export function readTrace(file: string, document: Fields, violation: string | null): FileRequest {
   const reader = new Reader(file);
@@ -74,8 +73,8 @@ class Reader {
   }
 
   /**
-   * Reads an ITF trace. Its values have another form than in dscheck's own documents, and it has only the names of
-   * actions; the states give the rest.
+   * Reads an ITF trace. It encodes values differently from dscheck's JSON reports and has only the names of actions, so
+   * the recorded states determine which step was taken.
    */
   itf(document: Fields): FileRequest {
     const meta = document["#meta"];
@@ -91,7 +90,7 @@ class Reader {
       if (isFields(state)) return state;
       throw this.wrong(`states[${at}] is not a state`);
     });
-    // Variables that the spec does not have are left out: the trace has two of its own.
+    // Ignore the variables that the spec lacks, such as the trace's own two `mbt::` variables.
     const differencesFrom =
       (recorded: Fields) =>
       (state: ItfState, networks: readonly string[]): ValueDifference[] => {
@@ -112,7 +111,7 @@ class Reader {
       };
     });
     const failed = typeof kind === "string" && typeof property === "string";
-    // In files of earlier releases the name is only there together with the instance.
+    // Files of earlier releases have no `name`; their `property` is the name followed by the instance.
     const name = typeof meta.name === "string" ? meta.name : String(property).replace(/\(.*$/s, "");
     const claim = failed ? claimOf(kind, name) : null;
     return {
@@ -136,7 +135,7 @@ class Reader {
     return {
       ...this.#common(document),
       scenario: {
-        // A variable that the spec has gained may have any value.
+        // A variable that was added to the spec after the recording may have any value.
         initial: (state, networks) => {
           const known = Object.entries(state).filter(([name]) => Object.hasOwn(recorded, name));
           return matches(recorded, state)
@@ -219,7 +218,7 @@ class Reader {
   }
 }
 
-/** Reads `nodes=3 bug=none`, as ITF traces have it. A value may have spaces. */
+/** Parses the parameters of an ITF trace, such as `nodes=3 bug=none`. A value may contain spaces. */
 function parametersOf(text: string): Record<string, string> {
   const parts = text.split(/ (?=\w[\w-]*=)/).filter((part) => part !== "");
   return Object.fromEntries(

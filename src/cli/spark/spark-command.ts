@@ -18,14 +18,11 @@ import { terminalText } from "../check/terminal-text.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
 
-/**
- * Memory of a process that expands states, unless --max-memory gives another amount. There is one for each task that
- * runs at a time.
- */
+/** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */
 const PROCESS_BYTES = 2 ** 30;
 
 export async function sparkCommand(given: Arguments, json: boolean): Promise<number> {
-  // The driver connects to a Unix socket, and the cluster runs the Node.js that it is sent.
+  // The driver connects to a Unix socket, and by default the cluster runs a copy of this machine's Node.js.
   if (process.platform === "win32")
     throw new UserError(
       EXIT.system,
@@ -34,7 +31,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const { spark, storage } = sparkOptions(given);
   const checked = checkOptions(rawOptions(given), "command");
   const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
-  // The audit needs all runs of the spec in one process, and here each process has only a part of them.
+  // The audit needs all evaluations in one process, but on a cluster each process sees only some of them.
   const options: CheckedOptions = { ...checked, search: { ...checked.search, memoryBytesMax, audit: false } };
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);

@@ -1,4 +1,4 @@
-/** `dscheck suite`. */
+/** `dscheck suite`: selects recorded checks of the packaged specs and published bugs, and runs them. */
 import { EXIT } from "../../check/errors.ts";
 import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
@@ -25,8 +25,7 @@ export async function suiteCommand(given: Arguments, json: boolean): Promise<num
   const colours = paint();
   interruptible();
   if (!json) await printOn(`${suiteHeader()}\n`);
-  // Small models gain more from running side by side than from several workers. Large ones need all cores, and the
-  // memory.
+  // Small models run fastest side by side with one worker each. Large models need all cores and all memory.
   const share = !given.flags.has("all") && !given.values.has("workers") && !commitsAtOnce();
   const done = await runSuite(rows, {
     resources: share ? { ...resources(given), workers: "1" } : resources(given),

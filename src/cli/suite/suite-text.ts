@@ -1,11 +1,11 @@
-/** The table of `dscheck suite`: a row for each recorded model, with what differs under it. */
+/** The table of `dscheck suite`: one row for each recorded check, followed by its differences. */
 
 import { duration, grouped, hang } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Verdict } from "../../search/result.ts";
 
 export interface SuiteRow {
-  /** The spec's file, relative to the specs of this package. */
+  /** The spec's path, relative to specs/. */
   readonly spec: string;
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   readonly symmetry: boolean;
@@ -15,11 +15,10 @@ export interface SuiteRow {
   readonly verdict: Verdict;
   readonly distinct: number;
   readonly generated: number;
-  /** In steps. */
   readonly depth: number;
   readonly traceLength: number | null;
   readonly seconds: number;
-  /** Describes the differences from the record; empty if there are none. */
+  /** One message for each difference from the recorded result. */
   readonly differences: readonly string[];
   /** The command that runs this row alone. */
   readonly command: string;

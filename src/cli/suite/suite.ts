@@ -1,7 +1,7 @@
 /**
- * `dscheck suite`: compares the packaged specs with their recorded verdicts and counts (specs/manifest.ts). Each row
- * runs in a process of its own, so that rows do not share memory, and a failure affects no other row. Any difference is
- * a failure. Rows that ask for the same check share one run, and each is compared with its own record.
+ * Compares the packaged specs with their recorded verdicts and counts (specs/manifest.ts); any difference is a failure.
+ * Each check runs in its own process, so that checks share no memory and a crash affects no other row. Rows with the
+ * same spec and options share one run, but each is compared with its own recorded result.
  */
 import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
@@ -21,12 +21,11 @@ import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { SuiteRow } from "./suite-text.ts";
 
 export interface SuiteOptions {
-  /** Options for each run. */
   readonly resources: Resources;
-  /** The number of rows that run at a time. */
+  /** The number of checks that run in parallel. */
   readonly together: number;
   readonly onRow: (row: SuiteRow) => void;
-  /** Aborting ends the suite with the row that runs. */
+  /** Aborting ends the running checks and skips the rest. */
   readonly signal: AbortSignal;
 }
 
@@ -38,7 +37,7 @@ function inSpecs(file: string): string {
   return fileURLToPath(new URL(file, SPECS));
 }
 
-/** Runs rows, several at a time, and calls `onRow` in their order. */
+/** Runs the rows in parallel, but calls `onRow` in the order of `rows`. */
 export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOptions): Promise<SuiteRow[]> {
   const ran: (SuiteRow | undefined)[] = [];
   const groups = sameChecks(rows);
@@ -48,7 +47,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
     while (next < groups.length && !options.signal.aborted) {
       const group = groups[next++];
       const report = await reportOf(rows[group[0]], options.resources, options.signal);
-      // An interrupt also ends the runs, so their counts are no result.
+      // An interrupt cuts the check short, so its counts must not be compared.
       if (options.signal.aborted) return;
       for (const at of group) ran[at] = rowOf(rows[at], report, options.resources);
       for (let done = ran[reported]; done !== undefined; done = ran[++reported]) options.onRow(done);
@@ -58,7 +57,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
   return ran.slice(0, reported) as SuiteRow[];
 }
 
-/** Returns the indexes of the rows, grouped by spec and options. Many published bugs have the same repair. */
+/** Groups the indexes of rows with the same spec and options. Many published bugs share the check of their repair. */
 export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
   const groups = new Map<string, number[]>();
   for (const [at, row] of rows.entries()) {
@@ -118,12 +117,12 @@ export function runRecorded(
   return new CheckProcess().check(inSpecs(check.spec), options, { signal });
 }
 
-/** The command that runs a check of a packaged spec. */
+/** Returns the command that runs a check of a packaged spec. */
 export function commandOf(check: RecordedCheck, resources: Resources): string {
   return shellCommand(wordsOf(displayPath(inSpecs(check.spec)), check, resources));
 }
 
-/** Returns a line for each value of a report that differs from the recorded one. */
+/** Returns one message for each value of `report` that differs from the recorded value. */
 export function differencesOf(check: RecordedCheck, report: CheckReport): string[] {
   return differencesFrom(check, report, {
     outcome: (recorded) => `verdict ${report.verdict}, recorded ${recorded}`,

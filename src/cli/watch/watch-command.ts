@@ -1,9 +1,9 @@
 /**
- * `dscheck check --watch`: checks again whenever the spec or a file that it imports is saved, and prints what is
- * different. Each run has a process of its own. Two searches at once would share the machine's memory, so a save during
- * a run ends it, and the next one starts when its memory has been given back.
- * If a spec does not load, a line says so, and its files are watched on. Ctrl-C ends the command with code 0, whatever
- * the last verdict was, because that is the only way to end it.
+ * `dscheck check --watch`: checks again whenever the spec or one of its imports is saved, and prints the differences.
+ *
+ * Each run has its own process. Two searches would compete for memory, so a save ends the current run, and the next run
+ * starts only after that process has exited. If the spec fails to load, the error is printed and watching continues.
+ * Ctrl-C is the normal end, so it exits with code 0 whatever the last verdict was.
  */
 
 import { existsSync } from "node:fs";
@@ -26,10 +26,7 @@ import { rawOptions } from "../raw-options.ts";
 import { paint, printOn, width } from "../terminal.ts";
 import { FileWatcher } from "./watch-files.ts";
 
-/**
- * Options that decide what is checked and how much is printed. All others are about the files or the exit code of one
- * run.
- */
+/** The options allowed with --watch. All others concern the files or the exit code of a single run. */
 const GOES_WITH_WATCH: ReadonlySet<string> = new Set([
   ...OPTION_ROWS.filter(([, row]) => row.isOfOneSearch !== true).flatMap(([, { on, off }]) =>
     [on, off].flatMap((flag) => (flag === undefined ? [] : [flag.name])),
@@ -66,12 +63,12 @@ class Watch {
   #progress: ProgressLine = progressLine(null);
   /** The last run that gave a result. */
   #last: FinishedRun | null = null;
-  /** Set while a run that is no longer wanted ends. */
+  /** Non-null while an aborted run is still exiting. */
   #ending: Promise<void> | null = null;
-  /** Files that were saved since the last run that ended by itself. */
+  /** The files that were saved since the last run that was not aborted. */
   #saved = new Set<string>();
   #filesReported = 0;
-  /** The data files that the last run read or missed. */
+  /** The data files that the last run read or tried to read. */
   #data: readonly string[] = [];
 
   constructor(path: string, given: Arguments, options: CheckedOptions) {
@@ -91,7 +88,7 @@ class Watch {
     // Watch the files before the run reads them, so that no change is missed.
     const { files, complete } = await bundledFiles(this.#path, this.#options.files);
     if (this.#run !== run) return;
-    // A spec that does not compile names only some of its files, so those that were known before stay.
+    // A spec that does not compile yields only some of its files, so keep watching the files known from before.
     this.#files.watch(complete ? [...files, ...this.#data] : [...new Set([...files, ...this.#files.files])]);
     const onProgress = (progress: Progress): void => {
       if (this.#run === run) this.#progress.show(progress);
@@ -100,7 +97,7 @@ class Watch {
       if (this.#run !== run) return;
       this.#data = dataFiles(read, this.#path).all;
       this.#files.watch([...files, ...(complete ? [] : this.#files.files), ...this.#data]);
-      // A file that the run was the first to read may have changed before it was watched.
+      // A data file that this run read for the first time may have changed before it was watched.
       const { changed } = dataFiles(read, this.#path);
       if (changed.length > 0) this.#onSave(changed);
     };
@@ -112,7 +109,7 @@ class Watch {
     }
   }
 
-  /** Resolves when no process of the watch runs any more. */
+  /** Stops watching, and resolves when every child process has exited. */
   async end(): Promise<void> {
     this.#files.close();
     this.#progress.clear();
@@ -166,9 +163,9 @@ class Watch {
     this.#progress.clear();
   }
 
-  /** Prints the number of watched files, once, and again when it changes. */
+  /** Prints the number of watched files, the first time and whenever it changes. */
   async #reportFiles(): Promise<void> {
-    // Also watched are places where an import would find a file if there were one. These are not counted.
+    // Do not count the missing files that are watched because an import would resolve to them if they existed.
     const count = this.#files.files.filter((file) => existsSync(file)).length;
     if (count === this.#filesReported) return;
     this.#filesReported = count;

@@ -1,15 +1,15 @@
 /**
- * Calls back when one of a set of files is written, replaced, removed or made. It watches their directories, because
- * many editors save by renaming a new file over the old one. File systems of networks and containers report no changes,
- * so every file is also looked at from time to time. A file has changed if its time, size or identity has.
+ * Calls back when a watched file is written, replaced, removed or created, as seen from its time, size and inode. The
+ * directories are watched, because many editors save by renaming a new file over the old one. The files are also
+ * polled, because network and container file systems may send no events.
  */
 import { existsSync, type FSWatcher, statSync, watch } from "node:fs";
 import { dirname } from "node:path";
 import { realPath } from "../../check/system/paths.ts";
 
-/** Several events within this time are one save. */
+/** Events within this time count as one save. */
 const SETTLE_MS = 60;
-/** Time that a program may take between removing a file and putting the new one in its place. */
+/** How long an editor may take between removing a file and putting the new file in its place. */
 const REPLACE_MS = 200;
 const POLL_MS = 2000;
 
@@ -31,7 +31,7 @@ export class FileWatcher {
     return [...this.#signatures.keys()];
   }
 
-  /** Watches these files and no others. For a file that was not watched before, changes count from now on. */
+  /** Replaces the set of watched files. For a new file, only changes after this call count. */
   watch(files: readonly string[]): void {
     for (const file of this.files) if (!files.includes(file)) this.#signatures.delete(file);
     for (const file of files) if (!this.#signatures.has(file)) this.#signatures.set(file, signatureOf(file));
@@ -53,7 +53,7 @@ export class FileWatcher {
     }, delay);
   }
 
-  /** `waited`: whether a missing file has had time to come back. */
+  /** Reports the changed files. `waited`: whether a missing file has already had REPLACE_MS to reappear. */
   #look(waited: boolean): void {
     const now = this.files.map((file) => [file, signatureOf(file)] as const);
     const changed = now.filter(([file, signature]) => signature !== this.#signatures.get(file));
@@ -64,7 +64,7 @@ export class FileWatcher {
     if (changed.length > 0) this.#onChange(changed.map(([file]) => file));
   }
 
-  /** Watches the directories of all files. If a directory is gone, the nearest one above it is watched. */
+  /** Watches the directories of all files. For a missing directory, watches its nearest existing ancestor. */
   #watchDirectories(): void {
     const wanted = new Map(this.files.map((file) => nearestDirectory(dirname(file))));
     for (const [directory, { identity, watcher }] of this.#directories)
@@ -75,7 +75,7 @@ export class FileWatcher {
     for (const [directory, identity] of wanted) {
       if (this.#directories.has(directory)) continue;
       try {
-        // Some versions of libuv abort if Windows reports a change under another name of the directory.
+        // Use the real path: some versions of libuv abort if Windows reports a change under an alias of the directory.
         const watcher = watch(realPath(directory), () => this.#settle(SETTLE_MS, false));
         watcher.on("error", () => {
           watcher.close();
@@ -83,15 +83,14 @@ export class FileWatcher {
         });
         this.#directories.set(directory, { identity, watcher });
       } catch {
-        // The directory is gone again, or the system has no more watches. The files are still looked at from time to
-        // time.
+        // The directory has vanished, or the system is out of watches. Polling still covers the files.
       }
     }
   }
 }
 
 function signatureOf(file: string): string {
-  // statSync would throw if a file is where a directory should be.
+  // statSync would throw if a component of the path is a file instead of a directory.
   if (!existsSync(file)) return MISSING;
   const stat = statSync(file, { bigint: true, throwIfNoEntry: false });
   return stat === undefined ? MISSING : `${stat.mtimeNs} ${stat.size} ${stat.dev} ${stat.ino}`;

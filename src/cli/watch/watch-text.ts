@@ -1,7 +1,6 @@
 /**
- * The text of `--watch` after a save: the difference to the run before. First come counterexamples that are new or take
- * another way, then a line for each change. If nothing has changed, there is a single line. Times, memory and line
- * numbers do not count.
+ * The text that `--watch` prints after a save: new or changed counterexamples first, then one line for each difference
+ * from the previous run, or a single line if there is none. Time, memory and line numbers are ignored.
  */
 
 import type { FinishedRun } from "../../check/in-this-process.ts";
@@ -10,7 +9,6 @@ import { columns, grouped, hang, plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 
-/** Returns the text; it ends with a line break. */
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
   const rows = differences(before, report);
@@ -38,7 +36,7 @@ function inShort(report: CheckReport): string {
   return `${report.verdict}${names === "" ? "" : `: ${names}`}; ${counts(report)}`;
 }
 
-/** Returns the changes; each row says what has changed, and how. */
+/** Returns one row for each difference: the item that changed, and how it changed. */
 export function differences(before: CheckReport, after: CheckReport): string[][] {
   const rows: string[][] = [];
   const changed = (what: string, from: unknown, to: unknown): void => {
@@ -90,7 +88,7 @@ function propertyRows(
 
 function actionRows(before: CheckReport, after: CheckReport, rows: string[][]): void {
   const [from, to] = [before.coverage.actions, after.coverage.actions];
-  // A search that ended early may not have come to an action. That is no difference of the spec.
+  // A search that stopped early may not have reached a state that enables the action, so the row says "so far".
   const complete = (report: CheckReport): boolean => report.states.queued === 0;
   for (const name of namesOf(from, to)) {
     const [was, is] = [from[name]?.enabled, to[name]?.enabled];
@@ -120,7 +118,7 @@ function keyOf({ kind, property, instance }: ReportedViolation): string {
   return JSON.stringify([kind, property, instance]);
 }
 
-/** Whether two violations have the same steps, states and message. The place in the source may have moved. */
+/** Whether two violations have the same trace and message. Their source locations are ignored. */
 function isSame(before: ReportedViolation | undefined, after: ReportedViolation): boolean {
   const contentOf = ({ message, trace }: ReportedViolation): string => JSON.stringify([message, trace]);
   return before !== undefined && contentOf(before) === contentOf(after);
