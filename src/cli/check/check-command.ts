@@ -1,4 +1,4 @@
-/** `dscheck check`. */
+/** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { type OfCommand, runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
@@ -53,18 +53,17 @@ export async function checkAndReport(
   await stopHandlingInterrupts();
   const { report, internalError } = checked;
   if (internalError !== null) writeInternalError(internalError);
-  const told = { ...checked, coverage: given.flags.has("coverage") };
-  const printed = await writeReports(targets, told);
-  await print((json ? jsonText(report) : await terminalText(told, quiet)) + printed);
+  const input = { ...checked, coverage: given.flags.has("coverage") };
+  const printed = await writeReports(targets, input);
+  await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
-  if (directory !== undefined) await tellKept(directory, checked, given.flags.has("continue"));
-  // Wait for the process, so that tools which measure this command count its time and memory: the system counts a child
-  // process only after its parent has waited for it.
+  if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
+  // Wait for the child process: tools that measure this command see a child's time and memory only after that.
   await started?.end();
   return checked;
 }
 
-/** Throws a UserError for an option about output that would change nothing. */
+/** Throws a UserError if an output option would have no effect. */
 export function expectEffect({ flags }: Arguments, json: boolean, targets: readonly Target[]): void {
   const quiet = flags.has("quiet");
   if (quiet && flags.has("full-states") && !json && !targets.some(({ kind }) => kind === "json"))
@@ -76,14 +75,15 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
     );
 }
 
-/**
- * Removes or keeps the checkpoint. Called after the report, so that no result is lost if the process is killed in
- * between.
- */
-async function tellKept(directory: string, { result }: FinishedRun, keepGoing: boolean): Promise<void> {
+/** Removes or keeps the checkpoint. Call this after the report is out, so that a kill in between loses no result. */
+async function finishCheckpoint(
+  directory: string,
+  { result }: FinishedRun,
+  keepGoing: boolean,
+): Promise<void> {
   const { settleCheckpoint } = await import("../../check/checkpoints/checkpoints.ts");
-  const howToGoOn = settleCheckpoint(directory, result, keepGoing);
-  if (howToGoOn !== null) process.stderr.write(`dscheck: ${howToGoOn}\n`);
+  const howToResume = settleCheckpoint(directory, result, keepGoing);
+  if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);
 }
 
 export async function failedRun({ spec, values, flags }: Arguments, error: unknown): Promise<FailedRun> {

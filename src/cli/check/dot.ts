@@ -1,18 +1,18 @@
 /**
- * A state graph for Graphviz. A state's label is its number and what changed since the state from which it was first
- * found (for initial states: everything); the whole state is in its tooltip, which SVG shows. Nothing is told by
- * colour alone.
+ * Formats a state graph for Graphviz. A node's label has the state's number and its changes from the state that first
+ * reached it; an initial state is shown in full. The tooltip, which SVG displays, has the whole state. No information
+ * is conveyed by colour alone.
  */
 
 import { changesOf } from "../../report/changes.ts";
 import { format } from "../../report/itf.ts";
+import { plural } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { changeText } from "../../report/text/trace-text.ts";
 import type { ItfState } from "../../walk/trace.ts";
 import type { GraphState, GraphStep, StateGraph } from "./state-graph.ts";
 
-/** The file says this of the run. */
 export type DotRun = Pick<RunInfo, "spec" | "file" | "parameters" | "version" | "networks">;
 
 export function dotGraph(run: DotRun, graph: StateGraph): string {
@@ -21,14 +21,14 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const comment = [
     `${run.spec} (${run.file}) ${parameters.join(" ")}`.trim(),
-    `${count(graph.states.length - outside, "state")} and ${count(graph.steps.length, "step")}, by dscheck ${run.version}. Symmetry is not used: every permutation`,
+    `${plural(graph.states.length - outside, "state")} and ${plural(graph.steps.length, "step")}, by dscheck ${run.version}. Symmetry is not used: every permutation`,
     "of interchangeable ids is a state of its own, as with --no-symmetry.",
     ...(outside === 0
       ? []
-      : [`Besides, ${count(outside, "state")} outside a constraint, dotted: not explored.`]),
+      : [`Besides, ${plural(outside, "state")} outside a constraint, dotted: not explored.`]),
     ...(unexpanded === 0
       ? []
-      : [`${count(unexpanded, "state")} at the greatest depth, dotted: not explored.`]),
+      : [`${plural(unexpanded, "state")} at the greatest depth, dotted: not explored.`]),
   ];
   return [
     ...comment.map((line) => `// ${printable(line).replaceAll(/\s+/g, " ")}`),
@@ -45,7 +45,7 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
 function nodeLine(state: GraphState, graph: StateGraph, run: DotRun): string {
   const lines = [heading(state), ...labelLines(state, graph, run)];
   const attributes = [
-    // \l ends a line and sets it to the left.
+    // In DOT, \l ends a left-aligned line.
     `label="${lines.map((line) => escaped(line)).join("\\l")}\\l"`,
     `tooltip="${stateLines(state.state).map(escaped).join("\\n")}"`,
     ...looks(state),
@@ -53,7 +53,7 @@ function nodeLine(state: GraphState, graph: StateGraph, run: DotRun): string {
   return `  ${state.number} [${attributes.join(", ")}];`;
 }
 
-/** `7 deadlock, violates Agreement(n1)` */
+/** Returns a text such as `7 deadlock, violates Agreement(n1)`. */
 function heading(state: GraphState): string {
   const marks = [
     state.initial ? "initial" : "",
@@ -109,15 +109,11 @@ function quoted(text: string): string {
   return `"${escaped(text)}"`;
 }
 
-/** Escapes text inside quotes: Graphviz reads \N and the like, and decodes entities as HTML does. */
+/** Escapes text for a quoted DOT string, in which Graphviz would expand sequences such as \N and HTML entities. */
 function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s/g, " ")
     .replaceAll("\\", "\\\\")
     .replaceAll('"', '\\"')
     .replaceAll(/&(?=#?\w+;)/g, "&amp;");
-}
-
-function count(number: number, noun: string): string {
-  return `${number.toLocaleString("en-US")} ${noun}${number === 1 ? "" : "s"}`;
 }

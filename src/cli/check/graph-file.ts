@@ -1,26 +1,23 @@
-/** `--dump-graph FILE`: the state graph of a small model, for Graphviz. Runs functions of the spec. */
+/** The thread program of `--dump-graph`: explores a small model and writes its state graph for Graphviz. */
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import { declaredBy } from "../../check/model-info.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { packageVersion } from "../../check/version.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 import { rawOptions } from "../raw-options.ts";
 import { exploreGraph } from "./graph.ts";
 
-/** Largest number of states that Graphviz can lay out and a person can read. */
+/** Roughly the most states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;
 
-/**
- * Explores the states and writes the graph, or says why not. Throws a UserError, before anything is written, if the
- * model is too large.
- */
+/** Writes the graph, or a warning on a spec error. Throws a UserError and writes nothing if the model is too large. */
 export async function writeGraph(given: Arguments, file: string): Promise<void> {
   checkPlace(file, given.spec!);
   const options = checkOptions(rawOptions(given), "command");
@@ -33,8 +30,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
     const { depthMax, properties, deadlock } = options.search;
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states without symmetry with these parameters; lower them, or give --max-depth`,
       );
     const { dotGraph } = await import("./dot.ts");
@@ -48,9 +44,10 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
       version: packageVersion(),
       networks,
     };
-    write(file, dotGraph(run, graph));
+    const text = dotGraph(run, graph);
+    attempt(`cannot write the graph ${file}`, () => writeFileSync(file, text));
   } catch (error) {
-    // The search finds the same error, and says more about it.
+    // The check that follows finds the same error and reports it in detail.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
     const why = error instanceof RuleError ? "the spec breaks a rule" : "the spec cannot be evaluated";
     process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) is not written\n`);
@@ -59,21 +56,12 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
   }
 }
 
-/** Checks the place of the file before anything is explored. */
+/** Validates the output path before the exploration starts. */
 function checkPlace(file: string, spec: string): void {
   const directory = statOf(dirname(resolve(file)));
   if (directory === undefined || !directory.isDirectory())
-    throw new UserError(EXIT.option, `--dump-graph ${file}: the directory ${dirname(file)} does not exist`);
-  if (statOf(file)?.isDirectory() === true)
-    throw new UserError(EXIT.option, `--dump-graph ${file}: it is a directory`);
+    throw wrongOption(`--dump-graph ${file}: the directory ${dirname(file)} does not exist`);
+  if (statOf(file)?.isDirectory() === true) throw wrongOption(`--dump-graph ${file}: it is a directory`);
   if (isSameFile(spec, file))
-    throw new UserError(EXIT.option, `--dump-graph ${file}: would overwrite the spec; name another file`);
-}
-
-function write(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write the graph ${file}: ${(error as Error).message}`);
-  }
+    throw wrongOption(`--dump-graph ${file}: would overwrite the spec; name another file`);
 }

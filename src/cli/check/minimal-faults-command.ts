@@ -1,11 +1,11 @@
-/** `dscheck <spec> --faults ... --minimal-faults`. */
+/** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { commandFor } from "../../check/options/check-words.ts";
-import { checkOptions, type RawOptions } from "../../check/options/options.ts";
+import { checkOptions, type RawOptions, wrongOption } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -23,33 +23,30 @@ import {
 } from "./minimal-faults.ts";
 import { minimalFaultsText } from "./minimal-faults-text.ts";
 
-/** Each combination is a search, so their number is limited. */
+/** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;
 
-/** With a short `--max-seconds` the spec still gets so long to declare its models. */
+/** The spec gets at least this long to declare its models, even if --max-seconds is shorter. */
 const LOADING_MS = 10_000;
 
 export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
   const raw = rawOptions(given);
   const limits = limitsIn(raw);
   if (given.flags.has("simulate"))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--simulate shows no combination to be harmless, so it does not go with --minimal-faults; remove one",
     );
   for (const name of ["checkpoint", "disk"])
     if (given.values.has(name))
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--${name} keeps one search, so it does not go with --minimal-faults, which makes many; remove one`,
       );
   if (given.values.has("expect"))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--expect is about one search, so it does not go with --minimal-faults, which makes many; remove one",
     );
   interruptible();
-  const tell = (text: string): void => {
+  const showProgress = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
   refuseTla(given.spec!, "--minimal-faults", "its faults are actions, so vary their bounds with --set");
@@ -61,7 +58,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     const secondsLeft = (secondsMax ?? 0) - (performance.now() - started) / 1000;
     if (secondsMax !== null && secondsLeft <= 0) return null;
     const faults = wordsOf(budgets);
-    tell(faults.join(" "));
+    showProgress(faults.join(" "));
     const asked = {
       ...raw,
       ...(secondsMax === null ? {} : { maxSeconds: secondsLeft }),
@@ -71,9 +68,9 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     };
     const options = checkOptions(asked, "command");
     const { report } = await new CheckProcess().check(path, options, { signal: interrupted });
-    // An error is no verdict: nothing is known of this combination, nor of any larger one.
+    // An error gives no verdict for this combination or any larger one, so give up.
     if (report.error !== null && !interrupted.aborted) {
-      tell("");
+      showProgress("");
       throw new UserError(report.error.code, `with ${faults.join(" ")}: ${report.error.message}`);
     }
     for (const { name, kind, limit } of report.bounds)
@@ -86,7 +83,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const propertiesOf = await declaredProperties(path, raw, limits);
   const { breaking, declared, partlyDeclared, assumed, goals, checked, undecided, waiting } =
     await minimalFaults(limits, { propertiesOf, check }, others);
-  tell("");
+  showProgress("");
   if (interrupted.aborted) return EXIT.interrupted;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
   const [first] = properties.filter((one) => one.breaking.length > 0);
@@ -121,7 +118,10 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   return exitCode;
 }
 
-/** Declares the model for each combination. Throws a UserError if one fails, or if none has a property that is asked for. */
+/**
+ * Declares the model for each combination, and returns a look-up of its properties. Throws a UserError if a declaration
+ * fails, or if no combination has a property that --property names.
+ */
 async function declaredProperties(
   path: string,
   raw: RawOptions,
@@ -138,7 +138,7 @@ async function declaredProperties(
         throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
       });
   const { secondsMax } = checkOptions(raw, "command").search;
-  // A spec may never finish loading.
+  // Apply --max-seconds here too, because a spec may never finish loading.
   const timer =
     secondsMax === null ? undefined : setTimeout(thread.interrupt, Math.max(1000 * secondsMax, LOADING_MS));
   const all = new Map<string, readonly DeclaredProperty[]>();
@@ -150,8 +150,7 @@ async function declaredProperties(
     if (unknown !== undefined) {
       const { properties: _, ...unselected } = raw;
       const names = (await declaredWith(limits, unselected)).map(({ name }) => name);
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--property: the spec has no property ${unknown} with any of these faults${didYouMean(unknown, names)}`,
       );
     }
@@ -169,13 +168,11 @@ function limitsIn(raw: RawOptions): Budgets {
   );
   const count = Object.values(limits).reduce((product, limit) => product * (limit + 1), 1);
   if (!(count > 1))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       "--minimal-faults needs faults to combine: --faults restart=1,loss=1 says how many of each at most",
     );
   if (count > COMBINATIONS_MAX)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--minimal-faults: ${count} combinations are more than ${COMBINATIONS_MAX}; give lower budgets`,
     );
   return limits;
@@ -185,11 +182,8 @@ function wordsOf(budgets: Budgets): string[] {
   return Object.entries(budgets).map(([name, count]) => `${name}=${count}`);
 }
 
-/**
- * Returns the command that prints how a combination breaks a property. A deadlock or a failed assertion cannot be
- * selected as a property.
- */
+/** Returns the command that prints the trace for a combination. `properties` is empty for a deadlock or assertion. */
 function commandOf(spec: string, raw: RawOptions, faults: Budgets, properties: readonly string[]): string {
-  // A budget of 0 is named too, because the default of the spec may be another.
+  // Budgets of 0 are included, because the spec's default may not be 0.
   return commandFor(spec, checkOptions({ ...raw, faults: wordsOf(faults), properties }, "command"), false);
 }

@@ -1,9 +1,9 @@
-/** `dscheck ci`: the checks of a configuration, as a gate for changes. */
+/** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { realPath } from "../../check/system/paths.ts";
 import { packageVersion } from "../../check/version.ts";
@@ -11,6 +11,7 @@ import { annotation } from "../../report/formats/github.ts";
 import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
+import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
@@ -22,8 +23,8 @@ import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { wrongChecks } from "./ci-preflight.ts";
-import { isOnGithub, ReportDirectory, tellGithub } from "./ci-reports.ts";
-import { ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
+import { isOnGithub, ReportDirectory, reportToGithub } from "./ci-reports.ts";
+import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { ResultCache } from "./result-cache.ts";
 
@@ -32,7 +33,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
     return await ci(given, json);
   } catch (error) {
     if (isOnGithub(process.env) && error instanceof UserError && error.place !== null) {
-      const root = rootOf({ directory: process.cwd() });
+      const root = rootOf(process.cwd());
       const line = annotation("error", error.place, "dscheck ci cannot run", error.message, root);
       (json ? process.stderr : process.stdout).write(`${line}\n`);
     }
@@ -42,18 +43,18 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
-  // Options that are passed on to the checks are checked before anything runs.
+  // Validate the options that are passed on to the checks before anything runs.
   const { secondsMax } = checkOptions(rawOptions(given), "command").search;
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const base = await baseFor(given, config);
   const directory = new ReportDirectory(config, process.env);
   const colours = paint();
-  const sourceRoot = rootOf(config);
+  const sourceRoot = rootOf(config.directory);
   interruptible();
   if (!json) await printOn(`${plural(config.checks.length, "check")} of ${displayPath(config.file)}\n`);
-  const kept = cacheDirectory(given, config);
-  const cache = kept === null ? null : new ResultCache(kept, warn);
-  const checkpoints = kept === null ? null : new CiCheckpoints(kept, config, base, warn);
+  const cacheRoot = cacheDirectory(given, config);
+  const cache = cacheRoot === null ? null : new ResultCache(cacheRoot, warn);
+  const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const checks = await lookUp(config.checks, sources);
   await refuseWrong(checks);
@@ -81,14 +82,14 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const exitCode = exitCodeOf(rows);
   const end = ciEnd(rows, paintFor(false));
   const files = await directory.write(rows, end);
-  const annotations = tellGithub(rows, files, config.reportDirectory, end, process.env);
+  const annotations = reportToGithub(rows, files, config.reportDirectory, end, process.env);
   for (const { place, name, input } of rows)
     if (isWrongConfig(input)) warn(`${place}: ${name}: ${input?.report.error?.message}`);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const shown = { version: packageVersion(), config: displayPath(config.file), base: shownBase };
     await print(jsonText(ciReport({ ...shown, rows, files, exitCode })));
-    // Standard output has the document alone. The runner of GitHub reads annotations from standard error, too.
+    // Standard output holds only the JSON document. GitHub's runner also reads annotations from standard error.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
@@ -97,7 +98,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   return exitCode;
 }
 
-/** Shows the progress of the check that runs, with its name. Checks run one after another. */
+/** Shows the name and progress of the current check. Checks run one after another. */
 class CheckProgress {
   readonly #count: number;
   #shown: { readonly check: CiCheck; readonly line: ProgressLine } | null = null;
@@ -121,7 +122,7 @@ class CheckProgress {
   }
 }
 
-/** Reports what is wrong with each check that does not fit its spec. If there is one, it throws, and nothing runs. */
+/** Reports every check whose options do not fit its spec, and throws if there is any, so that no check runs. */
 async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   const asked = checks.filter(({ runs }) => runs).map(({ check }) => check);
   const wrong = (await wrongChecks(asked)).map(({ index, message }) => {
@@ -133,16 +134,14 @@ async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   if (last !== undefined) throw last;
 }
 
-type Row = Awaited<ReturnType<typeof runChecks>>[number];
-
-function exitCodeOf(rows: readonly Row[]): number {
+function exitCodeOf(rows: readonly CiRow[]): number {
   if (interrupted.aborted) return EXIT.interrupted;
   if (rows.some(({ input }) => isWrongConfig(input))) return EXIT.option;
   return rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
-/** Whether an option or parameter of the check is wrong. That is a fault of the configuration, not of the spec. */
-function isWrongConfig(input: Row["input"]): boolean {
+/** Whether the check failed on a wrong option or parameter, which is the configuration's fault and not the spec's. */
+function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
   return code === EXIT.option || code === EXIT.assumption;
 }
@@ -151,12 +150,11 @@ function warn(message: string): void {
   process.stderr.write(`${logLine(`dscheck: ${message}`)}\n`);
 }
 
-/** Returns the directory of the cache; null if nothing is kept. */
+/** Returns the cache directory; null with --no-cache. */
 function cacheDirectory({ values, flags }: Arguments, { directory }: LoadedConfig): string | null {
   const named = values.get("cache")?.[0];
   if (!flags.has("no-cache")) return named ?? join(directory, "node_modules", ".cache", "dscheck");
-  if (named !== undefined)
-    throw new UserError(EXIT.option, "--cache has no effect with --no-cache; remove one");
+  if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");
   return null;
 }
 
@@ -165,14 +163,12 @@ async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Prom
   const revision = given ?? baseOfEnvironment(process.env);
   if (revision !== null) return readBase(config, revision, given !== undefined, warn);
   if (flags.has("changed-only"))
-    throw new UserError(EXIT.option, "--changed-only has no effect without a base; add --base REV");
+    throw wrongOption("--changed-only has no effect without a base; add --base REV");
   return null;
 }
 
-/** Returns the root of the repository, as CI systems look for files relative to it. */
-function rootOf({
-  directory,
-}: Pick<LoadedConfig, "directory">): { root: string; directory: string } | undefined {
+/** Returns the root of the repository, because CI systems resolve the paths in reports against it. */
+function rootOf(directory: string): SourceRoot | undefined {
   const root = repositoryRoot(directory) ?? process.env.GITHUB_WORKSPACE ?? process.env.CI_PROJECT_DIR;
   return root === undefined || root === "" ? undefined : { root, directory: realPath(process.cwd()) };
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the checks of a configuration, one after another. Each result is taken from the cache, or the check runs in a
- * process of its own, so that a failure there affects no other check.
+ * Runs the checks of a configuration one after another, unless their results are cached. Each check runs in its own
+ * process, so that a crash affects no other check.
  */
 
 import { errorData } from "../../check/error-data.ts";
@@ -20,38 +20,37 @@ import type { Resources } from "../raw-options.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
-import type { CiCheckpoints, KeptSearch } from "./ci-checkpoints.ts";
+import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import type { CiRow } from "./ci-text.ts";
 import { coverageOf } from "./coverage.ts";
-import { isLasting, type Key, keyOf, type ResultCache } from "./result-cache.ts";
+import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 
 export interface CiOptions {
-  /** Null: no result is remembered. */
+  /** Null if results are not cached. */
   readonly cache: ResultCache | null;
-  /** Null: a search that a budget ends begins anew in the next run. */
+  /** Null if a search that runs out of budget must restart in the next run. */
   readonly checkpoints: CiCheckpoints | null;
   readonly base: Base | null;
-  /** Leave out checks that are unchanged since the base, also if their results are not known. */
+  /** Skip the checks that are unchanged since the base, even if they have no cached result. */
   readonly changedOnly: boolean;
   readonly failFast: boolean;
-  /** Options for each run. */
   readonly resources: Resources;
-  /** The seconds that all runs may take together. */
+  /** The time budget of all checks together; null for no limit. */
   readonly secondsMax: number | null;
   readonly onProgress: (check: CiCheck, progress: Progress) => void;
   readonly onRow: (row: CiRow) => void;
-  /** Aborting ends the check that runs, without a result; those after it do not run. */
+  /** Aborting ends the current check without a result and skips the remaining checks. */
   readonly signal: AbortSignal;
 }
 
-/** A check, with what is known of it before anything runs. */
+/** A check with its cache key, its cached result (`known`) and its status relative to the base. */
 export interface LookedUp {
   readonly check: CiCheck;
-  /** Null if the spec cannot be bundled, or may read something that is in no key. */
+  /** Null if the spec cannot be bundled, or may read input that a key cannot cover. */
   readonly key: Key | null;
   readonly isUnchanged: boolean;
   readonly known: ReportInput | null;
-  /** Whether the check has to run: its result is not known, and it is not left out. */
+  /** Whether the check has to run: it has no cached result, and --changed-only does not skip it. */
   readonly runs: boolean;
 }
 
@@ -69,7 +68,7 @@ export async function lookUp(
   return found;
 }
 
-/** About the time that it takes to start a check. */
+/** A check is not started with less time left than this, which is roughly its start-up time. */
 const SECONDS_MIN = 1;
 
 export async function runChecks(checks: readonly LookedUp[], options: CiOptions): Promise<CiRow[]> {
@@ -102,39 +101,37 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
       ...notRun(check, "--changed-only: unchanged since the base, and its result is not known"),
       ...more,
     };
-  // Nothing is known of this check, so it is no pass.
+  // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
     return { ...notRun(check, `--max-seconds ${options.secondsMax} is used up`), ...more, good: false };
   const maxSeconds = Math.min(check.maxSeconds ?? Number.POSITIVE_INFINITY, Number(secondsLeft.toFixed(1)));
   const budgeted = Number.isFinite(maxSeconds) ? { ...check, maxSeconds } : check;
-  const { found, ...sittings } = await runKept(budgeted, key, options);
+  const { found, ...resumed } = await runWithCheckpoint(budgeted, key, options);
   if (found === null) {
-    const { statesKept } = sittings;
-    const kept = statesKept === 0 ? "" : `; the next run goes on from ${plural(statesKept, "state")}`;
-    return { ...notRun(check, `interrupted${kept}`), ...more, ...sittings };
+    const { statesKept } = resumed;
+    const saved = statesKept === 0 ? "" : `; the next run goes on from ${plural(statesKept, "state")}`;
+    return { ...notRun(check, `interrupted${saved}`), ...more, ...resumed };
   }
-  return { ...rowFrom(check, found, sittings), ...more };
+  return { ...rowFrom(check, found, resumed), ...more };
 }
 
-/** Returns null for a UserError: a spec that cannot be bundled has no key, and the run of its check reports why. */
+/** Swallows a UserError. A spec that cannot be bundled has no key, and its check reports the error later. */
 function expectUserError(error: unknown): null {
   if (error instanceof UserError) return null;
   throw error;
 }
 
-/** Stores a result in the cache. If a file was saved while the search went on, the result belongs to no key. */
-async function memoize(
+/** Caches a result, unless a source file changed during the search: the result would then match no key. */
+async function cacheResult(
   found: ReportInput,
   check: CiCheck,
   key: Key | null,
   cache: ResultCache | null,
 ): Promise<void> {
-  if (cache === null || key === null || !isLasting(found)) return;
+  if (cache === null || key === null || !isCacheable(found)) return;
   const after = await keyOf(check, process.cwd()).catch(expectUserError);
   if (after?.hash === key.hash) cache.write(key.hash, found);
 }
-
-// --- rows ------------------------------------------------------------------------------------------
 
 function notRun(check: CiCheck, why: string): CiRow {
   return {
@@ -152,37 +149,31 @@ function notRun(check: CiCheck, why: string): CiRow {
   };
 }
 
-function labelled({
-  index,
-  name,
-  expect,
-  place,
-  at,
-  path,
-}: CiCheck): Pick<CiRow, "index" | "name" | "expect" | "place" | "at" | "file"> {
+function labelled(check: CiCheck): Pick<CiRow, "index" | "name" | "expect" | "place" | "at" | "file"> {
+  const { index, name, expect, place, at, path } = check;
   return { index, name, expect, place, at, file: displayPath(path) };
 }
 
 function rowFrom(
   check: CiCheck,
   input: ReportInput,
-  sittings: Sittings = { statesBefore: 0, statesKept: 0 },
+  resumed: Resumed = { statesBefore: 0, statesKept: 0 },
 ): CiRow {
   const { result: found } = input;
   const differences =
-    sittings.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, sittings);
+    resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
-  // If reports show what failed, they need not say as well that it was expected to hold.
-  const isTold = found.violations.length > 0 || found.verdict === "unreached";
+  // If the reports show a violation, they need not add that the check was expected to hold.
+  const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
-    check.expect === "holds" && isTold && differences.length === 1
+    check.expect === "holds" && isShown && differences.length === 1
       ? null
       : { outcome: `${check.expect}${counts.join("")}`, met: differences.length === 0 };
-  const told = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
+  const reported = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
   return {
     ...labelled(check),
-    input: told,
+    input: reported,
     good: differences.length === 0 && coverage.missing.length === 0,
     why: null,
     differences: [...differences, ...coverage.missing],
@@ -190,15 +181,15 @@ function rowFrom(
     key: null,
     changed: null,
     cached: false,
-    ...sittings,
+    ...resumed,
   };
 }
 
-/** Returns what to say of a check that has not come to its end. Nothing else is known of it yet. */
+/** Returns the messages for a check that stopped early. They replace the comparison with the expected result. */
 function unfinished(
   { maxSeconds }: CiCheck,
   { run, result, report }: ReportInput,
-  { statesBefore, statesKept }: Sittings,
+  { statesBefore, statesKept }: Resumed,
 ): string[] {
   const next =
     statesKept > statesBefore
@@ -208,11 +199,10 @@ function unfinished(
   if (stopped?.by !== "seconds")
     return [`unfinished: ${next}`, report.error?.message ?? verdictInWords(run, result)];
   const budget = run.limits.seconds === maxSeconds ? `maxSeconds ${maxSeconds}` : "--max-seconds";
-  const told = `unfinished: ${budget} is used up; ${next}`;
-  return stopped.growing === "" ? [told] : [told, stopped.growing];
+  const reported = `unfinished: ${budget} is used up; ${next}`;
+  return stopped.growing === "" ? [reported] : [reported, stopped.growing];
 }
 
-/** Returns what is not as the configuration says. */
 function differencesOf(check: CiCheck, { run, result, report }: ReportInput): string[] {
   return differencesFrom(check, report, {
     outcome: (expected) => {
@@ -224,37 +214,34 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
   });
 }
 
-/** The states that this run began with, and those that are kept for the next one. */
-type Sittings = Pick<CiRow, "statesBefore" | "statesKept">;
+/** The number of states that this run restored from a checkpoint, and the number that it saved for the next run. */
+type Resumed = Pick<CiRow, "statesBefore" | "statesKept">;
 
-/**
- * Resumes the search of an earlier run, if there is one. Keeps the search for the next run if it does not come to its
- * end.
- */
-async function runKept(
+/** Runs a check, resuming its checkpoint if there is one. Leaves a checkpoint if the search does not finish. */
+async function runWithCheckpoint(
   check: CiCheck,
   key: Key | null,
   options: CiOptions,
-): Promise<Sittings & { readonly found: ReportInput | null }> {
-  const kept = (await options.checkpoints?.begin(check, options.resources)) ?? null;
-  const found = await runCheck(check, options, kept);
-  // The result is stored before the search is removed: whatever ends this process, one of the two is there.
-  if (found !== null) await memoize(found, check, key, options.cache);
+): Promise<Resumed & { readonly found: ReportInput | null }> {
+  const saved = (await options.checkpoints?.begin(check, options.resources)) ?? null;
+  const found = await runCheck(check, options, saved);
+  // Cache the result before removing the checkpoint, so that one of them exists whenever the process is killed.
+  if (found !== null) await cacheResult(found, check, key, options.cache);
   return {
     found,
-    statesBefore: kept?.statesBefore ?? 0,
-    statesKept: kept?.settle(found?.result ?? null) ?? 0,
+    statesBefore: saved?.statesBefore ?? 0,
+    statesKept: saved?.settle(found?.result ?? null) ?? 0,
   };
 }
 
-/** Runs a check. Returns the input of reports; null if the check was interrupted. */
+/** Runs a check in a new process. Returns null if it was interrupted; an error becomes a failed result. */
 async function runCheck(
   check: CiCheck,
   { resources, signal, onProgress }: CiOptions,
-  kept: KeptSearch | null,
+  saved: SavedSearch | null,
 ): Promise<ReportInput | null> {
   try {
-    const checkpoint = kept === null ? {} : { checkpoint: kept.directory, resume: kept.statesBefore > 0 };
+    const checkpoint = saved === null ? {} : { checkpoint: saved.directory, resume: saved.statesBefore > 0 };
     const given = checkOptions({ ...optionsOf(check), ...resources, ...checkpoint }, "program");
     const optional = given.search.checkpoint && {
       checkpoint: { ...given.search.checkpoint, isOptional: true as const },

@@ -1,9 +1,10 @@
-/** Expands `*` and `?` in the names of logs. The shells of Windows leave that to the program. */
-import { existsSync, readdirSync } from "node:fs";
+/** Expands `*` and `?` in the names of logs, because Windows shells leave that to the program. */
+import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { slashed } from "../../check/system/paths.ts";
+import { namesIn } from "../files.ts";
 
-/** Returns the files that a word matches, sorted. Returns the word if it names a file, or matches none. */
+/** Returns the sorted files that match `word`, or `word` itself if it names a file or matches nothing. */
 export function expandWildcards(word: string): string[] {
   const found = existsSync(word) ? [] : matches(word);
   return found.length === 0 ? [word] : found.map((file) => slashed(file));
@@ -16,20 +17,11 @@ function matches(path: string): string[] {
     .replaceAll(/[.+^${}()|[\]\\]/g, "\\$&")
     .replaceAll("?", ".")
     .replaceAll("*", ".*");
-  // As in sh, only a dot matches the dot of a hidden file.
+  // As in sh, a wildcard does not match the leading dot of a hidden file.
   const pattern = new RegExp(`^${name.startsWith(".") ? "" : "(?!\\.)"}${source}$`, "u");
   return matches(dirname(path)).flatMap((directory) =>
     namesIn(directory)
       .filter((one) => pattern.test(one))
       .map((one) => join(directory, one)),
   );
-}
-
-function namesIn(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    // It is a file, or cannot be read: nothing in it matches.
-    return [];
-  }
 }

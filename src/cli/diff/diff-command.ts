@@ -1,35 +1,36 @@
-/** `dscheck diff`: what changed between two versions of a spec, in verdicts and in behaviours. */
+/** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
-import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath, specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import {
+  type DiffInput,
+  type DiffReport,
+  type DirectionInput,
+  diffReport,
+} from "../../diff/behaviour-diff.ts";
+import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
+import { codeChanges } from "../../diff/declared-texts.ts";
+import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
+import type { Observation } from "../../diff/observation.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
-import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
-import { reportTargets, type Target } from "../check/report-files.ts";
+import { reportTargets, type Target, writeReport } from "../check/report-files.ts";
 import { fileAtRevision } from "../git-revision.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { type DiffInput, type DiffReport, type DirectionInput, diffReport } from "./behaviour-diff.ts";
-import { type TransitionSystem, withCommonLabels } from "./behaviours.ts";
-import { textChanges } from "./declared-texts.ts";
 import { type DeclaringSide, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type CheckedVersion, type VersionSource, VersionThread } from "./diff-version.ts";
-import type { ExploredVersion, SpecCode } from "./diff-worker.ts";
-import { type Inclusion, inclusionInParts } from "./inclusion.ts";
-import { checkObservation, type Observation, parseObservation } from "./observation.ts";
+import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
 
-const PROPERTY_KINDS = ["invariant", "step", "reachable", ...TEMPORAL_KINDS];
-
-/** Ids of states and pairs must fit into numbers and tables. */
+/** The largest value of --max-states and --max-pairs: the ids of states and pairs must fit into keys and tables. */
 const LIMIT_MAX = 10_000_000;
 
 export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
@@ -50,13 +51,11 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   for (const { kind, file } of targets) {
     const text = await reportText(kind, input, report);
     if (file === "-") printed += text;
-    else writeReport(file, text);
+    else writeReport(kind, { file, text });
   }
   await print(printed);
   return report.exitCode;
 }
-
-// --- what is compared ----------------------------------------------------------------------------------
 
 function versionSources(
   { specs, values }: Arguments,
@@ -94,8 +93,6 @@ function limitOf({ values }: Arguments, name: "max-states" | "max-pairs", otherw
     throw wrongOption(`--${name}: ${count} is out of range; choose 1 to ${LIMIT_MAX}`);
   return count;
 }
-
-// --- comparing -----------------------------------------------------------------------------------------
 
 async function compare(
   given: Arguments,
@@ -151,43 +148,9 @@ async function compare(
   }
 }
 
-/**
- * Returns what differs in the code. Actions and properties that only one version has are left out: they are listed with
- * the others of their kind.
- */
-function codeChanges(before: SpecCode, after: SpecCode): DiffInput["code"] {
-  const declared = new Set<string>(["action", ...PROPERTY_KINDS]);
-  const functions = textChanges(before.texts, after.texts).filter(
-    ({ kind, change }) => change === "text" || !declared.has(kind),
-  );
-  return { differs: before.hash !== after.hash, functions };
-}
-
 function namesIn({ run }: CheckedVersion): { actions: string[]; variables: string[] } {
   const { actions, variables } = run.declared;
   return { actions: actions.map(({ name }) => name), variables: variables.map(({ name }) => name) };
-}
-
-/** Rejects `--observe` items that never occur. A field must occur in both versions, a message type in at least one. */
-function checkSeen(explored: readonly ExploredVersion[], labels: readonly [string, string]): void {
-  if (explored.some(({ system }) => !isComplete(system))) return;
-  const [inOld, inNew] = explored.map(({ unseen }) => unseen) as [readonly string[], readonly string[]];
-  for (const [unseen, label] of [[inOld, labels[0]] as const, [inNew, labels[1]] as const])
-    for (const item of unseen)
-      if (item.startsWith("variable:"))
-        throw wrongOption(`--observe ${item}: in ${label} this field is in no reachable state`);
-      else if (inOld.includes(item) && inNew.includes(item))
-        throw wrongOption(`--observe ${item}: in neither version is a message of this type sent or received`);
-}
-
-function isComplete({ expandedCount, stateCount }: TransitionSystem): boolean {
-  return expandedCount === stateCount;
-}
-
-function sizeOf(system: TransitionSystem): { states: number; steps: number; isComplete: boolean } {
-  // Without the states 0 and 1, and without the steps to the initial states.
-  const steps = system.label.length - system.firstStep[1];
-  return { states: system.stateCount - 2, steps, isComplete: isComplete(system) };
 }
 
 function givenTexts({ values }: Arguments): string[] {
@@ -196,9 +159,7 @@ function givenTexts({ values }: Arguments): string[] {
   return [...nodes, ...(values.get("set") ?? []), ...faults];
 }
 
-/**
- * Compares two systems in pieces. It runs in this thread and may take minutes, and an interrupt must be able to end it.
- */
+/** Runs the inclusion check. It may take minutes in this thread, so it regularly yields to let an interrupt in. */
 async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: number): Promise<Inclusion> {
   const comparing = inclusionInParts(a, b, pairsMax);
   for (;;) {
@@ -210,7 +171,7 @@ async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: numb
   }
 }
 
-/** Finds behaviours that the version of `thread` has and the other has not. */
+/** Searches for a behaviour that `system` has and `other` lacks. `thread` holds the version of `system`. */
 async function direction(
   thread: VersionThread,
   system: TransitionSystem,
@@ -228,8 +189,6 @@ async function direction(
     difference: { word: textsOf(word), instead: textsOf(instead).sort(), isShortest, trace },
   };
 }
-
-// --- reports -------------------------------------------------------------------------------------------
 
 const KINDS = ["text", "json", "markdown"];
 
@@ -253,12 +212,4 @@ async function reportText(kind: string, input: DiffInput, report: DiffReport): P
   if (kind === "text") return textOf(input, report, paintFor(false), 80);
   const { behaviourDiffMarkdown } = await import("./behaviour-diff-markdown.ts");
   return behaviourDiffMarkdown(input, report);
-}
-
-function writeReport(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write the report ${file}: ${(error as Error).message}`);
-  }
 }

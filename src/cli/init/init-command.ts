@@ -1,7 +1,6 @@
 /**
- * `dscheck init [directory]`: writes a first spec, the configuration of `dscheck ci` and a workflow that runs it, to a
- * new or an existing project. It never overwrites or changes a file. It lists the files that are there already, with
- * what they lack.
+ * `dscheck init [directory]`: adds a first spec, a configuration for `dscheck ci` and a workflow to a new or existing
+ * project. It never changes an existing file; it only prints what such a file lacks.
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
@@ -10,6 +9,7 @@ import { realPath, slashed } from "../../check/system/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { columns } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 import { git } from "../git.ts";
 import { print, width } from "../terminal.ts";
 import { type Dependency, ownDependency } from "./dependency.ts";
@@ -23,7 +23,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));
   if (existsSync(named) && !statSync(named).isDirectory())
     throw new UserError(EXIT.option, `${given}: is a file; name the directory of the project`);
-  attempt(given ?? ".", () => mkdirSync(named, { recursive: true }));
+  attempt(`cannot write ${given ?? "."}`, () => mkdirSync(named, { recursive: true }));
   const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));
   const project = { directory, name: projectName(directory), manager: packageManager(has) };
@@ -33,17 +33,16 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
     .filter(({ path }) => has(path))
     .map(({ path, lacks }) => ({ path, lacks: lacks(readFileSync(join(directory, path))) }));
   const isLeft = (path: string): boolean => left.some((one) => one.path === path);
-  // A project that gets dscheck from another place needs no copy of this one.
+  // If an existing package.json already has a working dependency on dscheck, the tarball is not needed.
   const isAdded = left.every(({ path, lacks }) => path !== "package.json" || lacks !== null);
   const written = files.filter(({ path }) => !isLeft(path) && (isAdded || path !== dscheck.file));
-  // All contents are made before the first file is written. The packed copy cannot be made if npm is missing, and
-  // package.json names it.
+  // Build all contents before writing any file: packing fails if npm is missing, and package.json names the tarball.
   const contents = written.map(({ path, content }) => [path, content()] as const);
   for (const [path, content] of contents)
-    attempt(path, () => {
+    attempt(`cannot write ${path}`, () => {
       const file = join(directory, path);
       mkdirSync(dirname(file), { recursive: true });
-      // Fails if another process has made the file meanwhile.
+      // "wx" fails if another process has created the file in the meantime.
       writeFileSync(file, content, { flag: "wx" });
     });
   const steps = installSteps(project, dscheck, written, isAdded);
@@ -56,7 +55,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
     `Commit ${lockFile} with the rest: CI installs what it names.`,
     "For specs in TLA+ see node_modules/dscheck/docs/TLA.md.",
   ];
-  await print(`${[...toldFiles(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
+  await print(`${[...fileLines(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
 }
 
@@ -65,7 +64,7 @@ interface LeftFile {
   readonly lacks: string | null;
 }
 
-function toldFiles(written: readonly InitFile[], left: readonly LeftFile[]): string[] {
+function fileLines(written: readonly InitFile[], left: readonly LeftFile[]): string[] {
   const said: string[] = [];
   if (written.length > 0) said.push("Wrote", ...table(written.map(({ path, what }) => [path, what])), "");
   if (left.length > 0)
@@ -77,7 +76,7 @@ function toldFiles(written: readonly InitFile[], left: readonly LeftFile[]): str
   return said;
 }
 
-/** Returns the commands that install dscheck, each with what it does. */
+/** Returns the commands that install dscheck, each with an explanation that may be empty. */
 function installSteps(
   { directory, manager }: Project,
   dscheck: Dependency,
@@ -103,7 +102,7 @@ function table(rows: readonly (readonly string[])[]): string[] {
   return columns(rows, "  ", width()).map((line) => line.trimEnd());
 }
 
-/** Returns a name that npm accepts. */
+/** Derives a valid npm package name from the directory. */
 function projectName(directory: string): string {
   const name = basename(directory)
     .toLowerCase()
@@ -111,12 +110,4 @@ function projectName(directory: string): string {
     .replace(/^-+|-+$/g, "");
   // A package cannot depend on a package of its own name.
   return name === "" || name === "dscheck" ? "specs" : name;
-}
-
-function attempt(what: string, act: () => void): void {
-  try {
-    act();
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write ${what}: ${(error as Error).message}`);
-  }
 }

@@ -1,6 +1,6 @@
-/** `dscheck suite`. */
-import { EXIT, UserError } from "../../check/errors.ts";
-import { checkOptions } from "../../check/options/options.ts";
+/** `dscheck suite`: selects recorded checks of the packaged specs and published bugs, and runs them. */
+import { EXIT } from "../../check/errors.ts";
+import { checkOptions, wrongOption } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { commitsAtOnce } from "../../check/system/memory.ts";
 import { processorCount } from "../../check/system/processors.ts";
@@ -19,15 +19,13 @@ export async function suiteCommand(given: Arguments, json: boolean): Promise<num
     .filter(({ small = true }) => small || given.flags.has("all"))
     .filter(({ spec }) => given.specs.every((word) => spec.includes(word)));
   if (rows.length === 0)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `no recorded model is of a spec named ${given.specs.join(" ")}; dscheck suite alone has them all`,
     );
   const colours = paint();
   interruptible();
   if (!json) await printOn(`${suiteHeader()}\n`);
-  // Small models gain more from running side by side than from several workers. Large ones need all cores, and the
-  // memory.
+  // Small models run fastest side by side with one worker each. Large models need all cores and all memory.
   const share = !given.flags.has("all") && !given.values.has("workers") && !commitsAtOnce();
   const done = await runSuite(rows, {
     resources: share ? { ...resources(given), workers: "1" } : resources(given),

@@ -1,43 +1,48 @@
 /**
- * Changes the rules of a spec one at a time, and finds out which changes no property notices.
+ * Mutation testing: changes the rules of a spec one at a time, and finds the mutants that no property notices.
  *
- * All changes are in one module, which threads load once. Without any change it must give the counts of the spec as it
- * is written, which has been checked before. Only text that the rules run with the given parameters is changed.
+ * All mutants are compiled into one module, which each thread loads once. With no mutant active, that module must
+ * reproduce the counts of the original spec. Only code that the rules execute with the given parameters is mutated.
  */
 
-import { InternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
-import { interrupted } from "../../check/system/interrupt.ts";
+import { InternalError } from "../check/errors.ts";
+import type { FinishedRun } from "../check/in-this-process.ts";
+import type { CheckedOptions } from "../check/options/options.ts";
+import { interrupted } from "../check/system/interrupt.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
-import { MutantSearch } from "./mutant-search.ts";
-import { RUN, type Searched } from "./mutant-thread.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
+import { EXECUTED, type MutantSpec, type Searched } from "./search.ts";
 
-/**
- * The search with a change is given up if it has so many times the states, or takes so many times the time, of the spec
- * as it is written.
- */
+/** A mutant's search is abandoned when it exceeds these multiples of the original spec's states or time. */
 const STATES_FACTOR = 10;
 const STATES_MIN = 10_000;
 const TIME_FACTOR = 20;
 const TIME_MS_MIN = 10_000;
 
+/** Runs the functions of search.ts in another thread, which the caller provides. */
+export interface Searcher {
+  /** Searches with a mutant (null: the original spec). Resolves to null if the search ran out of time or memory. */
+  search(mutant: number | null, audit: boolean, msMax: number | null): Promise<Searched | null>;
+  placesRun(): Promise<Uint8Array>;
+  end(): Promise<void>;
+}
+
 export interface MutationOptions {
   readonly options: CheckedOptions;
-  /** The number of changes that are checked at a time. */
+  readonly searcherFor: (spec: MutantSpec) => Searcher;
+  /** The number of mutants that are searched in parallel. */
   readonly together: number;
   readonly onProgress: (tried: number, of: number, survived: number) => void;
 }
 
 export type Mutation = Pick<MutationReport, "changes" | "notRun" | "untried">;
 
-/** `checked`: the spec as it is written, which holds. */
+/** Tries all mutants. The first argument is the check of the original spec, which must hold. */
 export async function mutate(
   { run, report }: FinishedRun,
   { all, bundle: { file, inputs, readers, links } }: Mutants,
-  { options, together, onProgress }: MutationOptions,
+  { options, searcherFor, together, onProgress }: MutationOptions,
 ): Promise<Mutation> {
   const spec = {
     file: run.file,
@@ -51,7 +56,7 @@ export async function mutate(
     },
     mutantCount: all.length,
   };
-  const searches = Array.from({ length: together }, () => new MutantSearch(spec));
+  const searches = Array.from({ length: together }, () => searcherFor(spec));
   const tried: Tried[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;
@@ -60,11 +65,11 @@ export async function mutate(
     const original = await unchanged(searches[0], report);
     const msMax = Math.max(TIME_MS_MIN, TIME_FACTOR * (performance.now() - started));
     const places = await searches[0].placesRun();
-    wanted = all.flatMap((_, at) => ((places[at] & RUN.byRules) === 0 ? [] : [at]));
+    wanted = all.flatMap((_, at) => ((places[at] & EXECUTED.byRules) === 0 ? [] : [at]));
     notRun = places.filter((place) => place === 0).length;
     let next = 0;
     let survived = 0;
-    const lane = async (thread: MutantSearch): Promise<void> => {
+    const lane = async (thread: Searcher): Promise<void> => {
       while (next < wanted.length && !interrupted.aborted) {
         const at = wanted[next++];
         const searched = await searchWith(at, thread, original, msMax);
@@ -84,7 +89,7 @@ export async function mutate(
   return { changes: changesOf(tried), notRun, untried: wanted.length - tried.length };
 }
 
-async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["report"]): Promise<Searched> {
+async function unchanged(thread: Searcher, { file, states }: FinishedRun["report"]): Promise<Searched> {
   const searched = (await thread.search(null, false, null))!;
   const { generated, distinct, depth } = searched.states;
   if (generated !== states.generated || distinct !== states.distinct || depth !== states.depth)
@@ -94,13 +99,10 @@ async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["re
   return searched;
 }
 
-/**
- * Searches with a change, and returns what `dscheck` would find. The audit takes long, so it is done only if nothing
- * else fails.
- */
+/** Searches with a mutant as a normal check would. The audit is slow, so it runs only if nothing else fails. */
 async function searchWith(
   mutant: number,
-  thread: MutantSearch,
+  thread: Searcher,
   original: Searched,
   msMax: number,
 ): Promise<Searched | null> {

@@ -1,36 +1,36 @@
 /**
- * Takes the steps of a model as the Stepper does, with memory, to explore every state. The outcomes of an action are
- * remembered under the parts that it read, and the result of an operation under the part. States are lists of numbers,
- * one for the value of each part; equal lists are equal states. On Raft this is about four times as fast as the
- * Stepper. Nothing is ever forgotten, so it is for models of some 100,000 states. Single-threaded.
+ * Computes the same successors as the Stepper, but memoized; on Raft this is about four times as fast. The outcomes of
+ * an action are cached by the parts that it read, and the result of an operation by the part that it changes. Part
+ * values are interned, so equal states are equal lists of numbers. Nothing is ever evicted, which limits this to models
+ * of some 100,000 states. Single-threaded.
  */
 
-import { NotDeterministicError } from "../../engine/evaluation/decision-tree.ts";
-import type { RunOutcome } from "../../engine/evaluation/error-places.ts";
-import { runAction } from "../../engine/evaluation/evaluate-spec.ts";
-import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
-import { Recorder } from "../../engine/evaluation/observe.ts";
-import { IgnoreOffWanted, offForAction } from "../../engine/ignore/ignore-off.ts";
-import { droppedFrom } from "../../engine/ignore/ignored.ts";
-import { RuleError } from "../../spec/errors.ts";
-import type { Operation } from "../../spec/state/state.ts";
-import { Disabled } from "../../spec/state/state-variable.ts";
-import { actionText, messageToItf } from "../../walk/step-text.ts";
-import type { Parts, Stepper, Successor } from "../../walk/stepper.ts";
-import type { TraceMessage } from "../../walk/trace.ts";
+import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
+import type { RunOutcome } from "../engine/evaluation/error-places.ts";
+import { runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import { Recorder } from "../engine/evaluation/observe.ts";
+import { IgnoreOffWanted, offForAction } from "../engine/ignore/ignore-off.ts";
+import { droppedFrom } from "../engine/ignore/ignored.ts";
+import { RuleError } from "../spec/errors.ts";
+import type { Operation } from "../spec/state/state.ts";
+import { Disabled } from "../spec/state/state-variable.ts";
+import { actionText, messageToItf } from "../walk/step-text.ts";
+import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
+import type { TraceMessage } from "../walk/trace.ts";
 import { FEW, ReadTree, type TreeLeaf, type TreeNode } from "./read-tree.ts";
 
-/** A state: the number of the part at each location. */
+/** A state: the interned number of the part in each slot. */
 export type Numbers = readonly number[];
 
 export interface NumberedSuccessor extends Successor {
   readonly numbers: Numbers;
 }
 
-/** An instance does this in all states in which it reads the same values. */
+/** The result of an action instance in every state in which it reads the same values. */
 interface Memoized {
   readonly outcomes: readonly (RunOutcome & { readonly text: string })[];
-  /** Whether a bound refused something. */
+  /** Whether a bound blocked an outcome. */
   readonly isCut: boolean;
 }
 
@@ -39,13 +39,16 @@ const BUDGET_SPENT = -2;
 
 export class MemoizedSteps {
   readonly #stepper: Stepper;
-  /** Values by number, and their numbers by canonical encoding. */
+  /** The interned part values by number, and the numbers by canonical encoding. */
   readonly #values: unknown[] = [];
   readonly #numbers = new Map<string, number>();
-  /** By instance. */
+  /** Indexed by the ordinal of the action instance. */
   readonly #trees: readonly ReadTree<Memoized>[];
-  /** By the numbers of a link and its receiver: the link without ignored messages, and those messages. */
-  readonly #left = new Map<string, { readonly number: number; readonly ignored: readonly TraceMessage[] }>();
+  /** Maps the parts of a link and its receiver to the link without its ignored messages, and to those messages. */
+  readonly #withoutIgnored = new Map<
+    string,
+    { readonly number: number; readonly ignored: readonly TraceMessage[] }
+  >();
   readonly #applied = new WeakMap<Operation, Map<number, number>>();
 
   constructor(stepper: Stepper) {
@@ -62,9 +65,9 @@ export class MemoizedSteps {
   }
 
   /**
-   * Returns the successors that `Stepper.expand` returns, in its order, and whether a bound or a budget prevented a
-   * step. An action that throws has no outcomes. Throws a RuleError if the spec breaks a rule, and an IgnoreOffWanted
-   * if an action depends on ignored messages.
+   * Returns the successors in the order of `Stepper.expand`, and whether a bound or budget blocked a step. An action
+   * that throws has no outcomes. Throws a RuleError on a spec error, and IgnoreOffWanted if an action depends on
+   * ignored messages.
    */
   expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
     const successors: NumberedSuccessor[] = [];
@@ -96,7 +99,7 @@ export class MemoizedSteps {
     }
     if (node !== null) return (node as TreeLeaf<Memoized>).result;
     const recorder = new Recorder();
-    const made = this.#run(instance, numbers, recorder);
+    const made = this.#evaluate(instance, numbers, recorder);
     const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
     if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
     const reads = recorder.reads.map(({ slot }) => slot);
@@ -111,15 +114,15 @@ export class MemoizedSteps {
     return made;
   }
 
-  #run(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
+  #evaluate(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
     const outcomes: Memoized["outcomes"][number][] = [];
     let isCut = false;
     const partAt = (slot: number): unknown => this.#values[numbers[slot]];
     if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
-      const run = runAction(instance, message, partAt, recorder);
-      isCut ||= run.boundsHit.length > 0;
-      for (const outcome of run.outcomes)
+      const evaluation = runAction(instance, message, partAt, recorder);
+      isCut ||= evaluation.boundsHit.length > 0;
+      for (const outcome of evaluation.outcomes)
         outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });
     }
     return { outcomes, isCut };
@@ -140,19 +143,19 @@ export class MemoizedSteps {
     return isSpent ? BUDGET_SPENT : made;
   }
 
-  /** Removes ignored messages from the links, and returns them. */
+  /** Removes ignored messages from the links in `numbers`, in place, and returns these messages. */
   #dropIgnored(numbers: number[]): readonly TraceMessage[] {
     const all: TraceMessage[] = [];
     for (const link of this.#stepper.ignoringLinks) {
       const key = `${link.network.ordinal} ${numbers[link.slot]} ${numbers[link.receiver]}`;
-      let known = this.#left.get(key);
+      let known = this.#withoutIgnored.get(key);
       if (known === undefined) {
         const dropped = droppedFrom(link, (slot) => this.#values[numbers[slot]]);
         known = {
           number: dropped === null ? numbers[link.slot] : this.#numberOf(dropped.left),
           ignored: (dropped?.messages ?? []).map((message) => messageToItf(link.network, message)),
         };
-        this.#left.set(key, known);
+        this.#withoutIgnored.set(key, known);
       }
       numbers[link.slot] = known.number;
       all.push(...known.ignored);
@@ -160,7 +163,7 @@ export class MemoizedSteps {
     return all;
   }
 
-  /** Returns the number of the part that an operation makes of a part. */
+  /** Applies an operation to a part. Returns the number of the new part, NOT_POSSIBLE or BUDGET_SPENT. */
   #applyOne(operation: Operation, number: number): number {
     let known = this.#applied.get(operation);
     if (known === undefined) {
@@ -184,7 +187,7 @@ export class MemoizedSteps {
     if (number === undefined) {
       number = this.#values.length;
       this.#numbers.set(key, number);
-      // The spec gets the decoded value, so that it depends on the content alone, and not on which code built it first.
+      // Store the decoded value, so that the spec sees only the content and not which code built the value first.
       this.#values.push(this.#stepper.codec.decode(encoded));
     }
     return number;

@@ -1,0 +1,177 @@
+/**
+ * Searches a spec with one mutant at a time. This module keeps global state, so it needs a thread of its own. The
+ * thread loads the spec once, with all mutants compiled in. A mutant affects only the rules of the protocol: a property
+ * that calls the same helper runs the original code.
+ */
+
+import { type BundleFile, openBundle } from "../check/load/bundle.ts";
+import { type LoadedFile, openSpec } from "../check/load/load-spec.ts";
+import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
+import { IgnoreOffWanted } from "../engine/ignore/ignore-off.ts";
+import { CapacityError } from "../engine/parts/part-store.ts";
+import { STOP } from "../engine/stop.ts";
+import type { SharedMemory } from "../engine/store/memory.ts";
+import { StepsHash } from "../search/bfs/steps-hash.ts";
+import { reserve } from "../search/reserve.ts";
+import type { SearchOptions } from "../search/result.ts";
+import { callBegins, callEnds } from "../search/spec-calls.ts";
+import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../search/worker.ts";
+import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
+import type { IgnoreOff } from "../spec/state/ignoring.ts";
+import type { Violation } from "../walk/trace.ts";
+import { SWITCH } from "./switched-source.ts";
+
+export interface MutantSpec {
+  /** The spec's path as shown to the user. */
+  readonly file: string;
+  /** The bundle that contains all mutants (switched-source.ts). */
+  readonly bundle: BundleFile;
+  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  readonly options: SearchOptions;
+  readonly mutantCount: number;
+}
+
+export interface Searched {
+  readonly states: { readonly generated: number; readonly distinct: number; readonly depth: number };
+  readonly levels: readonly number[];
+  readonly actions: Outcomes["actions"];
+  readonly properties: Outcomes["properties"];
+  readonly reached: Outcomes["reached"];
+  /** The StepsHash of all steps. */
+  readonly steps: string;
+  /** The failure with the shortest trace: the name of a property or action, or "deadlock". Null if nothing failed. */
+  readonly violated: string | null;
+  /** The message of an exception in the spec or of a spec error; null if there was none. */
+  readonly error: string | null;
+  /** False if a limit or an exception cut the search short. */
+  readonly isComplete: boolean;
+}
+
+/** Bit flags: whether a rule of the protocol, or another function of the spec, has reached the code of a mutant. */
+export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
+
+/** The most memory that a search gets. It is wiped and reused for the next search. */
+const MEMORY_BYTES = 2 ** 30;
+
+let spec: LoadedFile;
+let setup: MutantSpec;
+let control: Int32Array;
+let memory: SharedMemory;
+let ran: Uint8Array;
+/** The index of the active mutant; -1 for none. */
+let current = -1;
+
+/** The kinds of spec functions that count as rules of the protocol. */
+const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"] as const);
+
+/** The stack of spec functions that are being evaluated, outermost first. */
+const running: FunctionKind[] = [];
+
+/** Loads the spec. The starting thread stops a search by writing to `controlWords`. */
+export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): Promise<void> {
+  setup = given;
+  control = new Int32Array(controlWords);
+  ran = new Uint8Array(given.mutantCount);
+  watchCalls({
+    begins: (kind, name) => {
+      running.push(kind);
+      callBegins(`${kind} ${name}`);
+    },
+    ends: () => {
+      running.pop();
+      callEnds();
+    },
+  });
+  Object.assign(globalThis, {
+    [SWITCH]: (mutant: number): boolean => {
+      const kind = running.at(-1);
+      const isRule = RULES.has(kind);
+      ran[mutant] |= isRule ? EXECUTED.byRules : EXECUTED.elsewhere;
+      // A receiver's rules determine the messages that it ignores, so `ignore` must run the mutant too.
+      return mutant === current && (isRule || kind === "ignore");
+    },
+  });
+  spec = await openSpec(
+    given.file,
+    openBundle(given.bundle, () => {}),
+  );
+}
+
+/** Returns the EXECUTED flags of each mutant, accumulated over all searches so far. */
+export function placesRun(): Uint8Array {
+  return ran;
+}
+
+/** Searches with a mutant, or with the original spec if `mutant` is null. */
+export function search(mutant: number | null, audit: boolean): Searched {
+  current = mutant ?? -1;
+  return searchWith([], audit);
+}
+
+function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean): Searched {
+  const model = spec.instantiate(setup.parameters);
+  if (memory === undefined) {
+    const bytesMax = Math.min(MEMORY_BYTES, setup.options.memoryBytesMax);
+    memory = { ...reserve(bytesMax, 1, memoryNeeds(model)), control };
+  } else wipeMemory(memory);
+  model.switchIgnoreOff(ignoreOff);
+  running.length = 0;
+  const steps = new StepsHash();
+  let outcomes: Outcomes | null = null;
+  let violation: Violation | null = null;
+  let error: unknown = null;
+  try {
+    new WorkerProgram(
+      model,
+      {
+        memory,
+        worker: 0,
+        options: { ...setup.options, audit },
+        onSteps: (space, parts) => steps.add(space, parts),
+      },
+      {
+        growing: () => {},
+        causes: () => {},
+        outcomes: (reported) => {
+          outcomes = reported;
+        },
+        violation: (_, found) => {
+          violation ??= found;
+        },
+        refusal: (refusal) => {
+          error = refusal.error;
+        },
+      },
+    ).run();
+  } catch (thrown) {
+    error = thrown;
+  }
+  if (error instanceof IgnoreOffWanted) return searchWith([...ignoreOff, ...error.wanted], audit);
+  return searched(outcomes, violation, error, steps.toString());
+}
+
+function searched(
+  outcomes: Outcomes | null,
+  violation: Violation | null,
+  error: unknown,
+  steps: string,
+): Searched {
+  const isSpecs = [RuleError, EvaluationError, SpecError].some((type) => error instanceof type);
+  if (error !== null && !isSpecs && !(error instanceof CapacityError)) throw error;
+  return {
+    states: {
+      generated: outcomes?.generated ?? 0,
+      distinct: outcomes?.distinct ?? 0,
+      depth: outcomes?.depth ?? 0,
+    },
+    levels: outcomes?.levels ?? [],
+    actions: outcomes?.actions ?? {},
+    properties: outcomes?.properties ?? [],
+    reached: outcomes?.reached ?? [],
+    steps,
+    violated: violation?.property ?? null,
+    error: isSpecs ? messageOf(error) : null,
+    isComplete: outcomes?.stop === STOP.none,
+  };
+}
