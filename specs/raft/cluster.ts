@@ -2,22 +2,12 @@
  * Raft: servers and their network. Every action is what one server does with an event, as protocol.ts has it, and what it
  * says then, as reductions.ts has that.
  */
-import {
-  type Budget,
-  type History,
-  type IdSet,
-  type Model,
-  type Network,
-  type Outcome,
-  type PerNode,
-  type State,
-  type Unordered,
-  value,
-} from "dscheck";
-import { is, List, Map } from "immutable";
+import { type IdSet, type Model, type Outcome, type State, value } from "dscheck";
+import { List } from "immutable";
+import type { Cluster } from "./cluster-interface.ts";
 import { declareTermsUntilReused, type NewEntry, requestsAsEntries, termsAsEntries } from "./entries.ts";
 import { type AnyFeature, combined } from "./feature.ts";
-import { type Commit, type CommittedEntry, entryOf, type Lemma } from "./properties.ts";
+import { declareHistories } from "./histories.ts";
 import {
   candidate,
   committable,
@@ -26,7 +16,6 @@ import {
   isElected,
   isOfPaper,
   leader,
-  type Marked,
   onAppendEntries,
   onAppendEntriesResponse,
   onRequestVote,
@@ -55,14 +44,15 @@ import {
 import {
   type AppendEntriesResponse,
   type Entry,
-  type Header,
   isOfCore,
   type Message,
   type Node,
   type ServerRecord,
-  termOf,
   withTerm,
 } from "./server.ts";
+
+export type { Cluster } from "./cluster-interface.ts";
+export type { Histories } from "./histories.ts";
 
 export interface ClusterOptions {
   /** Rules that are left out are the paper's. */
@@ -111,59 +101,6 @@ export interface ClusterOptions {
 
 /** An answer to an AppendEntries that is not out of date. */
 export type Stored = AppendEntriesResponse & { readonly matchIndex: number };
-
-export interface Histories {
-  /** Term -> how often it was won. */
-  readonly wins: History<Map<number, number>, number>;
-  /** Index -> the entry that was committed there first, and the least term whose leader marked it committed. */
-  readonly committed: History<Map<number, CommittedEntry>, Commit>;
-}
-
-export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRules = Rules> {
-  readonly nodes: IdSet<Node>;
-  readonly server: PerNode<Node, Me>;
-  readonly net: Network<Sent>;
-  readonly requests: Budget;
-  readonly rules: AllRules;
-  readonly histories: Histories | null;
-  /** Lemmas that its features make untrue. */
-  readonly waived?: readonly Lemma[];
-  /** Whether every rule is the paper's, and no feature or option changes a step. */
-  readonly isPapers?: boolean;
-  /** The actions in which a server does what a reduction, if it were on, would make part of another step. */
-  readonly laterActions?: readonly string[];
-  /** Whether server i can take one of them, other than a heartbeat that says nothing new. */
-  readonly hasWork?: (s: State, i: Node) => boolean;
-  /** Server i becomes `me`, and if that is a leader, commits what it can and tells the others what they lack. */
-  readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
-  /** Server i starts an election. */
-  readonly stand: (s: State, i: Node, cause?: Sent) => State;
-  /** The same, beyond the budget of elections. */
-  readonly campaign: (s: State, i: Node) => State;
-  /** Returns a server after a change, with what features make of the change. */
-  readonly settled: (before: Me, after: Me, cause?: Sent) => Me;
-  readonly marked: Marked<Me, Sent>;
-  /** As `become`, and the server then sends these messages, with the fields that features add. */
-  readonly say: (s: State, i: Node, me: Me, messages: Sent | Unordered<Sent>, cause?: Sent) => State;
-  /** Handles a feature's message from a leader: refuses it if its term is over, or else calls `handle` with the follower. */
-  readonly fromLeader: (s: State, message: Sent, handle: (me: Me) => State) => State;
-}
-
-function declareHistories(m: Model): Histories {
-  return {
-    wins: m.history("wins", Map<number, number>(), (all, term: number) =>
-      all.update(term, 0, (count) => count + 1),
-    ),
-    committed: m.history("committed", Map<number, CommittedEntry>(), (all, commit: Commit) => {
-      const entry = entryOf(commit);
-      const made = value({ index: commit.index, term: termOf(entry), entry, by: commit.by });
-      const first = all.get(made.index);
-      // Another entry at the same index is a violation, which would not be seen if it took the place of the first.
-      const isKnown = first !== undefined && (first.by <= made.by || !is(first.entry, made.entry));
-      return isKnown ? all : all.set(made.index, made);
-    }),
-  };
-}
 
 /** Whether a spec has one of these faults: `faults` are its parameters, and what the command line adds to them. */
 export function hasFault(faults: object, ...names: readonly string[]): boolean {

@@ -6,7 +6,7 @@
  */
 import type { Model, State } from "dscheck";
 import { Record, type RecordOf } from "immutable";
-import type { Cluster } from "./cluster.ts";
+import type { Cluster } from "./cluster-interface.ts";
 import { LEMMAS, type Lemma } from "./properties.ts";
 import type { Rules } from "./protocol.ts";
 import { REDUCTIONS, type Reduction } from "./reductions.ts";

@@ -15,10 +15,9 @@
  */
 import type { Budget, History, IdSet, Model, Network, PerNode, StateView } from "dscheck";
 import { is, type Map, Set } from "immutable";
-import type { Histories } from "./cluster.ts";
+import { type CommittedEntry, entryOf, type Histories } from "./histories.ts";
 import type { Rules } from "./protocol.ts";
 import {
-  type Entry,
   isPrefix,
   isUpToDate,
   type Log,
@@ -31,18 +30,7 @@ import {
   termOf,
 } from "./server.ts";
 
-/** `entry`, at `index` and of `term`, was marked committed by the leader of term `by`. */
-export interface CommittedEntry {
-  readonly index: number;
-  readonly term: number;
-  readonly entry: Entry;
-  readonly by: number;
-}
-
-/** The same with only the entry, or only the term where entries are terms. */
-export type Commit = Omit<CommittedEntry, "term"> | Omit<CommittedEntry, "entry">;
-
-export const entryOf = (commit: Commit): Entry => ("entry" in commit ? commit.entry : commit.term);
+export { type Commit, type CommittedEntry, entryOf } from "./histories.ts";
 
 export interface Variables {
   readonly nodes: IdSet<Node>;

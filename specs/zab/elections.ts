@@ -8,29 +8,16 @@
  *         such, any may win: server ids decide nothing, and servers are interchangeable.
  * fast    ZooKeeper's fast leader election, by votes: votes.ts.
  */
-import type { IdSet, Model, PerNode, State } from "dscheck";
+import type { IdSet, Model, PerNode } from "dscheck";
+import type { Election } from "./election-interface.ts";
 import type { Reductions, Unreduced } from "./reductions.ts";
 import type { Node, ServerRecord } from "./server.ts";
 import { votes } from "./votes.ts";
 
+export type { Election } from "./election-interface.ts";
+
 export const ELECTIONS = ["oracle", "free", "coarse", "fast"] as const;
 export type ElectionName = (typeof ELECTIONS)[number];
-
-/** What servers know of who leads. */
-export interface Election {
-  /** Server j looks for a leader from now on. */
-  readonly begin: (s: State, j: Node) => State;
-  /** Server j, which is looking after a restart, has forgotten what it heard; null if there is nothing to forget. */
-  readonly forget: ((s: State, j: Node) => State) | null;
-  /** Server j follows leader i from now on, or leads if it is that itself. */
-  readonly end: (s: State, i: Node, j: Node) => State;
-  /** Whether server i, which is looking, may lead. */
-  readonly mayLead: (s: State, i: Node) => boolean;
-  /** Whether server j, which is looking, may follow leader i. */
-  readonly mayFollow: (s: State, i: Node, j: Node) => boolean;
-  /** Whether leader i, which has no quorum, waits for one. */
-  readonly isAwaited: (s: State, i: Node) => boolean;
-}
 
 /** Any server may lead, and any follow it. */
 const free: Election = {

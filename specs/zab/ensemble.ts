@@ -3,17 +3,8 @@
  *
  * Who leads is not decided here, but in elections.ts.
  */
-import {
-  type Budget,
-  type History,
-  type IdSet,
-  type Model,
-  type Network,
-  type PerNode,
-  type State,
-  value,
-} from "dscheck";
-import { Map, Set } from "immutable";
+import { type IdSet, type Model, type State, value } from "dscheck";
+import { Set } from "immutable";
 import { atomicConnections, lazyConnections } from "./connections.ts";
 import { declareElection, type ElectionName } from "./elections.ts";
 import { type Calm, calmed } from "./liveness.ts";
@@ -53,10 +44,11 @@ import {
   Server,
   type ServerRecord,
   type Summary,
-  type History as Transactions,
-  type Txn,
   type Zxid,
 } from "./server.ts";
+import { declareHistories, type Histories, type Variables } from "./variables.ts";
+
+export type { Commit, Histories, Variables } from "./variables.ts";
 
 export interface EnsembleOptions {
   readonly rules: Rules;
@@ -85,57 +77,6 @@ export interface EnsembleOptions {
   readonly unreduced?: Unreduced;
   /** By default those that the rules allow. A reduction is always off if the spec lacks a property on which it rests. */
   readonly reductions?: Reductions;
-}
-
-/** Transaction `position` was first committed by the leader of epoch `by`. */
-export interface Commit {
-  readonly position: number;
-  readonly txn: Txn;
-  readonly by: number;
-}
-
-interface Established {
-  readonly epoch: number;
-  readonly history: Transactions;
-}
-
-export interface Histories {
-  /** Epoch -> how many leaders chose a history for it. */
-  readonly leaders: History<Map<number, number>, number>;
-  /** Epoch -> its initial history, once a quorum had that. */
-  readonly established: History<Map<number, Transactions>, Established>;
-  readonly committed: History<Map<number, Commit>, Commit>;
-}
-
-export interface Variables {
-  readonly nodes: IdSet<Node>;
-  readonly server: PerNode<Node, ServerRecord>;
-  readonly net: Network<Message>;
-  readonly requests: Budget;
-  readonly surprises: History<Set<Surprise>, Surprise>;
-  readonly histories: Histories | null;
-  /** Leader i gives up. */
-  readonly resign: (s: State, i: Node) => State;
-  /** Whether a server that looks for a leader again clears the fields of its last role. */
-  readonly forgets?: boolean;
-}
-
-function declareHistories(m: Model): Histories {
-  return {
-    leaders: m.history("leaders", Map<number, number>(), (all, epoch: number) =>
-      all.update(epoch, 0, (count) => count + 1),
-    ),
-    established: m.history(
-      "established",
-      Map<number, Transactions>(),
-      (all, { epoch, history }: Established) => (all.has(epoch) ? all : all.set(epoch, history)),
-    ),
-    committed: m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
-      commit.by < (all.get(commit.position)?.by ?? Number.POSITIVE_INFINITY)
-        ? all.set(commit.position, commit)
-        : all,
-    ),
-  };
 }
 
 /** Whether a restart, which makes `next` of a server, changes nothing. */

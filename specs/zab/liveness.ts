@@ -12,9 +12,9 @@
  */
 import type { Cell, Model, State, StateView } from "dscheck";
 import type { Election, ElectionName } from "./elections.ts";
-import type { Variables } from "./ensemble.ts";
 import { isSupported, type Rules } from "./protocol.ts";
 import type { Node } from "./server.ts";
+import type { Variables } from "./variables.ts";
 
 /** Who leads once it is calm; null until then. */
 export type Calm = Cell<Node | null>;

@@ -11,7 +11,7 @@
  */
 import { type IdSet, type Model, type PerNode, type State, value } from "dscheck";
 import { is } from "immutable";
-import type { Election } from "./elections.ts";
+import type { Election } from "./election-interface.ts";
 import {
   decided,
   isBetter,
