@@ -1,16 +1,17 @@
 /**
- * dqlite: clients that look for a leader for ever.
+ * dqlite: clients search for a leader forever.
  *
- * Source: canonical/dqlite issue #323 (2021), canonical/raft issue #234 and pull request #235. The leader of two
- * servers was made a spare, and went on to lead. A server says who leads only if it has a vote, so the leader says
- * nothing, and the other one names the leader. Its heartbeats keep the other one, which has a vote, from standing for
- * election. raft-members.ts has how a leader comes to have no vote.
+ * Source: canonical/dqlite issue #323 (2021), canonical/raft issue #234 and pull request #235. The leader of a
+ * two-server cluster was demoted to a spare, but remained the leader. Only a voter tells clients who the leader is. So
+ * the leader gives no answer, and the other server redirects clients to the leader. The leader's heartbeats keep the
+ * other server, the only voter, from starting an election. raft-members.ts models how a leader loses its vote.
  *
  * `stepsDown`: a leader without a vote steps down.
  *
- * A timeout comes when nothing was heard since the last tick of the clock, and heartbeats are sent at these ticks. "May
- * fire at any time" would not do: then a fair run always has the timeout that ends it. `slow`: timeouts come now and
- * then all the same, as strong fairness has it, and that helps as well.
+ * The voter times out only if it has heard nothing since the last clock tick, and the leader sends a heartbeat at each
+ * tick. A timeout that may fire at any time would hide the bug, because every fair behaviour would contain that
+ * timeout. With `slow`, timeouts occasionally fire despite the heartbeats (strong fairness), which also ends the
+ * livelock.
  */
 import { defineSpec, flag } from "dscheck";
 
@@ -24,9 +25,9 @@ export default defineSpec({
   },
   model(m, p) {
     const leader = m.cell<"spare" | "nobody" | "voter">("leader", "spare");
-    /** Whether a heartbeat of the spare is under way. */
+    /** Whether a heartbeat from the spare is in flight. */
     const heartbeat = m.cell("heartbeat", false);
-    /** Whether the voter has heard of a leader since the last tick. */
+    /** Whether the voter has heard from a leader since the last tick. */
     const hasHeard = m.cell("hasHeard", false);
 
     m.action("Tick", {}, (s) => {
@@ -39,7 +40,7 @@ export default defineSpec({
       return s.set(heartbeat, false).set(hasHeard, s.get(leader) !== "voter");
     });
 
-    // The voter stands for election, and needs no vote but its own.
+    // The voter starts an election, and wins with its own vote.
     m.action("Timeout", {}, (s) => {
       if (s.get(hasHeard) || s.get(leader) === "voter") return;
       return s.set(leader, "voter").set(heartbeat, false);

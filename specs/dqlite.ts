@@ -1,10 +1,10 @@
 /**
- * dqlite's Raft: the protocol of raft.ts on the disk of canonical/raft, with three defects of it.
+ * dqlite's Raft: the protocol of raft.ts on the disk format of canonical/raft, with three defects of that library.
  *
- * MALLORY found that a server of dqlite fails an assertion when it must remove entries from its log (Meng, Pirlea,
- * Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11; canonical/raft issue #291). See
- * raft/features/dqlite-disk.ts for the disk, its defects and its assertions. bugs/mallory-11.ts separates what was
- * published from what is inferred; bugs/cr-372.ts and bugs/cr-450.ts show two of the defects.
+ * MALLORY found that a dqlite server fails an assertion when it must truncate its log (Meng, Pirlea, Roychoudhury,
+ * Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11; canonical/raft issue #291).
+ * raft/features/dqlite-disk.ts describes the disk, its defects and its assertions. bugs/mallory-11.ts separates the
+ * published facts from our inferences; bugs/cr-372.ts and bugs/cr-450.ts show two of the defects.
  */
 import { choice, defineSpec, faultBudget, integer, value } from "dscheck";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
@@ -12,7 +12,7 @@ import { DEFECTS, declareDisks } from "./raft/features/dqlite-disk.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { paperRules } from "./raft/protocol.ts";
 
-/** MALLORY's scenario: entry 1 is committed; S1 and S2 are alone, with entry 2 on both; S1 crashes. */
+/** MALLORY's scenario: entry 1 is committed; n1 and n2 are cut off from the rest, and both have entry 2; n1 crashes. */
 const PUBLISHED = [
   "Timeout(n1)",
   "HandleRequestVote(n1->n2)",
@@ -79,7 +79,8 @@ export default defineSpec({
       rules,
       faults: p,
       heartbeats: false,
-      // A log of terms alone would hide an entry that is read at another index.
+      // Each entry carries its index. If entries were plain terms, one that is read at the wrong index could go
+      // unnoticed.
       entryFor: ({ currentTerm: term, log }) => value({ term, put: log.size + 1 }),
     });
     m.feature("disk", () => disks.declare(cluster));

@@ -1,16 +1,16 @@
 /**
- * etcd: a server that comes back, and that its leader and the others never get on with.
+ * etcd: a server returns from a partition with a later term, and can never rejoin the cluster.
  *
- * Source: etcd-io/etcd pull request #5468 (2016), which repairs what #5451 brought. With check-quorum a leader has a
- * lease: a server that has heard of it lately ignores requests for its vote. Of three servers one was cut off. It has
- * timed out again and again, and comes back with a later term. It ignores the heartbeats of the leader, whose term is
- * earlier, and the others ignore its requests, because they have a leader. So it neither leads nor follows.
+ * Source: etcd-io/etcd pull request #5468 (2016), which fixes a problem that #5451 introduced. With check-quorum a
+ * leader has a lease: a server that has recently heard from the leader ignores vote requests. One of three servers was
+ * cut off, timed out repeatedly, and returns with a later term. It ignores the leader's heartbeats, because their term
+ * is stale. The others ignore its vote requests, because they have a leader. So it neither leads nor follows.
  *
- * `answers`: it answers a heartbeat that is out of date with its own term. The leader steps down then, and the next
- * election has all three in it.
+ * `answers`: the server responds to a stale heartbeat with its own term. The leader then steps down, and all three
+ * servers take part in the next election.
  *
- * Terms are relative, or each timeout of the returned server would be a new state: only whether its term is later
- * matters. The leader stands for itself and for the third server, which does as it does.
+ * The model stores no terms, because each timeout of the returned server would create a new state; it only matters that
+ * its term is later. The leader also represents the third server, which behaves in the same way.
  */
 import { defineSpec, flag } from "dscheck";
 
@@ -25,28 +25,28 @@ export default defineSpec({
     }),
   },
   model(m, p) {
-    /** Who leads: the old leader, nobody, or the server that came back. */
+    /** The current leader: the old leader, none, or the server that returned. */
     const leader = m.cell<"old" | "nobody" | "returned">("leader", "old");
-    // Messages under way, one of each kind: nobody sends again before the last one has arrived.
+    // The messages in flight, at most one of each kind: a server does not resend before its last message arrives.
     const heartbeat = m.cell("heartbeat", false);
     const answer = m.cell("answer", false);
     const request = m.cell("request", false);
 
     m.action("Heartbeat", {}, (s) => s.get(leader) === "old" && !s.get(heartbeat) && s.set(heartbeat, true));
 
-    // It reaches the returned server, which has a later term.
+    // The heartbeat reaches the returned server, which has a later term.
     m.action("HandleHeartbeat", {}, (s) => {
       if (!s.get(heartbeat)) return;
       return s.set(heartbeat, false).set(answer, s.get(answer) || p.answers);
     });
 
-    // The leader learns of the later term, and steps down. Its lease ends with that.
+    // The leader learns of the later term and steps down, which ends its lease.
     m.action("HandleHeartbeatResponse", {}, (s) => {
       if (!s.get(answer)) return;
       return s.set(answer, false).set(leader, s.get(leader) === "old" ? "nobody" : s.get(leader));
     });
 
-    // The returned server, which follows nobody, stands for election once more.
+    // The returned server has no leader, and starts another election.
     m.action("Timeout", {}, (s) => s.get(leader) !== "returned" && !s.get(request) && s.set(request, true));
 
     m.action("HandleRequestVote", {}, (s) => {

@@ -1,22 +1,23 @@
 /**
- * etcd 0.4: several servers that join a cluster at once, of which all but one give up.
+ * etcd 0.4: several servers join a cluster at once, and all but one of them exit.
  *
- * Source: etcd-io/etcd issue #716 (2014). What is published is the symptom; that it comes about like this is an inference from
- * the code of that time. A server asks the leader to be added, and starts to take part only when it has the answer. The leader
- * counts it as a member as soon as the entry is applied. So the first to join counts for the quorum before it can acknowledge
- * anything, the next one waits for its acknowledgement, and whoever waits too long exits, as a member or not.
+ * Source: etcd-io/etcd issue #716 (2014). The issue reports only the symptom; the cause below is inferred from the code
+ * of that time. A server asks the leader to add it, and starts to take part only when it has the response. The leader
+ * counts it as a member as soon as the entry is applied. The first joiner thus counts towards the quorum before it can
+ * acknowledge anything, and the next joiner must wait for its acknowledgement. A joiner that waits too long exits, even
+ * if it is already a member.
  *
- * `repair`: who was not answered in time asks again, and is told yes if it is a member already.
+ * `repair`: a joiner that times out asks again, and the leader confirms the request if the joiner is already a member.
  */
 import { defineSpec, flag, integer } from "dscheck";
 import { Record } from "immutable";
 
 interface JoinerFields {
-  /** exited: it was not answered in time. */
+  /** "exited" means that the joiner got no response in time. */
   readonly stage: "idle" | "asking" | "running" | "exited";
-  /** What the leader has of it: nothing, an entry that waits for a quorum, or a member. */
+  /** The joiner's entry at the leader: none, waiting for a quorum, or applied, which makes the joiner a member. */
   readonly entry: "none" | "waiting" | "applied";
-  /** Whether its request, or the answer, is under way. */
+  /** Whether the joiner's request (`request`) or the leader's response (`answer`) is in flight. */
   readonly request: boolean;
   readonly answer: boolean;
 }
@@ -60,7 +61,7 @@ export default defineSpec({
       );
     });
 
-    // An entry is applied when most members have it: the leader, and those that run.
+    // The leader applies an entry once a majority of the members has it. Only the leader and running members count.
     m.action("ApplyJoin", { j: joiners }, (s, { j }) => {
       const me = s.get(joiner, j);
       const members = 1 + joiners.count((i) => s.get(joiner, i).entry === "applied");
@@ -76,7 +77,7 @@ export default defineSpec({
       return s.set(joiner, j, me.merge({ answer: false, stage }));
     });
 
-    // A joiner has no answer in time.
+    // A joiner times out before it gets a response.
     m.action("GiveUp", { j: joiners }, (s, { j }) => {
       const me = s.get(joiner, j);
       return me.stage === "asking" && s.set(joiner, j, me.set("stage", p.repair ? "idle" : "exited"));

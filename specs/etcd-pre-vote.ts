@@ -1,16 +1,18 @@
 /**
- * etcd: two servers that ask each other for a pre-vote, for ever.
+ * etcd: two servers ask each other for a pre-vote forever.
  *
- * Source: etcd-io/etcd issue #8243 (2017), repaired in pull request #8288. Of three servers C was cut off and is still
- * at term 1. A and B went on to term 5. Now C is back, and B, the leader, is down. A and C need each other to elect one
- * of them. Servers of etcd ignored whatever had an earlier term than their own. A ignored what C asked, and also what C
- * answered: an answer had the term of who answers, and a pre-vote changes nobody's term.
+ * Source: etcd-io/etcd issue #8243 (2017), fixed in pull request #8288. One of three servers, C, was cut off and is
+ * still in term 1, while A and B advanced to term 5. Now C is back and the leader B is down, so A and C need each
+ * other's votes. etcd's servers ignored every message with an earlier term than their own. A therefore ignored C's
+ * requests. It also ignored C's responses, because a response carried the responder's term, and a pre-vote changes no
+ * term.
  *
- * `answers`: with the term that was asked for, an answer counts. `refuses`: with its own term, a server that would have
- * ignored a request tells who asks where the others are. Either is enough here; etcd has both by now.
+ * `answers=asked-term`: a response carries the term of the request, so A counts it.
+ * `refuses`: a server rejects a stale request with its own term, so C learns the current term.
+ * Either fix is enough here; etcd now has both.
  *
- * Abstracted away: logs, which are equal, and the vote that follows a pre-vote, which is granted by the same server.
- * Timeouts are longer than messages take: nobody asks again while something of its last request is under way.
+ * Abstracted away: the logs, which are equal, and the real vote, which the same server grants after the pre-vote.
+ * Timeouts are longer than message delays: a server does not ask again while its request or the response is in flight.
  */
 import { choice, defineSpec, flag, type OrderedId, type State } from "dscheck";
 
@@ -52,7 +54,7 @@ export default defineSpec({
     const isUnderWay = (s: State, i: Server, j: Server): boolean =>
       !s.mailbox(requests, j).isEmpty() || !s.mailbox(responses, i).isEmpty();
 
-    // Server i has heard of no leader, and asks the other whether it would vote for it.
+    // Server i has not heard from a leader, and asks the other server for a pre-vote.
     m.action("Timeout", { i: servers }, (s, { i }) => {
       const to = i === A ? C : A;
       if (s.get(leader) !== null || isUnderWay(s, i, to)) return;

@@ -1,8 +1,10 @@
 /**
- * The packaged models with their recorded outcomes and counts; `dscheck suite` runs them.
+ * The packaged models with their recorded outcomes and counts; `dscheck suite` runs them. The rows are in manifest/,
+ * one file for each protocol.
  *
- * A row is a check as a configuration has it (docs/CI.md): what is left out has its default, and a count that is left out is
- * not compared. `source` and `origin` (docs/SPECS.md) say where the numbers come from. Counts change only with an explanation.
+ * A row has the same form as a check in a configuration (docs/CI.md). An omitted option has its default, and an omitted
+ * count is not compared. `source` and `origin` (docs/SPECS.md) say where the numbers come from. Change a count only
+ * with an explanation.
  */
 import type { RecordedCheck } from "dscheck";
 import { classicChecks } from "./manifest/classic.ts";

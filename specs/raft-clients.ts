@@ -1,8 +1,8 @@
 /**
- * Raft with clients whose operations have names: retries, refusals, and what servers make of what is committed.
+ * Raft with clients whose operations have ids: retries, refusals, and how servers apply committed operations.
  *
- * The protocol is that of raft.ts, the feature is in raft/features/clients.ts. It is for the failure scenarios that MicroRaft
- * describes in its tutorial, and for RedisRaft's first bug.
+ * The protocol is that of raft.ts, and the clients are in raft/features/clients.ts. This spec models the failure
+ * scenarios of MicroRaft's tutorial, and RedisRaft's first bug.
  */
 import { choice, defineSpec, faultBudget, integer } from "dscheck";
 import { declareAvailability } from "./raft/availability.ts";

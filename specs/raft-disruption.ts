@@ -1,20 +1,21 @@
 /**
- * Raft: a server that comes and goes, and keeps the others from committing anything.
+ * Raft: a server that repeatedly disconnects and returns keeps the others from committing anything.
  *
- * Source: Ongaro, "Consensus: bridging theory and practice", 2014, section 9.6: a server that is cut off times out, and
- * raises its term. When it returns, the leader steps down because of the later term, and with it goes what it has not
- * committed. With pre-vote a server raises its term only if it could win.
+ * Source: Ongaro, "Consensus: bridging theory and practice", 2014, section 9.6. A server that is cut off times out and
+ * increments its term. When it returns, the later term makes the leader step down, and the leader's uncommitted entries
+ * are lost. With pre-vote, a server increments its term only if it could win.
  *
- * Raft promises progress only while connections last longer than an election and the commit of an entry. So there is
- * another end to it without pre-vote: `steady`. What is possible again and again happens one day, as strong fairness
- * has it.
+ * Raft guarantees progress only if connections last longer than an election plus a commit. `steady` assumes that they
+ * sometimes do, which ends the livelock even without pre-vote. It uses strong fairness: an action that is enabled
+ * infinitely often eventually happens.
  *
- * Three servers: the leader, a follower, and one that comes and goes. Terms are relative, or each round would be a new
- * state: of the third server only whether its term is later matters. Elections are one step, and clients ask again for
- * what was lost.
+ * There are three servers: the leader, a follower, and the disruptive server. The model stores no terms, because each
+ * round would create a new state; it only matters whether the third server's term is later. An election is one step,
+ * and clients retry lost requests.
  *
- * The leader and the follower are always a connected majority, and the model has no votes. So `Availability` only says that a
- * cluster without a leader can take the step Elect. It holds also where `Committed` fails: an invariant does not see a livelock.
+ * The leader and the follower always form a connected majority, and the model has no votes. `Availability` therefore
+ * says only that a cluster without a leader can take the step Elect. It holds even where `Committed` fails, because an
+ * invariant cannot detect a livelock.
  */
 import { defineSpec, flag, type StateView } from "dscheck";
 
@@ -31,7 +32,7 @@ export default defineSpec({
     const entry = m.cell<"appended" | "accepted" | "committed">("entry", "appended");
     const third = m.cell<"connected" | "cut off" | "ahead">("third", "connected");
 
-    // The follower takes the entry, which is then on a quorum.
+    // The follower stores the entry, so a quorum has it.
     m.action(
       "Accept",
       {},
@@ -49,15 +50,15 @@ export default defineSpec({
       (s) => s.get(hasLeader) && s.get(third) === "connected" && s.set(third, "cut off"),
       { fault: "partition" },
     );
-    // The third server has heard of no leader. With pre-vote it asks, nobody answers, and its term stays what it is.
+    // The third server times out. With pre-vote it would get no response and keep its term, so the action is omitted.
     if (!p.preVote) m.action("Timeout", {}, (s) => s.get(third) === "cut off" && s.set(third, "ahead"));
-    // It is connected again, after a while; the leader gives way to a later term.
+    // The third server reconnects. If it has a later term, the leader steps down.
     m.action("Return", {}, (s) => {
       if (s.get(third) !== (p.preVote ? "cut off" : "ahead")) return;
       const next = s.set(third, "connected");
       return p.preVote ? next : next.set(hasLeader, false).set(entry, "appended");
     });
-    // One of the two others is elected. Its client asks again.
+    // One of the two connected servers is elected, and the client retries its request.
     const canElect = (s: StateView): boolean => !p.preVote && !s.get(hasLeader);
     if (!p.preVote) m.action("Elect", {}, (s) => canElect(s) && s.set(hasLeader, true));
 

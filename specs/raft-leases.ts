@@ -1,8 +1,9 @@
 /**
- * Raft with reads under a lease, from its first commit on: for `--faults clockJump=1` and `--faults pause=1`.
+ * Raft with lease reads, starting after the first commit. Meant for `--faults clockJump=1` and `--faults pause=1`.
  *
- * A stale read takes two leaders and two commits. From the initial state that is millions of states away, so this search begins
- * later. `raft-modules.ts --set leases=true` is the same model from its beginning; the module is raft/modules/leases.ts.
+ * A stale read needs two leaders and two commits. That is millions of states away from the initial state, so this
+ * search starts later. `raft-modules.ts --set leases=true` is the same model from its initial state; the module is
+ * raft/modules/leases.ts.
  */
 import { defineRaft } from "./raft/define.ts";
 import { FIRST_COMMIT } from "./raft/starts.ts";

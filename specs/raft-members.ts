@@ -1,9 +1,9 @@
 /**
- * Raft with membership changes of one server at a time, and with what RedisRaft, dqlite and etcd 0.x did instead.
+ * Raft with single-server membership changes, and the variants of RedisRaft, dqlite and etcd 0.x.
  *
- * Source: Ongaro, "Consensus: bridging theory and practice", 2014, chapter 4, and his note of 2015 on the bug in it: a
- * leader must have committed an entry of its own term before it changes the members (`pending=one-after-own-entry`). The
- * protocol is that of raft.ts; the feature is in raft/features/members.ts.
+ * Source: Ongaro, "Consensus: bridging theory and practice", 2014, chapter 4, and his 2015 note on a bug in that
+ * chapter: a leader must commit an entry of its own term before it changes the membership
+ * (`pending=one-after-own-entry`). The protocol is that of raft.ts; the feature is in raft/features/members.ts.
  */
 import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
 import { declareAvailability } from "./raft/availability.ts";
@@ -109,7 +109,8 @@ export default defineSpec({
       { ...p, maxTerm: p.maxElections, powerLoss: 0, lemmas: false, guarantees: "alone" },
       { ...cluster, isQuorum: rules.isQuorum },
     );
-    // Checks with effective=commit that are older than this property expect the spec to hold.
+    // effective=commit can violate Availability, and existing checks expect it to hold, so there the property is
+    // opt-in.
     if (p.effective === "append" || p.askAvailability) declareAvailability(m, cluster, environment, rules);
     if (p.started)
       m.startAfter([

@@ -1,8 +1,9 @@
 /**
  * Raft with the features of real systems, each behind a switch: `--set snapshots=true --set preVote=true`.
  *
- * The protocol, the network and the reductions are those of raft.ts, and with all switches off so are the states. Each module is a
- * file in raft/modules, whose header says what it abstracts. docs/RAFT.md lists modules, bounds and properties.
+ * The protocol, the network and the reductions are those of raft.ts. With all switches off, the states are the same
+ * too. Each module is a file in raft/modules, whose header lists its abstractions. docs/RAFT.md lists the modules,
+ * bounds and properties.
  */
 import { defineRaft } from "./raft/define.ts";
 

@@ -9,7 +9,7 @@ import { paperRules } from "./raft/protocol.ts";
 
 const POLLS = 3;
 
-/** Until pull request #247 (2021) a server of canonical/raft forgot its vote when it began to ask. */
+/** Until pull request #247 (2021), a canonical/raft server cleared its vote when it started a pre-vote. */
 const forgetting = feature<PreVote>({
   name: "forgetting",
   rules: ({ polling }) => ({ polling: (me) => polling(me).set("votedFor", null) }),

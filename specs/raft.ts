@@ -1,33 +1,34 @@
 /**
  * Raft: leader election and log replication among a fixed set of servers.
  *
- * Source: Ongaro, Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014,
- * figure 2 and sections 5.1 to 5.5; figures and sections below are of this paper. What
- * servers hold and say is in raft/server.ts, what they do in raft/protocol.ts, what must hold and what must be
- * reachable in raft/properties.ts. Membership changes, snapshots, sessions and reads are in raft-modules.ts. There are no
- * clocks: an election timeout may come at any time, at every server that is not a leader.
+ * Source: Ongaro, Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014, figure 2
+ * and sections 5.1 to 5.5. Figure and section numbers below refer to this paper.
  *
- * Network: a bag. Messages arrive in any order, late, or never. As a message may stay in flight for ever,
- * loss shows nothing new; its budget is there to be combined with `retry`.
+ * raft/server.ts defines the server state and the messages, raft/protocol.ts the handlers, and raft/properties.ts the
+ * invariants and reachability goals. raft-modules.ts adds membership changes, snapshots, sessions and reads. The model
+ * has no clocks: any server that is not a leader may time out at any time.
  *
- * What is left out or merged without hiding a violation is in raft/reductions.ts, with the reason for each and a switch
- * to do without: `unreduced`. Where a seeded bug or a fault takes the reason away, that reduction is off by itself. The seeded
- * bugs are in raft/bugs.ts.
+ * Network: a bag. Messages arrive in any order, late, or never. A message may stay in flight forever, so loss alone
+ * adds no new behaviour; the `loss` budget is meant to be combined with `retry`.
  *
- * Abstractions that leave behaviours out:
- * - An AppendEntries has at most one entry, and a follower is asked one thing at a time: the next
- *   AppendEntries waits for the answer to the last. `retry` lifts the wait, `duplication` shows the same
- *   messages twice; bugs of acknowledgements out of order need one of the two.
- * - A leader's entry is on its disk in the step that appends it. So a loss of power costs followers entries that were not
- *   synced, and a leader nothing.
+ * Reductions omit or merge steps without hiding a violation. raft/reductions.ts gives the argument for each, and the
+ * parameter `unreduced` switches one off. A reduction also switches off automatically if a seeded bug (raft/bugs.ts) or
+ * a fault invalidates its argument.
  *
- * Faults, each within a budget that is 0 by default: restart (keeps currentTerm, votedFor and log), powerLoss
- * (keeps what was synced of them), stepDown,
- * retry, loss, duplication. Bounds: elections, requests, and if wanted the term.
+ * Abstractions that omit behaviours:
+ * - An AppendEntries carries at most one entry, and the leader waits for a follower's response before it sends that
+ *   follower the next one. `retry` ends the wait, and `duplication` delivers a message twice. Bugs that involve
+ *   reordered acknowledgements need one of the two.
+ * - A leader writes an entry to disk in the step that appends it. A power loss therefore costs a follower its unsynced
+ *   entries, and a leader nothing.
  *
- * Histories (`ghosts`, on by default, 5 to 35 % more states): how often each term was won, and each committed
- * entry with the first term whose leader marked it so. The guarantees of figure 3 are about all times, and read them. Without
- * them, what was committed is known only as long as some server knows it, so a restart may hide its loss.
+ * Faults, each with a budget that is 0 by default: restart (keeps currentTerm, votedFor and log), powerLoss (keeps
+ * their synced values), stepDown, retry, loss and duplication. Bounds: elections, requests and, optionally, the term.
+ *
+ * History variables (`ghosts`, on by default, 5 to 35 % more states) record how often each term was won, and each
+ * committed entry with the first term whose leader committed it. The guarantees of figure 3 span a whole behaviour, so
+ * they read these variables. Without them, a commit is visible only while some server knows of it, and a restart may
+ * hide the loss of a committed entry.
  *
  * States with symmetry (generated, distinct, depth in steps):
  *   nodes=3 (default)            9,972       3,449  23    nodes=3 requests=1              1,542        578  16
@@ -36,9 +37,10 @@
  *   nodes=3 maxElections=3     116,580      33,804  30    nodes=3 duplication=1         124,138     33,791  24
  *   nodes=3 restart=1           67,503      19,394  24    nodes=3 stepDown=1             34,668     10,938  24
  *
- * Bugs, with bounds that show them (the defaults unless named), the first property to fail, and one that tells
- * the harm, with the steps of a shortest trace. What fails first is sometimes the mistake itself; select the
- * other property alone to see what it leads to. Where the bounds name `restart`, a loss of power shows the bug as well.
+ * Seeded bugs. Each row gives the bounds that show the bug (the defaults unless named), the first property to fail, and
+ * a property that shows the harm. Each number is the length of a shortest trace. The first property sometimes detects
+ * only the mistake itself; select the second property alone to see the consequence. Where the bounds name `restart`, a
+ * power loss shows the bug as well.
  *   vote-not-persisted         restart=1                         VotePersistence 2, ElectionSafety 7
  *   term-not-persisted         restart=1                         MessageTermBound 2, ElectionSafety 7
  *   log-not-persisted          restart=1                         PermittedLogChange 5, StateMachineSafety 12
@@ -73,7 +75,7 @@ import { paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
 import type { Node } from "./raft/server.ts";
 
-/** Faults of any spec that `calm` does not end. */
+/** Generic faults that can continue after the cluster has calmed down, and so cannot be combined with `calm`. */
 const NEVER_CALM = [
   "powerLoss",
   "amnesia",
@@ -146,7 +148,7 @@ export default defineSpec({
     const stepDown = m.faultBudget("stepDown", p.stepDown);
     const retry = m.faultBudget("retry", p.retry);
 
-    // Server i crashes and comes back with its persistent state (figure 2); it loses the rest.
+    // Server i crashes and restarts. It keeps its persistent state (figure 2) and loses the rest.
     if (p.restart > 0)
       m.action(
         "Restart",

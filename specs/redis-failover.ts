@@ -1,19 +1,23 @@
 /**
- * Redis Cluster: what an observer makes of a manual failover whose two halves arrive out of order.
+ * Redis Cluster: an observer receives the two announcements of a manual failover out of order.
  *
- * Source: redis/redis issue #13018, repaired by pull request #13055 (2024); valkey issue #1015 and redis pull request #15530
- * for what the repair left. cluster.c or cluster_legacy.c, clusterProcessPacket.
+ * Source: redis/redis issue #13018, fixed by pull request #13055 (2024); valkey issue #1015 and redis pull request
+ * #15530 cover the remaining problem. The code is clusterProcessPacket in cluster.c or cluster_legacy.c.
  *
- * P is the primary of some slots and R its replica; C is in another shard and hears of both by links of their own. R takes
- * over, with a higher epoch, and tells P and C; P becomes R's replica, and tells C. A node can also tell C at any time how it
- * is. `repair`: none; `takeover` (#13055): who hears that a former primary is now a replica of M gives its slots to M;
- * `takeover-and-epoch`: and who hears something of an older epoch ignores all of it.
+ * P is the primary of some hash slots, and R is its replica. C is in another shard, and has a separate link to each of
+ * them. R takes over with a higher epoch, and notifies P and C. P becomes R's replica, and notifies C. A node can also
+ * send C its status at any time.
+ *
+ * Values of `repair`:
+ * none                The original code.
+ * takeover            (#13055) When C hears that a former primary is now a replica of M, it gives its slots to M.
+ * takeover-and-epoch  C also ignores every message with an older epoch.
  */
 import { changed, choice, defineSpec, integer, type Value, value } from "dscheck";
 import { List } from "immutable";
 
 type Name = "P" | "R";
-/** What a node says of itself, or what C takes it for. */
+/** A node's status, as the node announces it or as C believes it to be. */
 type Told = Value<{ readonly master: Name | null; readonly epoch: number; readonly hasSlots: boolean }>;
 
 type View = Readonly<Record<Name, Told>>;
@@ -21,7 +25,7 @@ type Repair = "none" | "takeover" | "takeover-and-epoch";
 
 const other = (name: Name): Name => (name === "P" ? "R" : "P");
 
-/** What C makes of a message from a node about itself. */
+/** Returns C's picture of the shard after it receives a node's status. */
 function heard(view: View, from: Name, told: Told, repair: Repair): View {
   const peer = other(from);
   const [before, theirs] = [view[from], view[peer]];
@@ -30,7 +34,7 @@ function heard(view: View, from: Name, told: Told, repair: Repair): View {
   const as = (one: Told, another: Told): View =>
     from === "P" ? { P: one, R: another } : { P: another, R: one };
   if (told.master === null) {
-    // Slots belong to who claims them with the highest epoch.
+    // The slots belong to the node that claims them with the highest epoch.
     const owns = told.epoch > theirs.epoch || !theirs.hasSlots;
     return as(
       value({ master: null, epoch, hasSlots: owns }),
@@ -62,12 +66,12 @@ export default defineSpec({
     const is = { P: m.cell("P", primary), R: m.cell("R", replica) };
     const seen = { P: m.cell("C sees P", primary), R: m.cell("C sees R", replica) };
     const toC = { P: m.cell("P to C", List<Told>()), R: m.cell("R to C", List<Told>()) };
-    /** R's news for P, or P's for R: the new primary's epoch. */
+    /** The failover message in flight to the old primary, with the new primary's epoch. */
     const news = m.cell<Value<{ to: Name; epoch: number }> | null>("news", null);
     const failovers = m.budget("failovers", p.failovers);
     const gossips = m.budget("gossips", p.gossips);
 
-    // A replica takes over, and tells its old primary and C.
+    // A replica takes over, and notifies its old primary and C.
     m.action("Failover", { name: names }, (s, { name }) => {
       const me = s.get(is[name]);
       if (me.master === null || s.get(news) !== null) return;
@@ -79,7 +83,7 @@ export default defineSpec({
         .update(toC[name], (all) => all.push(now));
     });
 
-    // The old primary hears of it, becomes a replica, and tells C.
+    // The old primary learns of the failover, becomes a replica, and notifies C.
     m.action("BecomeReplica", {}, (s) => {
       const told = s.get(news);
       if (told === null) return;
@@ -94,7 +98,7 @@ export default defineSpec({
       s.spend(gossips).update(toC[name], (all) => all.push(s.get(is[name]))),
     );
 
-    // C hears from a node how that is.
+    // C receives a node's next status message.
     m.action("Hear", { name: names }, (s, { name }) => {
       const told = s.get(toC[name]).first();
       if (told === undefined) return;

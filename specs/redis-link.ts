@@ -1,14 +1,14 @@
 /**
- * Redis Cluster's bus: a link whose buffer grows without bound when messages get through in one direction only.
+ * Redis Cluster's bus: a link's send buffer grows without bound if messages get through in only one direction.
  *
- * Source: redis/redis issue #9688, cluster.c as of Redis 6.2; repaired by pull request #9774 (Redis 7.0), which frees a link
- * whose buffer is beyond a limit. That limit is off by default.
+ * Source: redis/redis issue #9688, cluster.c as of Redis 6.2. Pull request #9774 (Redis 7.0) fixes it by freeing a link
+ * whose buffer exceeds a limit. That limit is off by default.
  *
- * P1 and P2 have a connection of their own to each other. P1 sends pings and published messages on its own; P2's pings come on
- * the other, and count as a sign of life. A link is freed, and a peer suspected, only if neither a pong nor any other data
- * came for a while. So a peer that can send and not receive is never given up.
+ * P1 and P2 each open a connection to the other. P1 sends pings and published messages on its connection. P2's pings
+ * arrive on the other connection, and count as a sign of life. P1 frees a link and suspects the peer only if neither a
+ * pong nor any other data has arrived for a while. So it never gives up on a peer that can send but not receive.
  *
- * Time is counted in ticks, up to the timeout; beyond it nothing is different.
+ * Time is counted in ticks. All ages beyond the timeout are represented by one value.
  */
 import { defineSpec, faultBudget, flag, integer } from "dscheck";
 
@@ -40,19 +40,19 @@ export default defineSpec({
 
     m.action("Cut", {}, (s) => !s.get(isCut) && s.spend(cut).set(isCut, true), { fault: "partition" });
 
-    // What gets through leaves the buffer at once. Without a limit there is no end to what does not: all that is beyond the
-    // limit is one value.
+    // A message stays in the buffer only if the link is cut. The buffer could then grow forever, so limit + 1
+    // represents all sizes beyond the limit.
     m.action("Publish", {}, (s) => {
       const count = s.get(buffer) + 1;
       if (!s.get(isCut) || s.get(isFreed) || count > p.limit + 1) return;
       return p.frees && count > p.limit ? s.set(isFreed, true).set(buffer, 0) : s.set(buffer, count);
     });
 
-    // P1's ping is answered if it gets through. P2's own pings come on the other connection.
+    // P1 gets a pong only if its ping gets through. P2's own pings arrive on the other connection.
     m.action("HearPong", {}, (s) => !s.get(isCut) && s.get(pingAge) > 0 && s.set(pingAge, 0).set(dataAge, 0));
     m.action("HearPing", {}, (s) => s.get(dataAge) > 0 && s.set(dataAge, 0));
 
-    // clusterCron looks at the link.
+    // A tick passes, and clusterCron checks the link.
     m.action("Tick", {}, (s) => {
       if (s.get(isFreed)) return;
       const [ping, data] = [older(s.get(pingAge)), older(s.get(dataAge))];

@@ -1,47 +1,54 @@
 /**
  * Zab: ZooKeeper's atomic broadcast, from the choice of a leader to the delivery of transactions.
  *
- * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011. What servers hold
- * and say is in zab/server.ts, what they do in zab/protocol.ts, how they meet in zab/ensemble.ts and connections.ts, what must
- * hold and what must be reachable in zab/properties.ts. Not here: how ZooKeeper repairs followers (DIFF, TRUNC, SNAP).
+ * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011.
  *
- * How a leader is elected, the paper leaves open. `election` has four answers (zab/elections.ts): an oracle names it; anybody
- * leads ("free"); in one step, that server of a quorum does which has the most recent history ("coarse"); ZooKeeper's fast leader
- * election decides by votes ("fast"), and between equal ones by server ids, so that servers are not interchangeable. The last
- * two bring servers to the same epochs, histories and deliveries, an oracle to those and more.
+ * zab/server.ts defines the server state and the messages, zab/protocol.ts the handlers, zab/ensemble.ts and
+ * zab/connections.ts the actions and connections, and zab/properties.ts the invariants and reachability goals. The
+ * model omits how ZooKeeper synchronizes followers (DIFF, TRUNC, SNAP).
  *
- * Network: connections between leaders and followers. Messages arrive in order while one lasts.
+ * The paper leaves leader election open. The parameter `election` offers four variants (zab/elections.ts):
+ * - "oracle": an oracle names the leader.
+ * - "free": any server may lead.
+ * - "coarse": in one step, a quorum elects its member with the most recent history.
+ * - "fast": ZooKeeper's fast leader election. Server ids break ties, so the servers are not interchangeable.
+ * "coarse" and "fast" reach the same epochs, histories and deliveries; "oracle" reaches those and more.
  *
- * What is merged is in zab/reductions.ts: for each reduction the argument that it hides no violation, and the rules and properties
- * on which that rests. A reduction is off where one of them is gone, and `unreduced` does without it. apache/zookeeper's
- * specification of the protocol, rendered in classic/zab-protocol.ts, reaches the same epochs, histories and deliveries, in ten
- * times as many states and more.
+ * Network: connections between leaders and followers. Messages arrive in order while a connection lasts.
  *
- * Where versions of the protocol differ, a parameter has the choice, and the default is what ZooKeeper does: `equalEpoch`,
- * `lateJoin`, `giveUp`, `split`, `write`. `lazy` and `election: "free"` are harder circumstances: two leaders at a time.
+ * zab/reductions.ts lists the reductions, each with the argument that it hides no violation, and with the rules and
+ * properties that the argument depends on. A reduction is off if such a rule is changed or such a property is missing,
+ * or if `unreduced` names it. apache/zookeeper's protocol specification, ported in classic/zab-protocol.ts, reaches the
+ * same epochs, histories and deliveries with at least ten times as many states.
  *
- * With `split`, a server that joins between the two steps acknowledges what was not proposed to the others: NoSurprise fails
- * after 16 steps.
+ * Where versions of the protocol differ, a parameter selects the version, and the default matches ZooKeeper:
+ * `equalEpoch`, `lateJoin`, `giveUp`, `split` and `write`. `lazy` and `election: "free"` are harsher conditions, which
+ * allow two leaders at a time.
  *
- * In the end (`calm`, zab/liveness.ts) a leader stays, and all servers have delivered all; where a server can come to promise a
- * later epoch than the others have, only if leaders make way for it (`yields`), and the paper's do not.
+ * With `split`, a server that joins between the append and the proposal acknowledges a transaction that the leader has
+ * not yet proposed to the others. NoSurprise then fails after 16 steps.
  *
- * Faults, each within a budget: disconnect (1 by default), restart (keeps the epochs and the history). Bounds: requests in all,
- * and if wanted the epoch; without faults there is no second epoch.
+ * Liveness (`calm`, zab/liveness.ts): eventually a leader stays in office, and every server delivers every transaction.
+ * If one server can promise a later epoch than the others, this holds only if leaders step down for that server
+ * (`yields`). The paper's leaders do not.
  *
- * Histories (`ghosts`, on by default): how many leaders each epoch had, the initial history of each that a quorum came to, and
- * each committed transaction with the first epoch whose leader committed it.
+ * Faults, each with a budget: disconnect (1 by default) and restart (keeps the epochs and the history). Bounds: the
+ * total number of requests and, optionally, the epoch. Without faults there is no second epoch.
+ *
+ * History variables (`ghosts`, on by default) record the number of leaders of each epoch, the initial history of each
+ * epoch that a quorum acknowledged, and each committed transaction with the first epoch whose leader committed it.
  *
  * States with symmetry (generated, distinct, depth in steps):
  *   nodes=3 (default)             5,532     2,558  27    nodes=3 requests=2                 27,500    11,305  32
  *   nodes=3 restart=1           108,371    45,953  38    nodes=3 requests=2 restart=1      564,219   234,252  42
  *   nodes=2                         180       143  20    nodes=3 lazy disconnect=2         153,094    62,903  39
  *   election=coarse               3,794     1,739  25
- * and without, as server ids decide:
+ * and without symmetry, because server ids break ties:
  *   election=fast                87,879    31,356  33    election=fast disconnect=2      1,833,582   608,374  43
  *
- * Bugs, each where it does harm (NEEDS in zab/bugs.ts), with bounds that show them (the defaults unless named), the first property to fail, and one that tells the harm, with
- * the steps of a shortest trace:
+ * Seeded bugs. Each is available only in configurations where it does harm (NEEDS in zab/bugs.ts). Each row gives the
+ * bounds that show the bug (the defaults unless named), the first property to fail, and a property that shows the harm.
+ * Each number is the length of a shortest trace.
  *   own-history                                               LeaderCompleteness 17, NoDeliveredTruncation 18
  *   history-by-epoch-alone          disconnect=2              LeaderCompleteness 21, NoDeliveredTruncation 22
  *   history-by-zxid-alone           requests=2 disconnect=2   PrimaryIntegrity 24
@@ -74,7 +81,7 @@ const WRITES = {
   "history-first": [["history"], ["epoch", "answer"]],
 } as const;
 
-/** Whether servers find out who leads. */
+/** Returns whether the servers elect the leader themselves, by comparing their histories. */
 const isElected = (election: ElectionName): boolean => election === "coarse" || election === "fast";
 
 export default defineSpec({
@@ -153,7 +160,7 @@ export default defineSpec({
     })),
   ],
   model(m, p) {
-    // By votes, the greater server id wins if nothing else decides.
+    // In the fast election the greater server id breaks ties, so the ids must be ordered.
     const nodes: IdSet<Node> =
       p.election === "fast" ? m.orderedIds("node", p.nodes) : m.scalarset("node", p.nodes);
     const isQuorum = (count: number): boolean => count >= nodes.majority;

@@ -1,15 +1,16 @@
 /**
- * ZooKeeper: a leader that cannot write its log any more.
+ * ZooKeeper: a leader can no longer write its log.
  *
- * Source: ZOOKEEPER-2247, repaired in 2016 (pull request #65). The thread that writes the log ends when the disk fails.
- * The server stops handling requests, and is still the leader: what watches over that asks whether a quorum of
- * followers is there, and followers ask for no more than its pings.
+ * Source: ZOOKEEPER-2247, fixed in 2016 (pull request #65). The thread that writes the log exits when the disk fails.
+ * The server stops handling requests but remains the leader: its main loop checks only that a quorum of followers is
+ * connected, and the followers expect only its pings.
  *
- * Whoever is named leads with a server made anew; the fault is one of that server, or with `permanent` one of its disk.
+ * Each newly elected leader starts a fresh server instance. A write error affects only that instance or, with
+ * `permanent`, the disk itself.
  *
- * RequestsServed: clients are served in the end. With `pings` one sees why nobody stands in for a leader that has
- * failed: its followers hear from it. With a disk that is broken for good the repair is not enough, for the same server
- * may be named again and again; unless others have their `turns`.
+ * RequestsServed: every client request is eventually served. `pings` shows why no server replaces the failed leader:
+ * its followers still hear from it. With a permanently broken disk the fix is not enough, because the same server may
+ * be elected again and again. `turns` assumes that the other servers are eventually elected too.
  */
 import { defineSpec, faultBudget, flag, integer, type ModelValue } from "dscheck";
 
@@ -53,14 +54,14 @@ export default defineSpec({
       (s) => {
         const i = s.get(leader);
         if (i === null || !s.get(isWriting) || s.get(served) === p.requests) return;
-        // A disk that is broken needs no other fault.
+        // A broken disk fails again without spending the fault budget.
         if (s.get(isBroken, i)) return s.set(isWriting, false);
         return s.spend(writeErrors).set(isWriting, false).set(isBroken, i, p.permanent);
       },
       { fault: "other" },
     );
 
-    // The main loop of the leader ("Leader.lead"): its followers are there, whether it works or not.
+    // The leader's main loop ("Leader.lead"). Its followers are always connected, so only the fix makes it step down.
     m.action(
       "Tick",
       {},

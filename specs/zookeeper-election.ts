@@ -1,20 +1,20 @@
 /**
  * ZooKeeper: fast leader election.
  *
- * Source: org.apache.zookeeper.server.quorum.FastLeaderElection. What a server makes of what it hears is in zab/fast-election.ts.
- * Here it has found its leader when a quorum has its vote and nothing else is under way to it.
+ * Source: org.apache.zookeeper.server.quorum.FastLeaderElection. zab/fast-election.ts defines how a server handles
+ * notifications. Here a server decides once a quorum shares its vote and no message to it is in flight.
  *
- * Network: connections without loss, in order. Servers may come from any of some epochs and last transactions. Left out:
- * notifications that are repeated because nothing came, and observers.
+ * Network: lossless FIFO connections. Each server starts with any of several epochs and last zxids. Left out:
+ * notifications that are resent after a timeout, and observers.
  *
- * One election: what comes after it, and a server that looks again because its leader has no quorum, is in zab.ts with
- * `election: "fast"`. Of more than three servers some could follow a leader without a quorum, and all would have to look again.
- * Two servers may find themselves leaders at a time, of whom one has a quorum. That there is an end, with such a leader, is
- * what is checked: any other is a deadlock.
+ * The spec covers one election. zab.ts with `election: "fast"` covers what follows, including servers that look again
+ * because their leader has no quorum. With more than three servers, some could follow a leader without a quorum, and
+ * all would have to look again. Two servers may consider themselves leaders at the same time, of which one has a
+ * quorum. The spec checks that the election ends with such a leader; any other end is a deadlock.
  *
- * Ids have an order, as they decide between equal votes: no symmetry. States (generated, distinct, depth in steps):
+ * Server ids break ties, so they are ordered and there is no symmetry. States (generated, distinct, depth in steps):
  *   default                       11,964     4,175  18    epochs=2 zxids=2                 765,696   267,200  18
- *   epochs=3 zxids=3           8,721,756 3,043,575  18    the largest there is
+ *   epochs=3 zxids=3           8,721,756 3,043,575  18    the largest possible model
  */
 import { defineSpec, flag, type IdSet, integer, type State, type Value, value } from "dscheck";
 import { is, Set } from "immutable";
@@ -34,7 +34,7 @@ import {
 } from "./zab/fast-election.ts";
 import type { Node } from "./zab/server.ts";
 
-/** What a server gave up for something better. */
+/** A vote that a server has replaced by a better one. */
 type GivenUp = Value<{ readonly by: Node; readonly round: number; readonly vote: Vote }>;
 
 export default defineSpec({
@@ -52,10 +52,10 @@ export default defineSpec({
   },
   model(m, p) {
     const nodes: IdSet<Node> = m.orderedIds("node", p.nodes);
-    /** The vote of a server for itself. */
+    /** Each server's vote for itself. */
     const own = m.perNode("own", nodes, (leader: Node): Vote => value({ leader, epoch: 0, zxid: 0 }));
     const voter = m.perNode("voter", nodes, Voter());
-    /** Whom a server follows, or itself if it leads; null while it looks for a leader. */
+    /** The leader that each server follows, or the server itself if it leads; null while it is looking. */
     const leader = m.perNode<Node, Node | null>("leader", nodes, null);
     const net = m.network<Notification>("network", nodes, { kind: "fifo" });
     const givenUp = m.history("givenUp", Set<GivenUp>(), (all, one: GivenUp) => all.add(one));
@@ -74,7 +74,7 @@ export default defineSpec({
 
     const isQuorum = (count: number): boolean => count >= nodes.majority;
 
-    /** "totalOrderPredicate" before the repair: the greater id is better, whatever the epochs. */
+    /** "totalOrderPredicate" before the fix: with equal zxids the greater id wins, regardless of the epochs. */
     const withoutEpochs: Order = (one, other) =>
       isBetter(one, other) || (one.zxid === other.zxid && one.leader > other.leader);
     const order = p.comparesEpochs ? isBetter : withoutEpochs;
@@ -82,7 +82,7 @@ export default defineSpec({
     const tell = (s: State, i: Node, j: Node): State =>
       s.send(net, notification(i, j, s.get(voter, i), s.get(leader, i)));
 
-    /** Server i votes, and tells all. */
+    /** Sets server i's vote, and broadcasts it. */
     const cast = (s: State, i: Node, me: Voter): State => {
       const { vote: old, round } = s.get(voter, i);
       const next = s.set(voter, i, me);
@@ -101,7 +101,7 @@ export default defineSpec({
     m.receive("Hear", net, (s, message) => {
       const { from: j, to: i } = message;
       const me = s.get(voter, i);
-      // One that has not begun reads its messages when it has.
+      // A server reads no messages before it has begun its election.
       if (me.round === 0) return;
       if (s.get(leader, i) !== null) return message.type === "VOTE" ? tell(s, i, j) : s;
       if (message.type === "FOUND") {
@@ -114,7 +114,7 @@ export default defineSpec({
       return is(next.vote, me.vote) ? s.set(voter, i, next) : cast(s, i, next);
     });
 
-    // "finalizeWait": nothing better came for a while.
+    // "finalizeWait": server i has a quorum and has received no better vote for a while, so it decides.
     m.action("Decide", { i: nodes }, (s, { i }) => {
       const me = s.get(voter, i);
       if (me.vote === null || !isElected(me, me.vote.leader, isQuorum)) return;

@@ -1,11 +1,12 @@
 /**
- * ZooKeeper: a leader that starts while it learns that it has failed.
+ * ZooKeeper: a race between a leader's startup and the report of its failure.
  *
- * Source: ZOOKEEPER-4203; apache/zookeeper pull request #1596 (not merged). One thread of a new leader accepts followers, and sets the
- * state of the server to ERROR when it must end. The main thread waits for a quorum, sets the state to RUNNING, and from then
- * on looks at it now and then. If the error comes first, nobody sees it, and no other follower can ever connect.
+ * Source: ZOOKEEPER-4203; apache/zookeeper pull request #1596 (not merged). One thread of a new leader accepts
+ * followers, and sets the server's state to ERROR if it fails. The main thread waits for a quorum, sets the state to
+ * RUNNING, and then polls the state. If the error comes first, RUNNING overwrites it, and no further follower can ever
+ * connect.
  *
- * The leader and its followers are all there is; a leader that gives up starts anew, with a new thread.
+ * The model has only the leader and its followers. A leader that gives up restarts with a new accepting thread.
  */
 import { choice, defineSpec, faultBudget, integer, type ModelValue } from "dscheck";
 
@@ -46,14 +47,14 @@ export default defineSpec({
       { fault: "other" },
     );
 
-    // The main thread has its quorum.
+    // The main thread has its quorum, and starts the server.
     m.action("Start", {}, (s) => {
       if (s.get(hasStarted) || !isQuorum(followers.count((i) => s.get(isFollowing, i)))) return;
       const next = s.set(hasStarted, true);
       return s.get(state) === "INITIAL" || p.start === "always" ? next.set(state, "RUNNING") : next;
     });
 
-    // It gives up if the server has failed, or if it waited for a quorum in vain.
+    // The main thread gives up if the server has failed, or if it has waited for a quorum in vain.
     m.action("GiveUp", {}, (s) => {
       if (s.get(accepts)) return;
       const hasQuorum = isQuorum(followers.count((i) => s.get(isFollowing, i)));

@@ -1,16 +1,20 @@
 /**
- * ZooKeeper: how its servers do what Zab (zab.ts) asks for: a new leader brings its followers up to date with what they lack, and
- * threads of their own write and apply it.
+ * ZooKeeper's implementation of Zab (zab.ts): a new leader sends its followers the transactions that they lack, and
+ * separate threads write and apply those transactions.
  *
- * Source: org.apache.zookeeper.server.quorum in apache/zookeeper (Learner, LearnerHandler, Leader); the bugs are those that Ouyang
- * et al., "Multi-grained specifications for distributed system model checking and verification", EuroSys 2025, found in it.
+ * Source: org.apache.zookeeper.server.quorum in apache/zookeeper (Learner, LearnerHandler, Leader). The bugs are those
+ * found by Ouyang et al., "Multi-grained specifications for distributed system model checking and verification",
+ * EuroSys 2025.
  *
- * A step is one message, or one transaction of a thread. Election and discovery are one step: two servers that are looking agree
- * on the one with the more recent log, and others may join them at any time. Server ids break no ties: any server with the
- * most recent log may win. How they elect one by votes is in zookeeper-election.ts. Not here: observers.
+ * In one step a server handles one message, or a thread handles one transaction. Election and discovery are a single
+ * step: two looking servers elect the one with the more recent log, and others may join at any time. Server ids break
+ * no ties, so any server with the most recent log may win. zookeeper-election.ts models the election by votes.
+ * Observers are left out.
  *
- * Abstractions that leave behaviours out: both ends of a connection learn at once that it is lost; a crashed server is one that
- * has restarted and does nothing; quorums of two, so three servers.
+ * Abstractions that omit behaviours:
+ * - Both ends of a connection notice its loss at once.
+ * - A crashed server is modelled as a server that has restarted and takes no step.
+ * - A quorum has two servers, so there are exactly three.
  */
 import { choice, defineSpec, faultBudget, flag, type IdSet, integer, type State, value } from "dscheck";
 import { List, Map, Set } from "immutable";
@@ -84,35 +88,35 @@ export default defineSpec({
     const committed = m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
       all.has(commit.position) ? all : all.set(commit.position, commit),
     );
-    /** Epoch -> how many leaders it had. */
+    /** Epoch -> the number of its leaders. */
     const leaders = m.history("leaders", Map<number, number>(), (all, epoch: number) =>
       all.update(epoch, 0, (count) => count + 1),
     );
-    /** Epoch -> how many transactions its initial history had. */
+    /** Epoch -> the number of transactions in its initial history. */
     const established = m.history(
       "established",
       Map<number, number>(),
       (all, { epoch, size }: { readonly epoch: number; readonly size: number }) =>
         all.has(epoch) ? all : all.set(epoch, size),
     );
-    /** Messages that ZooKeeper treats as an error, or fails on. */
+    /** Unexpected messages, which ZooKeeper treats as an error or crashes on. */
     const surprises = m.history("surprises", Set<Surprise>(), (all, what: Surprise) => all.add(what));
     const isQuorum = (count: number): boolean => count >= nodes.majority;
 
-    // --- election, discovery, and what a follower lacks ("LearnerHandler.syncFollower") -------------------------
+    // --- election, discovery and the leader's side of synchronization ("LearnerHandler.syncFollower") -----------
 
-    /** Follower j, which has promised the epoch of leader i, is sent what it lacks. */
+    /** Makes server j promise leader i's epoch and follow it, and sends j the transactions that it lacks. */
     const sync = (s: State, i: Node, j: Node): State => {
       const leader = s.get(server, i);
       const { log, phase, acceptedEpoch: epoch } = leader;
       const { claimed } = s.get(server, j);
-      // Until it has a quorum, a leader takes all that it has for committed.
+      // Until it has a quorum, a leader treats its whole log as committed.
       const committedCount = phase === "broadcast" ? leader.applied : log.size;
       const position = positionOf(log, claimed);
       const isDiff = position >= 0 && position <= committedCount;
       const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
       const common = Math.min(before, committedCount);
-      // What is before all that is in memory is read from disk.
+      // The leader reads transactions from disk only if they precede its whole in-memory log, so it skips later gaps.
       const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
       const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
       const isSnapshot = p.snapshots && common < committedCount;
@@ -142,7 +146,7 @@ export default defineSpec({
         });
     };
 
-    // Servers i and j elect i, which has the more recent log, and promise it a new epoch.
+    // Servers i and j elect i, whose log is at least as recent, and both promise a new epoch.
     m.action(
       "Elect",
       { i: nodes, j: nodes },
@@ -191,7 +195,7 @@ export default defineSpec({
       answer: (me) => me,
     };
 
-    /** Before anything else: the log is cut off where the leader says, or the snapshot is written. */
+    /** Returns a follower after the first part of NEWLEADER: it truncates its log as told, or writes the snapshot. */
     const begun = (before: ServerRecord, message: MessageOf<"NEWLEADER">): ServerRecord => {
       const { cutAfter, txns, committed: count, isSnapshot } = message;
       const me =
@@ -203,7 +207,7 @@ export default defineSpec({
             });
       const known = positionOf(me.log, me.claimed);
       return me.merge({
-        // The log was read into memory, as far as the leader was told.
+        // The follower has loaded its log into memory, up to the zxid that it reported to the leader.
         applied: cutAfter === null && known >= 0 ? known : me.log.size,
         unlogged: txns,
         commits: txns.take(count),
@@ -229,7 +233,8 @@ export default defineSpec({
         const deed = version.deeds[told.done]!;
         const me = deeds[deed](told, epoch).set("done", told.done + 1);
         if (deed !== "answer") return s.set(server, j, me);
-        // What is written and not committed is acknowledged for itself. The log thread does so for what it writes.
+        // The follower acknowledges each uncommitted transaction that it has written here. The log thread acknowledges
+        // its own writes.
         const own = version.deeds.includes("log") ? txns.skip(count) : txns.clear();
         return s
           .discard(net, message)
@@ -261,7 +266,7 @@ export default defineSpec({
       );
     });
 
-    // The log thread ("SyncRequestProcessor") writes the next transaction, and the leader is told.
+    // The log thread ("SyncRequestProcessor") writes the next transaction, and acknowledges it to the leader.
     m.action("Log", { j: nodes }, (s, { j }) => {
       const me = s.get(server, j);
       const zxid = me.queue.first();
@@ -270,7 +275,7 @@ export default defineSpec({
       return me.leader === null ? next : next.send(net, { type: "ACK", from: j, to: me.leader, zxid });
     });
 
-    // The commit thread ("CommitProcessor") shows clients the next transaction.
+    // The commit thread ("CommitProcessor") applies the next transaction, which makes it visible to clients.
     m.action("Apply", { j: nodes }, (s, { j }) => {
       const me = s.get(server, j);
       const zxid = me.commits.first();
@@ -295,7 +300,7 @@ export default defineSpec({
       return applied === before ? next : next.update(server, i, (me) => me.set("applied", applied));
     };
 
-    /** Leader i has a quorum that took over its log. */
+    /** Starts the broadcast phase of leader i, once a quorum has adopted its log. */
     const lead = (s: State, i: Node): State => {
       const { log, currentEpoch, followers } = s.get(server, i);
       const all = log.reduce(
@@ -319,7 +324,7 @@ export default defineSpec({
           ? lead(next, i)
           : next.set(server, i, synced.set("counted", counted));
       }
-      // The leader waits for the ACK of NEWLEADER, and gives up: ZOOKEEPER-4685.
+      // The leader expects the ACK of NEWLEADER first, and gives up on any other ACK: ZOOKEEPER-4685.
       if (me.followers.get(j) !== true) return s.record(surprises, "acknowledgement");
       const position = positionOf(me.log, zxid);
       const acked = me.update("acked", (all) => all.update(j, 0, (count) => Math.max(count, position)));
@@ -346,7 +351,7 @@ export default defineSpec({
 
     // --- faults ------------------------------------------------------------------------------------------------------
 
-    /** Follower j is gone from its leader, which gives up if it has no quorum left. */
+    /** Disconnects follower j from its leader. The leader resigns if it has no quorum left. */
     const leave = (s: State, j: Node): State => {
       const { leader: i } = s.get(server, j);
       if (i === null) return s;
@@ -399,14 +404,14 @@ export default defineSpec({
       }),
     );
 
-    // --- properties ----------------------------------------------------------------------------------------------------
+    // --- properties --------------------------------------------------------------------------------------------------
 
     const one = { i: nodes };
 
     m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
       meaning: "an epoch has no second leader",
     });
-    // A transaction is its zxid. Two leaders of one epoch could give the same zxid to different ones.
+    // A transaction is represented by its zxid. That is sound only if no epoch has two leaders.
     m.restsOn("payload", ["LeadershipEver"]);
 
     m.invariant("ExpectedAcks", (s) => !s.get(surprises).has("acknowledgement"), {
@@ -436,7 +441,7 @@ export default defineSpec({
       (s, { i }) => {
         const commits = s.get(committed);
         const { phase, applied } = s.get(server, i);
-        // What a follower applies before it is up to date, nobody sees.
+        // Clients cannot see the transactions that a follower applies before it is up to date.
         if (phase !== "broadcast") return true;
         return accepted(s.get(server, i))
           .take(applied)

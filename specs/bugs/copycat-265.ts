@@ -1,4 +1,4 @@
-/** Copycat: a follower commits beyond what it has compared. */
+/** Copycat: a follower commits entries that it has not matched against the leader's log. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** canonical/raft: asking for promises forgets a vote. */
+/** canonical/raft: a server forgets its vote when it starts a pre-vote. */
 import type { PublishedBug } from "dscheck";
 
 export default {

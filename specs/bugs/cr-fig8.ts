@@ -1,4 +1,4 @@
-/** canonical/raft: entries of older terms are committed by counting. */
+/** canonical/raft: a leader commits entries of older terms by counting replicas. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** dqlite: a leader that was demoted goes on leading. */
+/** dqlite: a demoted leader remains the leader. */
 import type { PublishedBug } from "dscheck";
 
 export default {

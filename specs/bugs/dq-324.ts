@@ -1,4 +1,4 @@
-/** dqlite: a false assertion about a leader that is no member any more. */
+/** dqlite: a wrong assertion fails on a leader that has removed itself. */
 import type { PublishedBug } from "dscheck";
 
 export default {

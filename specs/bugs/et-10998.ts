@@ -1,4 +1,4 @@
-/** etcd: two of three voters run, and neither can win. */
+/** etcd: two of three voters are up, but neither can win an election. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** etcd with check-quorum: a server that returns with a later term, and neither leads nor follows. */
+/** etcd with check-quorum: a server returns with a later term, and neither leads nor follows. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "etcd-check-quorum.ts";

@@ -1,4 +1,4 @@
-/** etcd 0.4: a new member counts before it takes part. */
+/** etcd 0.4: a new member counts towards the quorum before it takes part. */
 import type { PublishedBug } from "dscheck";
 
 export default {

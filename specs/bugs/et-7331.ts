@@ -1,4 +1,4 @@
-/** etcd: a new leader answers a read without the last write. */
+/** etcd: a new leader serves a read that misses the last write. */
 import type { PublishedBug } from "dscheck";
 
 export default {

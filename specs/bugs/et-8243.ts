@@ -1,4 +1,4 @@
-/** etcd with pre-vote: two servers that need each other's promise, and get none. */
+/** etcd with pre-vote: two servers need each other's pre-vote, and neither gets it. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "etcd-pre-vote.ts";

@@ -1,4 +1,4 @@
-/** etcd 0.4: machines that are not heard from stop counting. */
+/** etcd 0.4: unresponsive machines stop counting towards the quorum. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** dqlite: the truncation that MALLORY found to fail. ../raft/features/dqlite-disk.ts describes the disk. */
+/** dqlite: a log truncation fails, as found by MALLORY. ../raft/features/dqlite-disk.ts describes the disk. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** NATS: an answer with a later term empties the log. */
+/** NATS: a leader empties its log when a response has a later term. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** NATS: a leader that removes itself counts itself. */
+/** NATS: a leader that removes itself still counts towards the quorum. */
 import type { PublishedBug } from "dscheck";
 
 export default {

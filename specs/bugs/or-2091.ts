@@ -1,4 +1,4 @@
-/** openraft: the only server that could win does not stand. */
+/** openraft: the only server that could win never starts an election. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** Raft without pre-vote: a server that comes and goes deposes one leader after another. */
+/** Raft without pre-vote: a server that keeps disconnecting and returning deposes one leader after another. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "raft-disruption.ts";

@@ -1,4 +1,4 @@
-/** Redis Cluster: a failover whose halves arrive out of order. */
+/** Redis Cluster: the two announcements of a failover arrive out of order. */
 import type { PublishedBug } from "dscheck";
 
 export default {

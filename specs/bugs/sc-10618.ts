@@ -1,4 +1,4 @@
-/** ScyllaDB: a candidate lacks its own vote. */
+/** ScyllaDB: a candidate does not count its own vote. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** TiKV: a follower gets a read index that lags. */
+/** TiKV: a follower gets a stale read index. */
 import type { PublishedBug } from "dscheck";
 
 export default {

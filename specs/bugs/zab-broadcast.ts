@@ -1,4 +1,4 @@
-/** Zab: what a follower that joins late is sent. */
+/** Zab: bugs in the proposals and commits that a leader sends to a follower that joins late. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

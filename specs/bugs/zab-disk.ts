@@ -1,4 +1,4 @@
-/** Zab: what must be on disk, and when. */
+/** Zab: bugs in which state a follower writes to disk, and in which order. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

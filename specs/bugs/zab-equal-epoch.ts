@@ -1,4 +1,4 @@
-/** Zab, as apache/zookeeper specifies it: a follower that promises an epoch twice. */
+/** Zab, as apache/zookeeper specifies it: a follower promises the same epoch twice. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

@@ -1,4 +1,4 @@
-/** Zab: whose history a new leader takes over. */
+/** Zab: bugs in how a new leader chooses its initial history. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

@@ -1,4 +1,4 @@
-/** Zab: promises, and quorums. */
+/** Zab: bugs in the rules for new epochs, promises and quorums. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

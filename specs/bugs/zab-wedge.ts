@@ -1,4 +1,4 @@
-/** Zab, as apache/zookeeper specifies it: a transaction that a quorum has, and that nobody ever commits. */
+/** Zab, as apache/zookeeper specifies it: a quorum has a transaction, but the leader never commits it. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

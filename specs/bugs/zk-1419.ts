@@ -1,4 +1,4 @@
-/** ZooKeeper: votes that are better than each other. */
+/** ZooKeeper: the order of votes has a cycle, so an election never ends. */
 import type { PublishedBug } from "dscheck";
 
 export default {

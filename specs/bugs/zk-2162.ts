@@ -1,4 +1,4 @@
-/** ZooKeeper, Zab: a server that has promised a later epoch than the leader's. */
+/** ZooKeeper and Zab: a server that has promised a later epoch than the leader's can never join. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

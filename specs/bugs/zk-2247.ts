@@ -1,4 +1,4 @@
-/** ZooKeeper: a leader that cannot write its log any more. */
+/** ZooKeeper: a leader that can no longer write its log remains the leader. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zookeeper-disk-error.ts";

@@ -1,4 +1,4 @@
-/** ZooKeeper: a server that claims less than its log has. */
+/** ZooKeeper: a server reports an older last zxid than its log has. */
 import type { PublishedBug } from "dscheck";
 
 export default {

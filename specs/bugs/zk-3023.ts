@@ -1,4 +1,4 @@
-/** ZooKeeper: a follower that is up to date, and does not show it. */
+/** ZooKeeper: a follower serves clients before it has applied the transactions from its new leader. */
 import type { PublishedBug } from "dscheck";
 
 export default {

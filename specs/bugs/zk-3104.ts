@@ -1,4 +1,4 @@
-/** ZooKeeper: a snapshot that is marked as having more than it has. */
+/** ZooKeeper: a snapshot is marked as containing transactions that it lacks. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** ZooKeeper: a snapshot that stays in memory. */
+/** ZooKeeper: a follower keeps a snapshot in memory and never writes it to disk. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** ZooKeeper: proposals that are in memory when a follower says that it has them. */
+/** ZooKeeper: a follower acknowledges NEWLEADER while the proposals are only in memory. */
 import type { PublishedBug } from "dscheck";
 
 export default {

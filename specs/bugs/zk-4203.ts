@@ -1,4 +1,4 @@
-/** ZooKeeper: an error that is overwritten. */
+/** ZooKeeper: a starting leader overwrites its ERROR state with RUNNING. */
 import type { PublishedBug } from "dscheck";
 
 export default {

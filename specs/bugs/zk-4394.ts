@@ -1,4 +1,4 @@
-/** ZooKeeper: a commit that finds no proposal. */
+/** ZooKeeper: a follower receives a COMMIT and cannot find its proposal. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** ZooKeeper: an epoch that is written before its history. */
+/** ZooKeeper: a follower writes the new epoch before that epoch's history. */
 import type { PublishedBug } from "dscheck";
 
 export default {

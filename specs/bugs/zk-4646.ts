@@ -1,4 +1,4 @@
-/** ZooKeeper: an answer before the disk has what it is about. */
+/** ZooKeeper: a follower acknowledges NEWLEADER before its log thread has written the proposals. */
 import type { PublishedBug } from "dscheck";
 
 export default {

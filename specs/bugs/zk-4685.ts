@@ -1,4 +1,4 @@
-/** ZooKeeper: an acknowledgement that comes too early. */
+/** ZooKeeper: a follower acknowledges a transaction before it acknowledges NEWLEADER. */
 import type { PublishedBug } from "dscheck";
 
 export default {

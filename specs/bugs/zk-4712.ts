@@ -1,4 +1,4 @@
-/** ZooKeeper: a log that grows after a server has said what it has. */
+/** ZooKeeper: a server's log grows after the server has reported its last zxid. */
 import type { PublishedBug } from "dscheck";
 
 export default {

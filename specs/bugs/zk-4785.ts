@@ -1,4 +1,4 @@
-/** ZooKeeper: a follower that joins and crashes in between. */
+/** ZooKeeper: a joining follower crashes after it has written the epoch, but before it has written the history. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** ZooKeeper: a log in memory with a hole. */
+/** ZooKeeper: the in-memory log that a leader sends to followers has a gap. */
 import type { PublishedBug } from "dscheck";
 
 export default {

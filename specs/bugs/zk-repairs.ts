@@ -1,4 +1,4 @@
-/** ZooKeeper: four repairs that were wrong, and the one that holds. */
+/** ZooKeeper: four incomplete fixes, and the correct one. */
 import type { PublishedBug } from "dscheck";
 
 export default {

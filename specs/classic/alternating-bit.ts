@@ -4,14 +4,13 @@
  * Source: Bartlett, Scantlebury and Wilkinson, "A note on reliable full-duplex transmission over half-duplex
  * links", CACM 12(5), 1969; AlternatingBit in Lamport, "Specifying Systems", 2002, chapter 14.
  * Abstracted away: time (an unacknowledged value may be sent again at any moment) and where values come from.
- * Network: one FIFO channel in each direction; any message on it may be lost, however often; none is duplicated
- * by the channel.
+ * Network: one FIFO channel in each direction. A channel may lose any number of messages, but never duplicates one.
  * Bounds: a state with more than maxQueue messages in one channel is not explored further.
  *
- * ReceivedIsSent: while the sender waits for an acknowledgment, a receiver that shows the sender's bit holds the
+ * ReceivedIsSent: while the sender waits for an acknowledgment, a receiver that has the sender's bit also has the
  * sender's value.
  * AcknowledgedIsReceived: when the sender learns that its value was received, the receiver holds that value.
- * SentIsReceived: a value that is sent arrives in the end, if both ends send again and again, and not all of that is lost.
+ * SentIsReceived: every sent value eventually arrives, if both ends keep resending and not every message is lost.
  */
 import { anyOf, defineSpec, integer, type ModelValue, type OrderedId } from "dscheck";
 import { Record } from "immutable";
@@ -77,7 +76,7 @@ export default defineSpec({
     );
     const net = m.network<DataMessage | AckMessage>("net", ends, { kind: "fifo" });
 
-    // The sender, whose last value was acknowledged, takes a new one, flips its bit and sends both.
+    // Once its last value is acknowledged, the sender picks a new value, flips its bit and sends both.
     m.action("SendNewValue", { d: data }, (s, { d }) => {
       const self = s.get(sender);
       if (self.acked !== self.bit) return;
@@ -87,14 +86,14 @@ export default defineSpec({
         .send(net, { type: "data", from: S, to: R, bit, data: d });
     });
 
-    // The sender, which waits for an acknowledgment, sends its value again.
+    // The sender resends its value while it waits for an acknowledgment.
     m.action("Resend", {}, (s) => {
       const self = s.get(sender);
       if (self.acked === self.bit) return;
       return s.send(net, { type: "data", from: S, to: R, bit: self.bit, data: self.sent });
     });
 
-    // The receiver takes the next value and its bit, whether they are new or not.
+    // The receiver stores the next value and its bit, whether they are new or not.
     m.receive("ReceiveValue", net, "data", (s, message) =>
       s.set(receiver, Receiver({ bit: message.bit, received: message.data })),
     );
@@ -102,7 +101,7 @@ export default defineSpec({
     // The receiver acknowledges the bit it saw last; it may do so at any time.
     m.action("SendAck", {}, (s) => s.send(net, { type: "ack", from: R, to: S, bit: s.get(receiver).bit }));
 
-    // The sender takes the next acknowledgment, whether it is of the last value or not.
+    // The sender receives the next acknowledgment, which may be for an earlier value.
     m.receive("ReceiveAck", net, "ack", (s, message) =>
       s.update(sender, (self) => self.set("acked", message.bit)),
     );

@@ -1,5 +1,5 @@
 /**
- * Termination detection, as a problem: an observer may find out that a distributed computation has ended.
+ * The termination detection problem: an observer may detect that a distributed computation has terminated.
  *
  * Source: AsyncTerminationDetection in tlaplus/Examples (ewd998), the abstract specification that Dijkstra's
  * token ring (EWD 998, 1987) implements.
@@ -7,7 +7,7 @@
  * Network: messages are reordered at will, neither lost nor duplicated; they carry no content.
  * Bounds: a state with more than maxPending messages for one node is not explored further.
  *
- * Safe: the end is detected only when every node is inactive and no message is on its way.
+ * Safe: termination is detected only when every node is inactive and no message is in flight.
  * Quiescence: a computation that has ended does not resume.
  */
 import { anyOf, defineSpec, integer, type ModelValue, type StateView } from "dscheck";
@@ -38,7 +38,7 @@ export default defineSpec({
     const terminated = (s: StateView): boolean =>
       nodes.every((i) => !s.get(active, i)) && nodes.every((i) => pending(s, i) === 0);
 
-    // If no node is active at the start, that may have been detected already.
+    // If no node is active at the start, the observer may already have detected termination.
     m.initial((s) => (terminated(s) ? [s, s.set(detected, true)] : s));
 
     // Node i finishes its work; if that ends the computation, the observer may notice at once.

@@ -1,15 +1,15 @@
 /**
- * Chang and Roberts: nodes on a unidirectional ring elect the initiator with the least identity.
+ * Chang and Roberts: nodes on a unidirectional ring elect the initiator with the smallest identity.
  *
  * Source: Chang and Roberts, "An improved algorithm for decentralized extrema-finding in circular
  * configurations of processes", CACM 22(5), 1979; ChangRoberts in tlaplus/Examples, with identities that
  * increase along the ring.
- * Abstracted away: what the leader does; no node fails. Any set of nodes may start the election.
+ * Abstracted away: the leader's work; no node fails. Any set of nodes may start the election.
  * Network: one link from each node to the next, on which messages overtake each other; none is lost, and an
  * identity is on a link at most once.
  * Bounds: none; the model is finite.
  *
- * Correctness: a winner is an initiator with a lesser identity than all others, and all other nodes have lost.
+ * Correctness: the winner is the initiator with the smallest identity, and all other nodes have lost.
  */
 import { anyOf, defineSpec, integer, type OrderedId } from "dscheck";
 import { Record } from "immutable";
@@ -55,7 +55,8 @@ export default defineSpec({
       return self.initiator ? next.send(net, { to: successor(i), id: i }) : next;
     });
 
-    // A loser passes the identity on, a candidate only a lesser one than its own, and loses; its own makes it win.
+    // A loser forwards every identity. A candidate wins if it receives its own identity, drops a greater one, and loses
+    // to a smaller one, which it forwards.
     m.receive("ReceiveIdentity", net, (s, { to: i, id }) => {
       const self = s.get(process, i);
       if (!self.started) return;

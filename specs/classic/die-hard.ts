@@ -21,25 +21,25 @@ export default defineSpec({
     const small = m.cell<number>("small", 0);
     const big = m.cell<number>("big", 0);
 
-    // Someone fills the small jug at the fountain.
+    // Fill the small jug at the fountain.
     m.action("FillSmall", {}, (s) => s.set(small, SMALL));
 
-    // Someone fills the big jug at the fountain.
+    // Fill the big jug at the fountain.
     m.action("FillBig", {}, (s) => s.set(big, BIG));
 
-    // Someone pours the small jug out; its water is lost.
+    // Empty the small jug onto the ground.
     m.action("EmptySmall", {}, (s) => s.set(small, 0));
 
-    // Someone pours the big jug out; its water is lost.
+    // Empty the big jug onto the ground.
     m.action("EmptyBig", {}, (s) => s.set(big, 0));
 
-    // Someone pours the small jug into the big one until that is full or this is empty.
+    // Pour the small jug into the big jug, until the big jug is full or the small jug is empty.
     m.action("SmallToBig", {}, (s) => {
       const poured = Math.min(s.get(small), BIG - s.get(big));
       return s.update(small, (water) => water - poured).update(big, (water) => water + poured);
     });
 
-    // Someone pours the big jug into the small one until that is full or this is empty.
+    // Pour the big jug into the small jug, until the small jug is full or the big jug is empty.
     m.action("BigToSmall", {}, (s) => {
       const poured = Math.min(s.get(big), SMALL - s.get(small));
       return s.update(big, (water) => water - poured).update(small, (water) => water + poured);

@@ -1,16 +1,17 @@
 /**
- * EWD 840: a token goes round a ring to find out that a distributed computation has ended.
+ * EWD 840: a token travels around a ring to detect that a distributed computation has terminated.
  *
  * Source: Dijkstra, Feijen, van Gasteren, "Derivation of a termination detection algorithm for distributed
- * computations", EWD 840, 1983; EWD840 in tlaplus/Examples. Node 1 starts a round, in which the token visits the
- * others, the last one first. Who has activated a node that the token may have passed is black, and blackens the token.
+ * computations", EWD 840, 1983; EWD840 in tlaplus/Examples. Node 1 starts a round, in which the token visits the other
+ * nodes in descending order. A node turns black if it activates a node that the token may already have passed, and a
+ * black node turns the token black.
  * Network: none. A message activates the other node in the same step.
  * Bounds: none.
  *
- * TerminationDetection: what node 1 concludes from a white token is true.
- * EndIsDetected: once all nodes are passive, node 1 learns it, if the token goes on.
- * AlwaysDetected: with `restless` nodes, which are passive again and again, but not at the same time, there is nothing
- * to detect. It is published as a property that does not hold (FalseLiveness).
+ * TerminationDetection: if node 1 concludes from a white token that all nodes are passive, they are.
+ * EndIsDetected: once all nodes are passive, node 1 eventually detects it, provided that the token keeps moving.
+ * AlwaysDetected: termination is detected even if each node is merely passive infinitely often (`restless`). This is
+ * false, because the nodes need not be passive at the same time. The source publishes it as FalseLiveness.
  */
 import { anyOf, defineSpec, flag, integer, type StateView } from "dscheck";
 
@@ -43,14 +44,14 @@ export default defineSpec({
       s.get(color, first) === "white" &&
       !s.get(active, first);
 
-    // Node 1 has the token and learnt nothing from it. It starts another round.
+    // The token is back at node 1, and the round was inconclusive. Node 1 starts another round.
     m.action("InitiateProbe", {}, (s) => {
       if (s.get(token) !== first || (s.get(tokenColor) === "white" && s.get(color, first) === "white"))
         return;
       return s.set(token, last).set(tokenColor, "white").set(color, first, "white");
     });
 
-    // Node i passes the token on when it is passive, or when this round is in vain already.
+    // Node i passes the token on if i is passive, or if the round is already inconclusive.
     m.action("PassToken", { i: nodes }, (s, { i }) => {
       if (s.get(token) !== i || i === first) return;
       const isBlack = s.get(color, i) === "black";
@@ -62,7 +63,7 @@ export default defineSpec({
         .set(color, i, "white");
     });
 
-    // An active node activates another one. The token may have been there already, and would not notice.
+    // Active node i activates node j. Node i turns black if the token may already have passed j.
     m.action("SendMsg", { i: nodes, j: nodes }, (s, { i, j }) => {
       if (i === j || !s.get(active, i)) return;
       const next = s.set(active, j, true);
@@ -73,7 +74,7 @@ export default defineSpec({
 
     m.final("Detected", detected);
 
-    // The token goes on, whoever has it.
+    // The token keeps moving, whichever node has it.
     m.fair("weak", ["InitiateProbe", "PassToken"], { per: "group" });
     if (p.restless) m.fair("weak", "Deactivate");
 

@@ -7,8 +7,8 @@
  * Network: none; the interface shows the last request or reply.
  * Bounds: none; the model is finite.
  *
- * InterfaceIsCurrent: what the interface shows is what its processor asked last or was told last.
- * WritesAreRequested: a cell of the memory changes only when a pending write of that value to it is done.
+ * InterfaceIsCurrent: the interface shows the latest request or reply of the processor that used it last.
+ * WritesAreRequested: a memory cell changes only when the memory executes a pending write of that value to it.
  */
 import { anyOf, defineSpec, integer, type ModelValue, type State, type Value, value } from "dscheck";
 import { is, Record, type RecordOf } from "immutable";
@@ -25,14 +25,14 @@ interface ClientFields {
   phase: "ready" | "busy" | "done";
   /** While busy: the request. */
   request: Request | null;
-  /** While done, and ready again: what a read found; null after a write. */
+  /** After the request is executed: the value that a read returned; null after a write. */
   result: Data | null;
 }
 type Client = RecordOf<ClientFields>;
 
 const Client = Record<ClientFields>({ phase: "ready", request: null, result: null }, "Client");
 
-/** The last use of the interface: who asked, or who was told, what. */
+/** The last use of the interface: a processor, and its request or the reply to it. */
 type Use = Value<{ readonly processor: Processor; readonly payload: Request | Data | null }>;
 
 export default defineSpec({
@@ -49,7 +49,7 @@ export default defineSpec({
     const addresses = m.scalarset("addresses", p.addresses);
     const values = m.scalarset("data", p.values);
 
-    // The memory holds anything at the start, and the interface shows an empty reply to anyone.
+    // Initially the memory holds arbitrary values, and the interface shows an empty reply to any processor.
     const memory = m.perNode<Address, Data>("memory", addresses, anyOf(values));
     const client = m.perNode<Processor, Client>("client", processors, Client());
     const use = (processor: Processor, payload: Request | Data | null): Use => value({ processor, payload });
@@ -60,17 +60,17 @@ export default defineSpec({
       return s.set(client, i, Client({ phase: "busy", request })).set(lastUse, use(i, request));
     };
 
-    // Processor i, which waits for nothing, asks for what a cell holds.
+    // Idle processor i requests a read.
     m.action("RequestRead", { i: processors, address: addresses }, (s, { i, address }) =>
       ask(s, i, value({ op: "read", address })),
     );
 
-    // Processor i, which waits for nothing, asks to change a cell.
+    // Idle processor i requests a write.
     m.action("RequestWrite", { i: processors, address: addresses, data: values }, (s, bound) =>
       ask(s, bound.i, value({ op: "write", address: bound.address, data: bound.data })),
     );
 
-    // The memory does what processor i asked.
+    // The memory executes the request of processor i.
     m.action("Do", { i: processors }, (s, { i }) => {
       const { request } = s.get(client, i);
       if (request === null) return;
@@ -79,7 +79,7 @@ export default defineSpec({
       return s.set(client, i, Client({ phase: "done", result: s.get(memory, request.address) }));
     });
 
-    // Processor i is told the result; it remembers it until it asks again.
+    // Processor i receives the result, and keeps it until its next request.
     m.action("Reply", { i: processors }, (s, { i }) => {
       const self = s.get(client, i);
       if (self.phase !== "done") return;

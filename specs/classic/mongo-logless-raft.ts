@@ -62,8 +62,8 @@ export default defineSpec({
       ),
     );
 
-    // Primary i installs the members c, after a quorum has its configuration and a quorum its term (once for each
-    // pair of such quorums).
+    // Primary i installs the member set c, once a quorum has its configuration and a quorum has its term. As in TLC,
+    // each such pair of quorums generates one successor.
     m.action("Reconfig", { i: servers, c: configurations }, (s, { i, c }) => {
       if (!c.has(i) || s.get(role, i) !== "primary") return;
       const current = s.get(config, i);
@@ -81,7 +81,7 @@ export default defineSpec({
       return Array.from({ length: configured.size * inTerm.size }, () => next);
     });
 
-    // Secondary j takes over the newer configuration of server i.
+    // Secondary j adopts the newer configuration of server i.
     m.action("SendConfig", { i: servers, j: servers }, (s, { i, j }) => {
       if (i === j || s.get(role, j) !== "secondary") return;
       const sent = s.get(config, i);
@@ -89,8 +89,8 @@ export default defineSpec({
       return s.set(config, j, sent);
     });
 
-    // Server i is elected by quorum q of its own configuration, none of which has its next term or a newer
-    // configuration; they all enter that term, and the configuration of i is carried into it.
+    // Quorum q of server i's configuration elects i, if no voter has i's next term yet or a newer configuration. All
+    // voters enter that term, and i stamps its configuration with it.
     m.action("BecomeLeader", { i: servers, q: configurations }, (s, { i, q }) => {
       if (!q.has(i)) return;
       const mine = s.get(config, i);

@@ -11,19 +11,19 @@
  *
  * MutualExclusion: at most one process is in its critical section.
  * Unopposed: of two processes, at most one has seen the other's bit down since it raised its own.
- * Starvation is possible, and is no safety property.
+ * Starvation is possible. The spec checks only safety.
  */
 import { anyOf, defineSpec, integer, type ModelValue, type StateView } from "dscheck";
 import { Record, Set } from "immutable";
 
 type Node = ModelValue<"nodes">;
 
-/** Where a process is: outside, on its way in (raise, pick, look, giveWay, wait), inside, on its way out. */
+/** The program counter of a process. The values from "raise" to "wait" are the entry protocol. */
 type Location = "outside" | "raise" | "pick" | "look" | "giveWay" | "wait" | "critical" | "exit";
 
 interface ProcessFields {
   at: Location;
-  /** Whose bits it has yet to see down, and whose it looks at. */
+  /** The processes whose bits this process must still check, and (`other`) the process that it is checking now. */
   unchecked: Set<Node>;
   other: Node | null;
 }
@@ -40,9 +40,9 @@ export default defineSpec({
   model(m, p) {
     const nodes = m.scalarset("nodes", p.nodes);
 
-    // What a process looks at before it ever looked is arbitrary.
+    // The initial value of `other` is arbitrary.
     const process = m.perNode("process", nodes, anyOf(nodes.map((other) => Process({ other }))));
-    // The shared bits: process i wants to enter or is inside.
+    // The shared bits. A raised bit means that its process wants to enter or is inside.
     const raised = m.perNode<Node, boolean>("raised", nodes, false);
 
     // Process i wants to enter.
@@ -119,7 +119,7 @@ export default defineSpec({
       meaning: "at most one process is in its critical section",
     });
 
-    // Whether process i, its bit raised, has seen the bit of process j down and may rely on that.
+    // Returns whether process i has seen j's bit down since it raised its own, and has not given way since.
     const isPast = (s: StateView, i: Node, j: Node): boolean => {
       const { at, unchecked, other } = s.get(process, i);
       if (at === "critical") return true;

@@ -5,14 +5,14 @@
  * simple", SIGACT News 32(4), 2001; the counts are those of MCPaxosTiny in tlaplus/Examples
  * (PaxosHowToWinATuringAward).
  * Abstracted away: leaders (any process may act for any ballot), learners, clients, crashes.
- * Network: everything ever sent stays and is read by whoever needs it, so messages may be late, repeated,
- * reordered or never read. Messages are kept by kind and, for those of acceptors, by sender: a ballot has
- * at most one 2a message, and an acceptor sends at most one 1b and one 2b message in a ballot.
+ * Network: a set of all messages ever sent, which any process may read, so messages may be late, repeated, reordered or
+ * never read. The spec stores messages by type, and those of acceptors also by sender: a ballot has at most one 2a
+ * message, and an acceptor sends at most one 1b and one 2b message in a ballot.
  * Bounds: ballots 0 to ballots - 1.
  *
- * Agreement: no two values are chosen, where a value is chosen once a majority has voted for it in one
- * ballot. VotesAreProposed: whatever an acceptor votes for was proposed in that ballot, so nobody votes
- * for two values in one.
+ * Agreement: at most one value is chosen. A value is chosen once a majority has voted for it in one ballot.
+ * VotesAreProposed: an acceptor votes only for the value that was proposed in that ballot, so no acceptor votes for two
+ * values in one ballot.
  */
 import { defineSpec, integer, type ModelValue, type Value, value } from "dscheck";
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
@@ -47,7 +47,7 @@ export default defineSpec({
     const sent2a = m.cell("sent2a", ImmutableMap<number, Proposal>());
     const sent2b = m.perNode("sent2b", acceptors, ImmutableMap<number, Proposal>());
 
-    // Somebody starts ballot b; it may do so again and again.
+    // A leader starts ballot b. It may do so repeatedly.
     m.action("Phase1a", { b: ballots }, (s, { b }) => s.update(sent1a, (sent) => sent.add(b)));
 
     // Acceptor a joins ballot b, promises to ignore lower ones and reports its last vote.
@@ -57,8 +57,8 @@ export default defineSpec({
       return s.set(maxBal, a, b).update(sent1b, a, (sent) => sent.set(b, vote));
     });
 
-    // Ballot b proposes v: quorum q reported no vote, or a vote for v is the latest that it reported (once for
-    // each such report).
+    // The leader of ballot b proposes v, if quorum q reported no vote or its latest reported vote is for v. As in TLC,
+    // each such report generates one successor.
     m.action("Phase2a", { b: ballots, q: quorums, v: values }, (s, { b, q, v }) => {
       if (s.get(sent2a).has(b) || !q.every((a) => s.get(sent1b, a).has(b))) return;
       const votes = q.map((a) => s.get(sent1b, a).get(b) ?? null).filter((vote) => vote !== null);

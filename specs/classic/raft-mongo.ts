@@ -4,22 +4,22 @@
  *
  * Source: the specification RaftMongo by MongoDB (S. Zhou), extended by W. Schultz; the counts are those
  * published with his configurations 1_LearnCommitPoint and 1_LearnCommitPointFromSyncSource. Davis,
- * Hirschhorn and Schvimer, "eXtreme modelling in practice", VLDB 2020, tell how MongoDB used it.
- * Abstracted away: messages, time, votes and restarts. An election is one atomic step in which a majority
- * that is not ahead of the candidate agrees, all nodes see the new term at once and no second leader stays;
- * a node copies an entry or a commit point straight out of another node's state. An entry is its term alone.
- * The sync source, which the extended specification also keeps, is never set in these configurations.
+ * Hirschhorn and Schvimer, "eXtreme modelling in practice", VLDB 2020, describe how MongoDB used it.
+ * Abstracted away: messages, time, votes and restarts. An election is one atomic step: a majority that is not ahead of
+ * the candidate agrees, all nodes see the new term at once, and the old leader steps down. A node copies an entry or a
+ * commit point directly from another node's state. An entry is only its term. The extended specification also has a
+ * sync source variable, which these configurations never set.
  * Network: none. Copying may happen late, in any order or never, which covers loss and delay.
  * Bounds: maxTerm terms and maxLog entries for each node, as constraints.
  *
- * NeverRollBackBeforeCommitPoint: no node can be about to drop an entry at or before the commit point that
- * it knows. It fails in two known ways. With heartbeat learning a node on a stale branch hears of a commit
- * point beyond the branch (3 nodes). Learning from sources whose log extends one's own prevents that, but
- * with 5 nodes a node may learn the commit point early and then copy the next entries from a stale node.
+ * NeverRollBackBeforeCommitPoint: no node is ever able to roll back an entry at or before its own commit point. It
+ * fails in two known ways. With `learning=heartbeat`, a node on a stale branch learns a commit point beyond that branch
+ * (3 nodes). Learning only from a node whose log extends the learner's log prevents that. But with 5 nodes, a node may
+ * learn the commit point early and then copy the next entries from a stale node.
  *
- * CommitPointPropagates (`fair`): in the end all nodes know the same commit point. It fails for nodes that learn it from their
- * sources alone: once they have all entries, nobody is a source to them any more. That is published, too, of the extended
- * specification (3_CommitPointPropagationLiveness), which lets nodes choose their sources.
+ * CommitPointPropagates (`fair`): eventually all nodes know the same commit point. It fails if nodes learn the commit
+ * point only from sync sources, because a node that has all entries has no source. This result is also published for
+ * the extended specification (3_CommitPointPropagationLiveness), which lets nodes choose their sources.
  */
 import { choice, defineSpec, flag, integer, type ModelValue, value } from "dscheck";
 import { List } from "immutable";
@@ -38,11 +38,11 @@ const lastOpTime = (log: Log): OpTime => ({ term: termAt(log, log.size), index: 
 const isBefore = (a: OpTime, b: OpTime): boolean =>
   a.term < b.term || (a.term === b.term && a.index < b.index);
 
-/** Whether all of `log` is a proper prefix of `source`, as far as its last entry tells. */
+/** Returns whether `log` is a proper prefix of `source`, judging only by the last entry of `log`. */
 const canAppend = (log: Log, source: Log): boolean =>
   log.size < source.size && termAt(log, log.size) === termAt(source, log.size);
 
-/** Whether `log` has diverged from `source`, whose last entry has a later term. */
+/** Returns whether `log` has diverged from `source`, whose last entry has a later term. */
 const canRollBack = (log: Log, source: Log): boolean =>
   log.size > 0 &&
   termAt(log, log.size) < termAt(source, source.size) &&
@@ -81,14 +81,14 @@ export default defineSpec({
       return s.set(log, i, theirs.take(mine.size + 1));
     });
 
-    // Node i drops its last entry, because node j has a later one and does not have this one.
+    // Node i drops its last entry, because node j lacks that entry and has an entry of a later term.
     m.action("RollbackOplog", { i: nodes, j: nodes }, (s, { i, j }) => {
       const mine = s.get(log, i);
       if (!canRollBack(mine, s.get(log, j))) return;
       return s.set(log, i, mine.pop());
     });
 
-    // A majority that is not ahead of node i makes it the only leader, of a new term.
+    // A majority that is not ahead of node i elects it for a new term, and any other leader steps down.
     m.action("BecomePrimaryByMagic", { i: nodes }, (s, { i }) => {
       const mine = lastOpTime(s.get(log, i));
       if (nodes.count((n) => !isBefore(mine, lastOpTime(s.get(log, n)))) < nodes.majority) return;
@@ -96,10 +96,10 @@ export default defineSpec({
       return deposed.set(role, i, "leader").update(globalTerm, (term) => term + 1);
     });
 
-    // Leader i takes a write of a client.
+    // Leader i appends a client's write.
     m.action("ClientWrite", { i: nodes }, (s, { i }) => {
       if (s.get(role, i) !== "leader") return;
-      // The first write of a term has a name of its own where it must happen.
+      // With `fair`, the first write of a term is the separate action FirstWrite, so that it can be made fair.
       if (p.fair && termAt(s.get(log, i), s.get(log, i).size) !== s.get(globalTerm)) return;
       return s.set(log, i, s.get(log, i).push(s.get(globalTerm)));
     });
@@ -112,7 +112,7 @@ export default defineSpec({
         );
       });
 
-    // Leader i commits its last entry, one of its own term that a majority has.
+    // Leader i commits its last entry, if the entry is from the current term and a majority has it.
     m.action("AdvanceCommitPoint", { i: nodes }, (s, { i }) => {
       if (s.get(role, i) !== "leader") return;
       const last = lastOpTime(s.get(log, i));
@@ -123,7 +123,7 @@ export default defineSpec({
     });
 
     if (p.learning === "heartbeat") {
-      // Node i hears of a later commit point from node j, whatever their logs are.
+      // Node i learns a later commit point from node j, regardless of their logs.
       m.action("LearnCommitPoint", { i: nodes, j: nodes }, (s, { i, j }) => {
         const theirs = s.get(commitPoint, j);
         if (!isBefore(s.get(commitPoint, i), theirs)) return;
@@ -172,7 +172,7 @@ export default defineSpec({
     }
 
     m.reachable("CommitPointLearned", (s) => nodes.every((i) => s.get(commitPoint, i).index > 0), {
-      // A source has one entry more than whoever learns from it.
+      // A sync source needs at least one entry more than the node that learns from it.
       expected: p.learning === "heartbeat" || p.nodes === 1 || p.maxLog > 1,
       meaning: "every node can learn that an entry is committed",
     });

@@ -8,19 +8,18 @@
  * the submission of each value once, membership change, snapshots. A candidate starts its election and asks
  * all others in one step. A leader waits for one answer per follower before it sends that follower more, and
  * sends at most one entry at a time.
- * Network: messages are reordered at will; one that is never delivered is a lost one; none is duplicated.
- * A delivered message is remembered: an election's vote requests and an AppendEntries request without an
- * entry are sent only if an identical one never was, and a message makes its receiver adopt the newer term
- * even after its delivery.
- * Bounds: elections and restarts are budgets. Terms and logs are finite because of them and of the values.
+ * Network: messages are reordered at will and never duplicated; a message that is never delivered counts as lost. The
+ * network keeps a record of delivered messages. A server sends vote requests and empty AppendEntries requests only if
+ * it never sent an identical message, and a message can make its receiver adopt a newer term even after delivery.
+ * Bounds: elections and restarts are budgets. Together with the number of values, they bound terms and logs.
  *
  * NoLogDivergence: two servers have equal logs up to the lower of their commit indexes.
- * LeaderHasAllAckedValues: no leader, unless another server knows a later term, lacks an acknowledged value.
- * CommittedEntriesReachMajority: if leaders have committed something, the last committed entry of at least one
- * of them is on a majority that includes it. In larger models this is false, here as in the source: with two
- * nodes, two elections and one restart it takes 21 steps. The refusal of a request of an old term makes the
- * leader of the next one send again before its first request is answered, and if the two are reordered, the
- * one without an entry removes what the other one brought.
+ * LeaderHasAllAckedValues: a leader has every acknowledged value, unless another server has a later term.
+ * CommittedEntriesReachMajority: if any leader has committed an entry, then for at least one such leader, a majority
+ * that includes the leader has its last committed entry. In larger models this is false, here as in the source: with
+ * two nodes, two elections and one restart it fails after 21 steps. The rejection of a request from an old term makes
+ * the next term's leader send again before its first request is answered. If the two requests are reordered, the empty
+ * one removes the entry that the other one added.
  */
 import { defineSpec, faultBudget, integer, type ModelValue, restarted, type Value, value } from "dscheck";
 import { List, Map, Record, type RecordOf, Set } from "immutable";
@@ -37,9 +36,9 @@ interface ServerFields {
   log: Log;
   role: Role;
   commitIndex: number;
-  /** Of a candidate: who voted for it in currentTerm, itself included. */
+  /** Candidates: the servers that voted for this server in currentTerm, itself included. */
   votesGranted: Set<Node>;
-  /** Of a leader, by peer: the next entry to send, the last one known to agree, whether an answer is due. */
+  /** Leaders, for each peer: the next entry to send, the last entry known to match, and whether a response is due. */
   nextIndex: Map<Node, number>;
   matchIndex: Map<Node, number>;
   pendingResponse: Map<Node, boolean>;
@@ -94,12 +93,12 @@ interface AppendEntriesResponse extends Header {
 
 type Message = RequestVoteRequest | RequestVoteResponse | AppendEntriesRequest | AppendEntriesResponse;
 
-/** The entry at an index counted from 1. */
+/** Returns the entry at a 1-based index. */
 function entryAt(log: Log, index: number): Entry | undefined {
   return index === 0 ? undefined : log.get(index - 1);
 }
 
-/** The term of the entry at an index counted from 1; 0 where there is none. */
+/** Returns the term of the entry at a 1-based index, or 0 if there is no such entry. */
 function termAt(log: Log, index: number): number {
   return entryAt(log, index)?.term ?? 0;
 }
@@ -108,14 +107,14 @@ function contains(log: Log, submitted: ClientValue): boolean {
   return log.some((entry) => entry.value === submitted);
 }
 
-/** Whether the candidate's log is at least as up to date as the voter's. */
+/** Returns whether the candidate's log is at least as up to date as the voter's. */
 function isUpToDate(request: RequestVoteRequest, log: Log): boolean {
   const lastTerm = termAt(log, log.size);
   if (request.lastLogTerm !== lastTerm) return request.lastLogTerm > lastTerm;
   return request.lastLogIndex >= log.size;
 }
 
-/** Whether the log has the entry that precedes the ones of the request. */
+/** Returns whether the log contains the entry at the request's prevLogIndex, with the right term. */
 function matches(request: AppendEntriesRequest, log: Log): boolean {
   return request.prevLogIndex <= log.size && termAt(log, request.prevLogIndex) === request.prevLogTerm;
 }
@@ -142,7 +141,7 @@ export default defineSpec({
       { persistent: ["currentTerm", "votedFor", "log"] },
     );
     const net = m.network<Message>("net", nodes, { kind: "sent-bag" });
-    // What the client knows of a value: not submitted, submitted, acknowledged.
+    // The status of each value at the client: not submitted, submitted or acknowledged.
     const acked = m.perNode<ClientValue, "new" | "pending" | "acked">("acked", values, "new");
     const elections = m.budget("elections", p.maxElections);
     const restarts = m.faultBudget("restarts", p.maxRestarts);
@@ -204,7 +203,7 @@ export default defineSpec({
       return s.set(acked, v, "pending").set(server, i, self.set("log", self.log.push(entry)));
     });
 
-    // Leader i commits up to the last entry on a majority if it is of its own term, and acknowledges the values.
+    // Leader i commits the last entry that a majority has, if it is from its term, and acknowledges the values.
     m.action("AdvanceCommitIndex", { i: nodes }, (s, { i }) => {
       const self = s.get(server, i);
       if (self.role !== "leader") return;
@@ -215,7 +214,7 @@ export default defineSpec({
       while (agreed > self.commitIndex && !agrees(agreed)) agreed--;
       if (agreed <= self.commitIndex || termAt(self.log, agreed) !== self.currentTerm) return;
       let next = s.set(server, i, self.set("commitIndex", agreed));
-      // A value in a log was submitted, so it is pending or already acknowledged: no need to read which.
+      // A value in a log is either pending or already acknowledged, so the action need not read its status.
       for (const entry of self.log.slice(self.commitIndex, agreed))
         next = next.set(acked, entry.value, "acked");
       return next;
@@ -242,7 +241,7 @@ export default defineSpec({
       return entry === null ? next.sendOnce(net, request) : next.send(net, request);
     });
 
-    // A server that is shown a newer term, also by a message it received before, adopts it and follows.
+    // A server adopts a newer term from any message, even one that was already delivered, and becomes a follower.
     m.receive(
       "UpdateTerm",
       net,
@@ -258,7 +257,8 @@ export default defineSpec({
       { keep: true, delivered: true },
     );
 
-    // A server answers a vote request: yes if its vote of this term is free or the candidate's, and the log is fit.
+    // A server grants its vote if it has not voted for another candidate in this term, and the candidate's log is up to
+    // date.
     m.receive("HandleRequestVoteRequest", net, "RequestVoteRequest", (s, request) => {
       const { from: j, to: i } = request;
       const self = s.get(server, i);
@@ -285,7 +285,7 @@ export default defineSpec({
       return response.voteGranted ? s.set(server, i, self.set("votesGranted", self.votesGranted.add(j))) : s;
     });
 
-    // A server refuses entries of an old term; a follower also those that do not continue its log.
+    // A server rejects a request with a stale term. A follower also rejects a request that does not match its log.
     m.receive("RejectAppendEntriesRequest", net, "AppendEntriesRequest", (s, request) => {
       const { from: j, to: i } = request;
       const self = s.get(server, i);
@@ -302,7 +302,7 @@ export default defineSpec({
       });
     });
 
-    // A follower or candidate takes entries that continue its log; it drops whatever it had after that point.
+    // A follower or candidate accepts a request that matches its log, and drops all its entries after prevLogIndex.
     m.receive("AcceptAppendEntriesRequest", net, "AppendEntriesRequest", (s, request) => {
       const { from: j, to: i, entry } = request;
       const self = s.get(server, i);
@@ -321,7 +321,7 @@ export default defineSpec({
         });
     });
 
-    // A server learns how far the follower's log agrees, or tries one entry earlier; it may send again.
+    // A server advances the follower's matchIndex, or decrements its nextIndex. It may then send the next request.
     m.receive("HandleAppendEntriesResponse", net, "AppendEntriesResponse", (s, response) => {
       const { from: j, to: i } = response;
       const self = s.get(server, i);

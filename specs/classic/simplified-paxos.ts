@@ -5,13 +5,14 @@
  * Lamport, "Fast Paxos", Distributed Computing 19(2), 2006, and Zhao, "Fast Paxos made easy", 2015; the
  * counts are those of its configuration Paxos.
  * Abstracted away: coordinators (any process may act for any ballot), learners (one shared decision), clients.
- * Network: everything ever sent stays and is read by whoever needs it, so messages may be late, repeated,
- * reordered or never read. Messages are kept by kind and, for those of replicas, by sender: a ballot has at
- * most one P2a message, and a replica sends at most one P1b and one P2b message in a ballot.
- * Bounds: ballots 1 to maxBallot; ballot 0, in which nobody asks for promises, stands for "none yet".
+ * Network: a set of all messages ever sent, which any process may read, so messages may be late, repeated, reordered or
+ * never read. The spec stores messages by type, and those of replicas also by sender: a ballot has at most one P2a
+ * message, and a replica sends at most one P1b and one P2b message in a ballot.
+ * Bounds: ballots 1 to maxBallot. Ballot 0 is never prepared, and means "no ballot yet".
  *
- * ConsistentDecision: once made, the decision never changes. VotesAreProposed: whatever a replica accepts
- * was proposed in that ballot. Nontriviality, that only proposed values are decided, follows from it.
+ * ConsistentDecision: once made, the decision never changes.
+ * VotesAreProposed: a replica accepts only the value that was proposed in that ballot. This implies nontriviality: only
+ * proposed values are decided.
  */
 import { defineSpec, integer, type ModelValue, type Value, value } from "dscheck";
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
@@ -19,7 +20,7 @@ import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 type Replica = ModelValue<"replica">;
 type Proposal = ModelValue<"value">;
 
-/** What a replica accepted last (maxVBallot, maxValue). */
+/** The last proposal that a replica accepted (maxVBallot, maxValue). */
 type Vote = Value<{ readonly ballot: number; readonly value: Proposal }>;
 
 export default defineSpec({
@@ -38,7 +39,7 @@ export default defineSpec({
     const quorums = replicas.subsets(replicas.majority);
 
     const decision = m.cell<Proposal | null>("decision", null);
-    // The highest ballot a replica takes part in, and what it accepted last.
+    // The highest ballot that each replica takes part in, and the last proposal that it accepted.
     const maxBallot = m.perNode<Replica, number>("maxBallot", replicas, 0);
     const lastVote = m.perNode<Replica, Vote | null>("lastVote", replicas, null);
     // The messages: P1a by ballot; P1b by sender and ballot, with the last vote; P2a and P2b by ballot.
@@ -47,17 +48,17 @@ export default defineSpec({
     const sentP2a = m.cell("sentP2a", ImmutableMap<number, Proposal>());
     const sentP2b = m.perNode("sentP2b", replicas, ImmutableMap<number, Proposal>());
 
-    // Somebody asks for promises in ballot b; it may do so again and again.
+    // A coordinator asks for promises in ballot b. It may do so repeatedly.
     m.action("Prepare", { b: ballots }, (s, { b }) => s.update(sentP1a, (sent) => sent.add(b)));
 
-    // Replica a promises to ignore ballots below b and reports what it accepted last.
+    // Replica a promises to ignore ballots below b, and reports the last proposal that it accepted.
     m.action("Promise", { a: replicas, b: ballots }, (s, { a, b }) => {
       if (b <= s.get(maxBallot, a) || !s.get(sentP1a).has(b)) return;
       const vote = s.get(lastVote, a);
       return s.set(maxBallot, a, b).update(sentP1b, a, (sent) => sent.set(b, vote));
     });
 
-    // Ballot b proposes v: quorum q reported no vote, or v as the vote of the highest ballot.
+    // The coordinator of ballot b proposes v, if quorum q reported no vote or its highest-ballot vote is for v.
     m.action("Accept", { b: ballots, q: quorums, v: values }, (s, { b, q, v }) => {
       if (s.get(sentP2a).has(b) || !q.every((a) => s.get(sentP1b, a).has(b))) return;
       const votes = q.map((a) => s.get(sentP1b, a).get(b) ?? null).filter((vote) => vote !== null);

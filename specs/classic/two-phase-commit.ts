@@ -4,8 +4,8 @@
  * Source: Gray and Lamport, "Consensus on transaction commit", ACM TODS 31(1), 2006, section 3; the counts
  * are those of TwoPhase in tlaplus/Examples (transaction_commit).
  * Abstracted away: the transaction itself, time, recovery. Messages are a set of everything ever sent, so
- * they may be delivered late, repeatedly or never. The transaction manager's "prepared" messages carry no
- * content but their sender, so the set of senders is what is kept. A message that is never received is lost.
+ * they may be delivered late, repeatedly or never. A "prepared" message to the transaction manager carries only its
+ * sender, so the spec stores the set of senders. A message that is never received counts as lost.
  * Bounds: none; the model is finite.
  *
  * Consistent: no resource manager has committed while another has aborted.
@@ -30,7 +30,7 @@ export default defineSpec({
     const phase = m.perNode<Manager, Phase>("phase", managers, "working");
     const coordinator = m.cell<"init" | "committed" | "aborted">("coordinator", "init");
     const prepared = m.cell("prepared", Set<Manager>());
-    // Everything ever sent: who said "prepared", and the decision.
+    // All messages ever sent: the senders of "prepared", and the decision.
     const preparedSent = m.cell("preparedSent", Set<Manager>());
     const decided = m.cell("decided", Set<Decision>());
 
@@ -40,36 +40,36 @@ export default defineSpec({
       return s.update(prepared, (set) => set.add(i));
     });
 
-    // The transaction manager, which has heard that all are prepared, decides to commit and tells everybody.
+    // The transaction manager has heard that all resource managers are prepared. It commits, and broadcasts that.
     m.action("CoordinatorCommits", {}, (s) => {
       if (s.get(coordinator) !== "init" || s.get(prepared).size !== managers.size) return;
       return s.set(coordinator, "committed").update(decided, (sent) => sent.add("commit"));
     });
 
-    // The undecided transaction manager may decide to abort at any time; it tells everybody.
+    // The undecided transaction manager may abort at any time, and broadcasts that decision.
     m.action("CoordinatorAborts", {}, (s) => {
       if (s.get(coordinator) !== "init") return;
       return s.set(coordinator, "aborted").update(decided, (sent) => sent.add("abort"));
     });
 
-    // Resource manager i is ready to commit, says so, and leaves the choice to the transaction manager.
+    // Resource manager i sends "prepared", and leaves the decision to the transaction manager.
     m.action("Prepare", { i: managers }, (s, { i }) => {
       if (s.get(phase, i) !== "working") return;
       return s.set(phase, i, "prepared").update(preparedSent, (sent) => sent.add(i));
     });
 
-    // Resource manager i, which has promised nothing, aborts and tells nobody.
+    // Resource manager i aborts before it has prepared, and sends no message.
     m.action("ChooseToAbort", { i: managers }, (s, { i }) => {
       if (s.get(phase, i) !== "working") return;
       return s.set(phase, i, "aborted");
     });
 
-    // Resource manager i is told to commit, and does so; it may be told again.
+    // Resource manager i receives the decision to commit, possibly not for the first time.
     m.action("ReceiveCommit", { i: managers }, (s, { i }) =>
       s.get(decided).has("commit") ? s.set(phase, i, "committed") : undefined,
     );
 
-    // Resource manager i is told to abort, and does so; it may be told again.
+    // Resource manager i receives the decision to abort, possibly not for the first time.
     m.action("ReceiveAbort", { i: managers }, (s, { i }) =>
       s.get(decided).has("abort") ? s.set(phase, i, "aborted") : undefined,
     );

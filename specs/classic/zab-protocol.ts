@@ -1,24 +1,28 @@
 /**
- * Zab, ZooKeeper's atomic broadcast, as its public protocol specification has it.
+ * Zab, ZooKeeper's atomic broadcast, ported from its public protocol specification. It is one file, like the source.
  *
- * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011; the atomic
- * steps, the counters and the counts are those of zookeeper-specifications/protocol-spec/Zab.tla in apache/zookeeper, without
- * the label of the last action. An oracle names a leader. It learns the last promise of each server of a quorum (CEPOCH),
- * proposes a later epoch (NEWEPOCH), takes over the most recent history that it is told (ACKEPOCH), and ships that to all
- * (NEWLEADER). When a quorum has it (ACKLD) it is committed (COMMITLD), and transactions are broadcast (PROPOSE, ACK, COMMIT).
+ * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011. The atomic
+ * steps, the counters and the counts are those of zookeeper-specifications/protocol-spec/Zab.tla in apache/zookeeper,
+ * without the label of the last action.
  *
- * Network: a FIFO channel for each two servers. Both ends notice at once when a connection is lost. Bounds: time-outs,
- * restarts, the longest history and the greatest epoch; a restart uses up a time-out too, as in the source.
+ * An oracle names a leader. The leader learns the last promised epoch of each server in a quorum (CEPOCH), proposes a
+ * later epoch (NEWEPOCH), adopts the most recent history in the replies (ACKEPOCH), and sends that history to its
+ * followers (NEWLEADER). Once a quorum has acknowledged the history (ACKLD), the leader commits it (COMMITLD) and
+ * broadcasts transactions (PROPOSE, ACK, COMMIT).
  *
- * What a server that does not lead any more has noted about its followers stays where it is, as in the source; that is most
- * of the state space, and why notes are a variable of their own. What is left out can be told from the rest: the epoch of a
- * transaction, the zxid of the last committed one. `logged` is here for speed alone.
+ * Network: a FIFO channel for each pair of servers. Both ends notice a lost connection at once.
+ * Bounds: timeouts, restarts, the longest history and the highest epoch. As in the source, a restart also uses up a
+ * timeout.
  *
- * Generated states are counted as TLC counts them: one for each alternative of the source that is true, also where two lead to
- * the same state. That is so of acknowledgements that come late, in LeaderProcessACK.
+ * As in the source, a former leader keeps its notes about its followers. These stale notes account for most of the
+ * state space, so they have their own variable. The port omits values that can be derived from the rest: the epoch of a
+ * transaction, and the zxid of the last committed transaction. `logged` exists only for speed.
  *
- * Properties as in the source, but for those that say nothing there: LocalPrimaryOrder is stated for all pairs, TotalOrder
- * also for who delivered the later transaction alone.
+ * Generated states are counted as in TLC: one for each true disjunct of the source, even if two disjuncts lead to the
+ * same state. That happens for late acknowledgements in LeaderProcessACK.
+ *
+ * The properties are those of the source, except where they are vacuous there: LocalPrimaryOrder covers all pairs of
+ * transactions, and TotalOrder also covers a server that delivered only the later transaction.
  */
 import { defineSpec, faultBudget, integer, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record, type RecordOf, Set } from "immutable";
@@ -43,10 +47,10 @@ interface ServerFields {
   readonly history: History;
   readonly logged: number;
   readonly lastCommitted: number;
-  // Of a leader.
+  // Leaders only.
   readonly learners: Set<Node>;
   readonly sent: number;
-  // Of a follower.
+  // Followers only.
   readonly leader: Node | null;
 }
 type ServerRecord = RecordOf<ServerFields>;
@@ -66,7 +70,7 @@ const Server = Record<ServerFields>(
   "Server",
 );
 
-/** Of a leader: what it was told, and who of those that told it was not lost since. */
+/** The replies that a leader has collected. The `...From` sets hold the senders that have not disconnected since. */
 interface NotesFields {
   readonly cepochs: Map<Node, number>;
   readonly ackes: Map<Node, Summary>;
@@ -97,7 +101,7 @@ type Message =
   | (Header & { readonly type: "ACKLD" | "COMMITLD" | "ACK" | "COMMIT"; readonly zxid: Value<Zxid> })
   | (Header & { readonly type: "PROPOSE"; readonly zxid: Value<Zxid>; readonly data: number });
 
-/** A transaction as a primary broadcast it. */
+/** A transaction, as primary `source` broadcast it in epoch `by`. */
 type Broadcast = Value<Zxid & { readonly source: Node; readonly by: number; readonly data: number }>;
 
 // --- transactions ----------------------------------------------------------------------------------------
@@ -109,18 +113,18 @@ const isSame = (one: Zxid, other: Zxid): boolean =>
 const zxidOf = (txn: Zxid | undefined): Value<Zxid> =>
   value({ epoch: txn?.epoch ?? 0, counter: txn?.counter ?? 0 });
 const lastZxid = (history: History): Value<Zxid> => zxidOf(history.last());
-/** Position from 1; 0 for (0, 0), and one beyond the end for what is not there. */
+/** Returns the 1-based position of a zxid: 0 for (0, 0), and size + 1 if the history lacks it. */
 const indexOf = (history: History, zxid: Zxid): number => {
   if (zxid.counter === 0) return 0;
   const at = history.findIndex((txn) => isSame(txn, zxid));
   return at < 0 ? history.size + 1 : at + 1;
 };
-/** Transactions are the same whoever has acknowledged them. */
+/** Compares two transactions, ignoring their acknowledgements. */
 const isSameTxn = (one: Txn, other: Txn): boolean => isSame(one, other) && one.data === other.data;
 const withHistory = (me: ServerRecord, history: History): ServerRecord =>
   me.merge({ history, logged: history.size });
 
-/** The history that a new leader takes over: that of the latest current epoch, then of the latest last transaction. */
+/** Returns whether a new leader prefers history `one` to `other`: by the later current epoch, then the later zxid. */
 const isMoreRecent = (one: Summary, other: Summary): boolean =>
   one.epoch > other.epoch ||
   (one.epoch === other.epoch && isLater(lastZxid(one.history), lastZxid(other.history)));
@@ -147,7 +151,7 @@ export default defineSpec({
     const restarts = m.faultBudget("restarts", p.maxRestarts);
     const maxTransactions = m.bound("maxTransactions", p.maxTransactions);
     const maxEpoch = m.bound("maxEpoch", p.maxEpoch);
-    /** The longest history when the last request came, the greatest epoch proposed, and how many requests there were. */
+    /** The longest history at the time of the last request, the highest proposed epoch, and the number of requests. */
     const longest = m.cell("longest", 0);
     const greatest = m.cell("greatest", 0);
     const requests = m.cell("requests", 0);
@@ -161,14 +165,14 @@ export default defineSpec({
       (all, { epoch, i }: { readonly epoch: number; readonly i: Node }) =>
         all.update(epoch, Set<Node>(), (leaders) => leaders.add(i)),
     );
-    /** What the source says must never happen. */
+    /** The events that must never happen, according to the source. */
     const exceptions = m.history("exceptions", Set<string>(), (all, what: string) => all.add(what));
 
     const isQuorum = (count: number): boolean => count >= nodes.majority;
     const unless = (isFine: boolean, s: State, what: string): State =>
       isFine ? s : s.record(exceptions, what);
 
-    // --- who leads, who follows ------------------------------------------------------------------------
+    // --- election and connections ----------------------------------------------------------------------
 
     const leading = (s: State, i: Node): State => {
       const { acceptedEpoch, currentEpoch, history } = s.get(server, i);
@@ -207,7 +211,7 @@ export default defineSpec({
     const looking = (me: ServerRecord): ServerRecord =>
       me.merge({ state: "LOOKING", phase: "ELECTION", leader: null });
 
-    /** Leader i loses learner j, which it still counts. */
+    /** Disconnects learner j from leader i. The replies that j has already sent still count. */
     const without = (s: State, i: Node, j: Node): State =>
       s
         .update(server, i, (me) => me.update("learners", (all) => all.delete(j)))
@@ -219,7 +223,7 @@ export default defineSpec({
           }),
         );
 
-    /** Leader i gives up, and with it all who are connected to it. */
+    /** Makes leader i and all its connected learners look for a leader again. */
     const leaderShutdown = (s: State, i: Node): State => {
       const { learners } = s.get(server, i);
       const looked = nodes.reduce((next, j) => {
@@ -229,7 +233,7 @@ export default defineSpec({
       return looked.update(server, i, (me) => me.set("learners", Set()));
     };
 
-    /** The connection of leader i and follower j is lost. */
+    /** Breaks the connection between leader i and follower j. The leader shuts down if it loses its quorum. */
     const lose = (s: State, i: Node, j: Node): State => {
       const me = s.get(server, i);
       if (!isQuorum(me.learners.size - 1)) return leaderShutdown(s, i);
@@ -283,7 +287,7 @@ export default defineSpec({
       { by: ["i", "j"] },
     );
 
-    /** To all that are connected, and that the leader has noted as such. */
+    /** Sends a message from leader i to each connected learner that passes the test `noted`. */
     const sendTo = (s: State, i: Node, noted: (j: Node) => boolean, make: (to: Node) => Message): State => {
       const { learners } = s.get(server, i);
       return s.send(net, nodes.filter((j) => j !== i && learners.has(j) && noted(j)).map(make));
@@ -482,8 +486,9 @@ export default defineSpec({
       const txn = before.history.get(index - 1)!;
       const acks = txn.acks.add(j);
       const me = before.set("history", before.history.set(index - 1, value({ ...txn, acks })));
-      // The source names two reasons why nothing more is committed, once for what is committed already (that, and that nothing
-      // else waits) and once for what is not (an earlier one waits, no quorum). Each that is true is a successor of its own.
+      // The source has two disjuncts for each case in which an ACK commits nothing. For a committed transaction: it is
+      // committed, and nothing else is pending. Otherwise: an earlier transaction is pending, and there is no quorum.
+      // Each true disjunct generates its own successor.
       const reasons =
         index <= me.lastCommitted
           ? [true, me.lastCommitted === me.logged]
@@ -603,7 +608,7 @@ export default defineSpec({
       "PrimaryIntegrity",
       two,
       (s, { i, j }) => {
-        // A record that is taken and not looked into counts as read whole: so each is taken where it is needed.
+        // A record counts as read in full if none of its fields is accessed, so get each record only where it is used.
         const follower = s.get(server, j);
         if (follower.leader !== i || follower.phase !== "BROADCAST") return true;
         const leader = s.get(server, i);

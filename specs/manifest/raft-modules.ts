@@ -3,7 +3,7 @@ import type { RecordedCheck } from "dscheck";
 import { CONFIRMED, MEASURED } from "./origins.ts";
 
 export const moduleChecks: readonly RecordedCheck[] = [
-  // The modules of Raft: each alone, with faults, and within the bounds of the seeded bugs below.
+  // Each module alone, with faults, and within the bounds that show the seeded bugs below.
   {
     spec: "raft-modules.ts",
     parameters: { requests: 2 },
@@ -209,7 +209,7 @@ export const moduleChecks: readonly RecordedCheck[] = [
     counts: { distinct: 795568, generated: 4111071, depth: 26 },
     ...MEASURED,
   },
-  // Their seeded bugs.
+  // The seeded bugs of the modules.
   {
     spec: "raft-modules.ts",
     parameters: { bug: "commit-stops-at-old-term", nodes: 2, requests: 2 },
@@ -380,7 +380,7 @@ export const moduleChecks: readonly RecordedCheck[] = [
     counts: { traceLength: 18 },
     ...MEASURED,
   },
-  // Without the bug, a change waits for a committed request.
+  // Without the bug, a leader must commit a request before it starts a change, so this check needs one request.
   {
     spec: "raft-modules.ts",
     parameters: { singleChanges: true, nodes: 4, requests: 1, changes: 2, maxElections: 3 },

@@ -1,4 +1,4 @@
-/** Recorded checks of raft.ts, and of the specs that extend it with specs/raft/features. */
+/** Recorded checks of raft.ts, and of its variants with dqlite's disk, membership changes, clients and pre-vote. */
 import type { RecordedCheck } from "dscheck";
 
 export const raftChecks: readonly RecordedCheck[] = [

@@ -1,6 +1,6 @@
 /**
- * Active-active replication. Two sites have a copy of one shopping cart. Each accepts writes: it adds an item to its copy,
- * and sends the new version of the whole cart to the other site.
+ * Active-active replication. Two sites have a copy of one shopping cart. Each site accepts writes: it adds an item to
+ * its copy, and sends the new version of the whole cart to the other site.
  *
  * Relied on: NoLostUpdate. Once all messages have arrived, both sites show every item that was added.
  * Broken by: a partition, during which both sites write. The later version wins, and lacks the item of the other. The
@@ -8,14 +8,14 @@
  * Shortest trace: Add, Partition, Add, Heal, Replicate, Replicate.
  * Repair: --set merge=version-vectors. A version counts the writes of each site that it has seen. If neither of two
  *   versions has seen the other, the site keeps both, and the application joins them when it reads.
- * Another repair: --set merge=crdt. The cart is a set that only grows, and merging is its union. The order of merges does
- *   not matter, which makes it a conflict-free replicated data type (CRDT).
+ * Another repair: --set merge=crdt. The cart is a set that only grows, and a merge is a union. The order of merges
+ *   does not matter, which makes the cart a conflict-free replicated data type (CRDT).
  *
  * Left out: removing items (a union would bring them back: see the pattern gossip), and sending a lost message again.
  * Source: DeCandia et al., Dynamo: Amazon's highly available key-value store, SOSP 2007, section 4.4.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
@@ -29,12 +29,12 @@ const Version = Record({ items: Set<number>(), timestamp: 0, vector: Map<Site, n
 type Version = ReturnType<typeof Version>;
 type Update = { type: "Update"; from: Site; to: Site; version: Version };
 
-/** Returns what the application reads: the items of all versions that a site keeps. */
+/** Returns the cart that the application reads: the items of all versions that a site keeps. */
 const itemsOf = (versions: Set<Version>) => versions.flatMap(({ items }) => items);
 
 const hasSeen = (a: Version, b: Version) => b.vector.every((writes, site) => a.vector.get(site, 0) >= writes);
 
-/** Each way of merging returns the versions that a site keeps, of its own and the one that arrives. */
+/** Each strategy takes a site's versions plus the arriving version, and returns the versions to keep. */
 const MERGE = {
   "last-write-wins": (all: Set<Version>) => all.filter((a) => all.every((b) => b.timestamp <= a.timestamp)),
   "version-vectors": (all: Set<Version>) => all.filter((a) => !all.delete(a).some((b) => hasSeen(b, a))),

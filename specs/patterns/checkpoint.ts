@@ -1,6 +1,6 @@
 /**
- * Checkpointing. A worker goes through a list of invoices, and has a bank pay each. It saves its position on disk, and
- * after a restart it goes on from there. A consumer that commits its offset in a queue does the same.
+ * Checkpointing. A worker goes through a list of invoices, and asks a bank to pay each one. It saves its position on
+ * disk, and continues from there after a restart. A consumer that commits its offset in a queue does the same.
  *
  * Relied on: NonePaidTwice and NoneSkipped. Together they say that each invoice is paid exactly once.
  * Broken by: a restart between the payment and the checkpoint. Bank and disk share no transaction.
@@ -10,14 +10,14 @@
  *
  * Left out: several workers, batches, and failures of the bank. A checkpoint is written whole or not at all.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
 import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
 import { List, Record } from "immutable";
 
-/** The invoice that the worker has in hand, and which of its two steps are done. */
+/** The invoice that the worker is processing, and which of its two steps are done. */
 const Task = Record({ invoice: null as number | null, isPaid: false, isSaved: false }, "Task");
 
 export default defineSpec({
@@ -48,7 +48,7 @@ export default defineSpec({
       return s.set(task, w, Task({ invoice: s.get(checkpoint, w) + 1 }));
     });
 
-    // The worker asks the bank to pay. No restart takes that back.
+    // The worker asks the bank to pay. A restart does not undo the payment.
     m.action("Pay", { w: workers }, (s, { w }) => {
       const { invoice, isPaid, isSaved } = s.get(task, w);
       if (invoice === null || isPaid) return;
@@ -75,7 +75,7 @@ export default defineSpec({
     m.invariant("NonePaidTwice", (s) => s.get(payments).toSet().size === s.get(payments).size, {
       meaning: "no invoice is paid twice",
     });
-    // The checkpoint names every invoice in turn, so this covers all of them.
+    // The checkpoint passes through every invoice in turn, so this invariant covers all invoices.
     m.invariant(
       "NoneSkipped",
       { w: workers },
@@ -87,7 +87,7 @@ export default defineSpec({
     );
     // This must be true in some state.
     m.reachable("AllPaid", (s) => s.get(payments).toSet().size === p.invoices);
-    // A run may end here. Any other end is reported as a deadlock.
+    // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("AtTheEnd", (s) => workers.every((w) => s.get(checkpoint, w) === p.invoices));
   },
 });

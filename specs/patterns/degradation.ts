@@ -1,17 +1,17 @@
 /**
  * Graceful degradation. To answer a request, a shop calls several services in turn. Any of them may go down.
  *
- * Relied on: FailsOnlyIfItMust. A request fails only for a service that it cannot do without. The goals at the end of
- *   the file list what must still be possible while each service is down.
+ * Relied on: FailsOnlyIfItMust. A request fails only if an essential service is down. The goals at the end of
+ *   the file list the requests that must still succeed while each service is down.
  * Broken by: an outage of the recommendations. The shop treats every error as fatal, so no customer can browse or buy.
  * Shortest trace: Begin, Outage, Call.
- * Repair: --set ignoreErrors=of-optional-services. The shop goes on without recommendations and reviews.
- * A wrong repair: --set ignoreErrors=of-all-services. It goes on without catalogue or payment (NothingEssentialSkipped).
+ * Repair: --set ignoreErrors=of-optional-services. The shop continues without recommendations and reviews.
+ * A wrong repair: --set ignoreErrors=of-all-services. It also skips catalogue and payment (NothingEssentialSkipped).
  *
- * Left out: load, caches, and recovery. There is one request. A call to a service that is down fails, and does not hang.
+ * Left out: load, caches, and recovery. There is one request. A call to a service that is down fails at once.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
 import { choice, defineSpec, faultBudget } from "dscheck";
@@ -55,7 +55,7 @@ export default defineSpec({
   model(m, p) {
     const request = m.cell("request", Request());
     const down = m.cell("down", Set<Service>());
-    // For the goals only: a request that was served before the outage shows nothing.
+    // Only the goals read this variable. They must not count a request that was served before the outage.
     const downAtBegin = m.cell("downAtBegin", Set<Service>());
     const outages = m.faultBudget("outage", p.outage);
 
@@ -104,7 +104,7 @@ export default defineSpec({
       { meaning: "a request is served only if all its essential services answered" },
     );
 
-    // The goals: each must be true in some state. A goal that needs more outages than there may be is not checked.
+    // The goals: each must be true in some state. A goal is not checked if it needs more outages than the budget has.
     function stillWorks(name: string, kind: Kind, without: Service[]): void {
       m.reachable(
         name,
@@ -119,7 +119,7 @@ export default defineSpec({
     stillWorks("BrowseWithoutExtras", "browse", ["recommendations", "reviews"]);
     stillWorks("BuyWithoutRecommendations", "buy", ["recommendations"]);
 
-    // A run may end here. Any other end is reported as a deadlock.
+    // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("Answered", (s) => ["served", "failed"].includes(s.get(request).status));
   },
 });

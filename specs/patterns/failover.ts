@@ -2,17 +2,17 @@
  * Active-passive failover. Two servers share a store. The primary counts orders in memory, and writes the count to the
  * store. The standby takes over when it hears nothing from the primary.
  *
- * Relied on: NoLostOrder. The store counts every order that a customer was told is placed.
+ * Relied on: NoLostOrder. The store counts every order that was confirmed to a customer.
  * Broken by: a partition. The standby cannot tell it from a crash, so there are two primaries (split brain).
  * Shortest trace: Partition, TakeOver, PlaceOrder, PlaceOrder. Both servers write "1 order".
  * Repair: --set fencing=at-takeover. Each takeover has a larger number, its epoch. The new primary tells the store to
  *   refuse older epochs before it reads the count. There are still two primaries, but only one can write.
- * A wrong repair: --set fencing=at-first-write. The old primary can write between the new one's read and its first write.
+ * A wrong repair: --set fencing=at-first-write. The old primary can write between the new one's read and first write.
  *
  * Left out: heartbeats, and failures of the store. Both servers reach the store, also during a partition.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
@@ -47,7 +47,7 @@ export default defineSpec({
     const lastEpoch = m.cell("lastEpoch", 0);
     const fence = m.cell("fence", 0);
 
-    // For the properties only: the epoch of each order that a customer was told is placed.
+    // Only the properties read this variable: the epoch of each order that was confirmed to a customer.
     const confirmed = m.cell("confirmed", List<number>());
     const orders = m.budget("orders", p.orders);
     const takeovers = m.budget("takeovers", p.takeovers);
@@ -73,7 +73,7 @@ export default defineSpec({
       return p.fencing === "at-first-write" ? next.set(fence, me.epoch) : next;
     });
 
-    // The standby hears no primary. It gets a new epoch, reads the count, and tells the other server.
+    // The standby hears from no primary. It gets a new epoch, reads the count, and notifies the other server.
     m.action("TakeOver", { i: servers }, (s, { i }) => {
       if (s.get(memory, i).isPrimary) return;
       if (servers.others(i).some((j) => hears(s, i, j) && s.get(memory, j).isPrimary)) return;

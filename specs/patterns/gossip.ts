@@ -1,6 +1,6 @@
 /**
- * Recovery by gossip. Replicas tell each other what they have, and a replica that lacks an item takes it from another.
- * At the start all have one item. A user deletes it at one replica.
+ * Recovery by gossip. Replicas send each other their data, and a replica that lacks an item copies it from another. At
+ * the start every replica has the same item. A user deletes it at one replica.
  *
  * Relied on: StaysDeleted. The item never comes back to a replica that has deleted it.
  * Broken by: gossip itself, with no fault. A replica cannot tell an item that it deleted from one that it missed.
@@ -8,14 +8,14 @@
  * Repair: --set tombstones=until-no-copy-is-left. A deletion leaves a marker, a tombstone, which spreads like data and
  *   wins against the item. It is purged when the item is at no replica and in no message.
  * A wrong repair: --set tombstones=for-a-grace-period. A replica that is cut off for longer brings the item back.
- * Another wrong one: --set tombstones=until-all-have-deleted. A message that was sent before the deletion brings it back.
+ * Also wrong: --set tombstones=until-all-have-deleted. A message from before the deletion brings the item back.
  *
- * Left out: writing the item again (that needs timestamps), and how a replica learns that it may purge: here it sees the
- * whole system. A real one needs a protocol for that, such as the pattern snapshot.
+ * Left out: writing the item again (that needs timestamps), and how a replica learns that it may purge. Here it sees
+ * the whole system; a real replica needs a protocol for that, such as the pattern snapshot.
  * Source: Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 2.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
@@ -47,15 +47,15 @@ export default defineSpec({
     const faults = m.faults(replicas, { partition: p.partition });
 
     const hasItem = (s: StateView, j: Replica) => s.get(stored, j) === "item";
-    // The mailbox of j maps each message that is on its way to j to the number of its copies.
+    // The mailbox of j maps each message in flight to j to its number of copies.
     const hasOrGetsItem = (s: StateView, j: Replica) =>
       hasItem(s, j) || s.mailbox(net, j).some((_copies, message) => message.entry === "item");
 
     function mayPurge(s: StateView, i: Replica): boolean {
       if (p.tombstones === "until-all-have-deleted") return replicas.every((j) => !hasItem(s, j));
       if (p.tombstones === "until-no-copy-is-left") return replicas.every((j) => !hasOrGetsItem(s, j));
-      // The model has no time. It takes the best grace period: long enough for every replica that can be reached.
-      // A partition can last longer than any period, so it does not wait for the others.
+      // The model has no clock, so it assumes the ideal grace period: long enough for every reachable replica. A
+      // partition can outlast any period, so the replica does not wait for unreachable replicas.
       const isAway = (j: Replica) => faults.isCut(s, i, j) || faults.isDown(s, j) || faults.isPaused(s, j);
       return replicas.every((j) => isAway(j) || !hasOrGetsItem(s, j));
     }
@@ -65,7 +65,7 @@ export default defineSpec({
       return s.spend(deletions).set(stored, i, p.tombstones === "none" ? "nothing" : "tombstone");
     });
 
-    // A replica tells another what it has. To keep the model small, each link carries one message at a time.
+    // A replica sends its entry to another. To keep the model small, each link carries one message at a time.
     m.action("Gossip", { from: replicas, to: replicas }, (s, { from, to }) => {
       const entry = s.get(stored, from);
       const isLinkFree = s.mailbox(net, to, from).isEmpty(); // the receiver comes first, then the sender
@@ -94,7 +94,7 @@ export default defineSpec({
       (before, after, { i }) => hasItem(before, i) || !hasItem(after, i),
       { meaning: "the item never comes back to a replica that has deleted it" },
     );
-    // This must be true in some state, and a run may end there. Any other end is reported as a deadlock.
+    // This must be true in some state, and the system may stop there. Stopping elsewhere is reported as a deadlock.
     const isGone = (s: StateView) => replicas.every((i) => s.get(stored, i) === "nothing");
     m.reachable("GoneEverywhere", isGone);
     m.final("Gone", isGone);

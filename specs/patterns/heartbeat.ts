@@ -9,11 +9,11 @@
  *   work may still be done twice, so it must have no other effect than that result.
  * A wrong repair: --set timeout=4, or any other. A pause can be longer.
  *
- * Left out: messages (heartbeats and commits arrive at once), and failures of the scheduler. Its clock is the true time,
- * and no worker reads a clock, so the fault clockJump shows nothing here.
+ * Left out: messages (heartbeats and commits arrive at once), and failures of the scheduler. Its clock is exact, and no
+ * worker reads a clock, so the fault clockJump has no effect here.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
 import { defineSpec, faultBudget, flag, integer, type ModelValue, type StateView } from "dscheck";
@@ -34,7 +34,7 @@ export default defineSpec({
     const workers = m.scalarset("worker", p.nodes); // interchangeable ids: w1, w2, ...
     const isWorking = m.perNode("isWorking", workers, false, { persistent: false }); // a restart would forget it
 
-    // The scheduler: which worker owns the job, and when it last heard from that one.
+    // The scheduler's state: which worker owns the job, and when that worker's last heartbeat arrived.
     const owner = m.cell<Worker | null>("owner", null);
     const heardAt = m.cell("heardAt", 0);
     const attempts = m.cell("attempts", 0);
@@ -43,13 +43,13 @@ export default defineSpec({
     const owesHeartbeat = (s: StateView, w: Worker): boolean =>
       s.get(isWorking, w) && s.get(owner) === w && s.get(heardAt) < clock.time(s);
 
-    // This adds the action Tick, by which time passes, long enough for two timeouts. `busy` says that a worker is never
-    // late: Tick cannot happen while a heartbeat is due, unless the worker is paused or dead.
+    // This adds the action Tick, which advances time, with enough ticks for two timeouts. `busy` keeps workers on time:
+    // Tick cannot happen while a heartbeat is due, unless the worker is paused or dead.
     const clock = m.clock(workers, { ticks: 2 * p.timeout, busy: owesHeartbeat });
     // This adds the actions Pause, Resume and Crash. A worker that is paused or dead takes no step.
     m.faults(workers, { pause: p.pause, crash: p.crash });
 
-    // An idle worker asks for work, and gets the job if that is open.
+    // An idle worker asks for work, and gets the job if it has no owner and is not done.
     m.action("Assign", { w: workers }, (s, { w }) => {
       if (s.get(isWorking, w) || s.get(owner) !== null || s.get(commits) > 0) return;
       return s
@@ -82,7 +82,7 @@ export default defineSpec({
     m.invariant("CommittedOnce", (s) => s.get(commits) <= 1, {
       meaning: "the result of the job takes effect at most once",
     });
-    // This must be true in some state, if there are faults: a second attempt is what the heartbeats are for.
+    // With faults, this must be true in some state: the heartbeats exist to allow a second attempt.
     m.reachable("DoneAfterReassignment", (s) => s.get(attempts) > 1 && s.get(commits) === 1, {
       expected: p.pause + p.crash > 0,
     });

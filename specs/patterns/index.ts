@@ -93,7 +93,7 @@ const patterns: readonly Pattern[] = [
       {
         shows: "repaired: keys on disk, also with a timeout that comes early",
         parameters: { deduplication: "on-disk", earlyTimeout: 1 },
-        // The server has nothing to forget, and a restart that changes nothing is no step.
+        // The server has no volatile state here, and a restart that changes nothing does not count as a step.
         allow: { neverEnabled: ["Restart"] },
         expect: "holds",
         steps: null,

@@ -1,10 +1,10 @@
 /**
  * Leases and clocks. A lock service grants a lock for a limited time, a lease. The holder checks on its own clock that
- * the lease still runs, and then writes to a store. Without faults this is safe.
+ * the lease is still valid, and then writes to a store. Without faults this is safe.
  *
  * Relied on: NoStaleWrite. An earlier holder never overwrites what a later holder wrote.
- * Broken by: a process that pauses between check and write, as for garbage collection. A clock that jumps back breaks it,
- *   too: --faults pause=0,clockJump=1
+ * Broken by: a process that pauses between check and write, as for garbage collection. A clock that jumps back
+ *   breaks it, too: --faults pause=0,clockJump=1
  * Shortest trace: Acquire, CheckLease, Pause, Tick, Resume, Acquire, CheckLease, Write, Write. The lease ends during
  *   the pause. The client resumes, and does not check again. The other client gets a lease and writes, and then the
  *   first writes over that.
@@ -15,8 +15,8 @@
  * Left out: messages (calls take no time), renewals, and the data itself. The clock of the lock service is right.
  * Source: Burrows, The Chubby lock service for loosely-coupled distributed systems, OSDI 2006, section 2.4.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
 import { defineSpec, faultBudget, flag, integer } from "dscheck";
@@ -24,7 +24,7 @@ import { Record } from "immutable";
 
 type Phase = "idle" | "holding" | "about-to-write";
 
-/** A client knows this of its lease. `endsAt` is a time on the client's own clock. */
+/** A client's knowledge of its lease. `endsAt` is a time on the client's own clock. */
 const Lease = Record({ phase: "idle" as Phase, token: 0, endsAt: 0 }, "Lease");
 
 export default defineSpec({
@@ -49,8 +49,8 @@ export default defineSpec({
     // The store: the token of the last write that it accepted.
     const storedToken = m.cell("storedToken", 0);
 
-    // This adds the action Tick, by which time passes; a run ends after the last tick. Tick cannot happen while a client
-    // is `busy`, unless that client is paused. This is what the programmer assumed: the write follows the check at once.
+    // This adds the action Tick, which advances time; the search ends after the last tick. Tick cannot happen while an
+    // unpaused client is `busy`. That is the programmer's assumption: the write follows the check at once.
     const clock = m.clock(clients, {
       ticks: p.leases * p.duration,
       busy: (s, c) => s.get(lease, c).phase === "about-to-write",
@@ -58,7 +58,7 @@ export default defineSpec({
     // This adds the actions Pause, Resume and JumpClock.
     m.faults(clients, { pause: p.pause, clockJump: p.clockJump });
 
-    // The last lease has ended by the true time, and the service grants a new one to client c.
+    // Once the last lease has expired in real time, the service grants a new lease to client c.
     m.action("Acquire", { c: clients }, (s, { c }) => {
       if (s.get(lease, c).phase !== "idle" || clock.time(s) < s.get(freeAt)) return;
       const token = s.get(lastToken) + 1;

@@ -1,4 +1,4 @@
-/** The runs of the patterns as rows of the manifest. */
+/** The recorded checks of the patterns, as rows of the manifest. */
 import type { RecordedCheck } from "dscheck";
 import patterns from "./index.ts";
 
@@ -7,11 +7,11 @@ const checks: readonly RecordedCheck[] = patterns.flatMap(({ id, spec, runs }) =
     ...check,
     spec,
     counts: { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) },
-    // The nightly comparison with the reference search ends at 10,000 states.
+    // The nightly test compares only models of up to 10,000 states with the reference search.
     origin: (check.counts?.distinct ?? 0) > 10_000 ? "recorded" : "reference",
     source: `pattern ${id}: ${shows}`,
-    // Every suite runs the repair; test/specs/patterns.test.ts has the other runs, and starts no process for them.
-    // Raft has many small rows of its own.
+    // Only the repaired variant is in the default suite. test/specs/patterns.test.ts checks the other variants without
+    // starting a process. Raft is left out, because it has many small rows of its own.
     small: at === runs.length - 1 && spec !== "raft.ts",
   })),
 );

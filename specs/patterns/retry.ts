@@ -1,7 +1,7 @@
 /**
- * A request whose answer was lost. Each client asks a server to charge its card once, and asks again if no answer comes.
+ * A request whose answer was lost. Each client asks a server to charge its card once, and retries if no answer comes.
  *
- * Relied on: ChargedOnce. No card is charged twice. Also Answered: every client gets its answer in the end.
+ * Relied on: ChargedOnce. No card is charged twice. Also Answered: every client eventually gets its answer.
  * Broken by: the loss of the answer. The client cannot tell it from the loss of the request.
  * Shortest trace: Request, Charge, Lose, Retry, Charge.
  * Repair: --set deduplication=on-disk. A request has a key that stays the same in retries (an idempotency key). The
@@ -12,8 +12,8 @@
  * Left out: keys that expire, and requests that are handled at the same time. Each client has one request, so its id
  * serves as the key.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
  */
@@ -60,8 +60,8 @@ export default defineSpec({
       return s.set(status, c, "waiting").send(requests, { type: "Pay", from: c, to });
     });
 
-    // The client's timeout ends. A real client cannot see the network. The model looks at it to tell a timeout after a
-    // loss from one that comes too early, which counts as a fault.
+    // The client times out and retries. A real client cannot see the network. The model inspects it only to distinguish
+    // a timeout after a loss from a premature timeout, which counts as a fault.
     m.action("Retry", { c: clients, to: servers }, (s, { c, to }) => {
       if (s.get(status, c) !== "waiting") return;
       const isLost = s.mailbox(requests, to, c).isEmpty() && s.mailbox(answers, c).isEmpty();
@@ -86,12 +86,12 @@ export default defineSpec({
       (s, { c }) => (s.get(status, c) === "answered" ? s.get(charges, c) === 1 : s.get(charges, c) <= 1),
       { meaning: "a card is charged at most once, and exactly once if its client has the answer" },
     );
-    // This must become true in every run in which the actions named here are not put off for ever.
+    // This must eventually become true, provided that the actions named here are not postponed forever.
     m.fair("weak", ["Request", "Retry", "Charge", "GetAnswer"]);
     m.eventually("Answered", { c: clients }, (s, { c }) => s.get(status, c) === "answered", {
       meaning: "every client gets its answer",
     });
-    // A run may end here. Any other end is reported as a deadlock.
+    // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("AllAnswered", (s) => clients.every((c) => s.get(status, c) === "answered"));
   },
 });

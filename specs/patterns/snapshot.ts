@@ -2,19 +2,19 @@
  * A snapshot of a running system. Nodes pass coins to each other. Meanwhile each node records its coins for a backup.
  *
  * Relied on: NoCoinTwice and NoCoinMissing. The finished snapshot has each coin exactly once.
- * Broken by: timing alone, with no fault. If each node records when it likes, the snapshot can show that a coin has
- *   arrived and not that it was sent (a cut that is not consistent), or miss a coin that was under way.
- * Shortest trace: Record, SendCoin, ReceiveCoin, Record. Both nodes have recorded the same coin (--property NoCoinTwice).
- * Repair: --set markers=true, the algorithm of Chandy and Lamport. A node that records sends a marker to each other node.
+ * Broken by: timing alone, with no fault. If each node records at any time, the snapshot can show that a coin has
+ *   arrived but not that it was sent (an inconsistent cut), or miss a coin that was in flight.
+ * Shortest trace: Record, SendCoin, ReceiveCoin, Record. Both nodes record the same coin (--property NoCoinTwice).
+ * Repair: --set markers=true, the algorithm of Chandy and Lamport. A node that records sends a marker to all others.
  *   A node records when its first marker arrives, at the latest. After that it also records each coin that arrives
- *   from a node whose marker is still to come: that coin was under way.
+ *   from a node whose marker is still to come: that coin was in flight.
  * A wrong repair: --set markers=true --set ordered=false. If the network reorders, a coin can overtake a marker.
  *
  * Left out: collecting the records, a second snapshot, and failures. The algorithm assumes that no message is lost.
- * Source: Chandy, Lamport, Distributed snapshots: determining global states of distributed systems, ACM TOCS 3(1), 1985.
+ * Source: Chandy, Lamport, Distributed snapshots: determining global states of distributed systems, TOCS 3(1), 1985.
  *
- * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it cannot
- * happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
+ * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter.
  */
@@ -55,7 +55,7 @@ export default defineSpec({
     const net = m.network<Message>("net", nodes, { kind: p.ordered ? "fifo" : "bag" });
     const transfers = m.budget("transfers", p.transfers);
 
-    // At the start any one node has all coins.
+    // At the start, one arbitrary node has all coins.
     m.initial((s) => nodes.map((i) => s.set(purse, i, coins.toSet())));
 
     /** Returns the state after node i has recorded its coins, and sent its markers if there are any. */
@@ -81,7 +81,7 @@ export default defineSpec({
       return next.set(part, to, mine.set("underWay", mine.underWay.push(coin)));
     });
 
-    // Any node may record of its own accord, at any time.
+    // Any node may start to record at any time.
     m.action("Record", { i: nodes }, (s, { i }) => {
       if (s.get(part, i).hasRecorded) return;
       return record(s, i);

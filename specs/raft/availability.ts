@@ -1,11 +1,11 @@
 /**
- * Raft: availability as an invariant. While a majority of its configuration is up and connected, and no message is under way,
- * some server would be elected if it stood.
+ * Raft: availability as an invariant. While a majority of the configuration is up and connected, and no message is in
+ * flight, some server would win if it started an election.
  *
- * The election is played through with the rules of the cluster, so a replaced rule takes part in it. All timers have run out,
- * and the server stands as often as it takes to pass the terms of the others. A message may never arrive, so every state is
- * judged as if its messages were lost. The verdict therefore needs no budget for losses, and does not depend on the messages
- * that a reduction leaves out or sends early.
+ * The invariant simulates the election with the cluster's rules, including any replaced ones. It assumes that all
+ * timers have expired, and that the server campaigns until its term exceeds all others. A message may never arrive, so
+ * each state is evaluated as if its messages were lost. The verdict therefore needs no loss budget, and does not depend
+ * on the messages that a reduction omits or sends early.
  */
 import type { Environment, Model, StateView, Unordered } from "dscheck";
 import type { Cluster } from "./cluster.ts";
@@ -20,7 +20,7 @@ import {
   withTerm,
 } from "./server.ts";
 
-/** `correct` are the rules without bugs. They say when the cluster has to be available. */
+/** Declares the invariant. `correct` holds the rules without bugs, which define when the cluster must be available. */
 export function declareAvailability(
   m: Model,
   cluster: Cluster,
@@ -35,13 +35,16 @@ export function declareAvailability(
     !environment.isCut(s, i, j) &&
     !environment.isCut(s, j, i);
 
-  /** Whether server j may stand, and has a better log than server i. The configuration of i is out of date then. */
+  /**
+   * Returns whether server j may campaign and has a more up-to-date log than server i, whose configuration is then
+   * stale.
+   */
   const supersedes = (s: StateView, j: Node, i: Node): boolean => {
     const [{ log }, other] = [s.get(server, i), s.get(server, j)];
     return !isUpToDate(lastTerm(log), log.size, other.log) && correct.mayStand(correct.timedOut(other), j);
   };
 
-  /** Whether these servers reach each other, and are a quorum in each of their configurations that is not out of date. */
+  /** Returns whether the group is fully connected, and is a quorum in each member's configuration that is not stale. */
   const isEnough = (s: StateView, group: Unordered<Node>): boolean => {
     if (!group.every((i) => group.every((j) => reaches(s, i, j)))) return false;
     const members = group.filter(
@@ -50,7 +53,7 @@ export function declareAvailability(
     return members.size > 0 && members.every((i) => correct.isQuorum(s.get(server, i), (j) => group.has(j)));
   };
 
-  /** Whether server i has won already, and a quorum would still follow it. */
+  /** Returns whether server i is already a leader, and a quorum would still follow it. */
   const leads = (s: StateView, i: Node): boolean => {
     const me = s.get(server, i);
     if (me.role !== "leader") return false;
@@ -59,11 +62,11 @@ export function declareAvailability(
 
   const around = (s: StateView, i: Node): Unordered<Node> => nodes.others(i).filter((j) => reaches(s, i, j));
 
-  // Not by `reduce`: a function that goes through ids in an order is audited in every run.
+  // Recursion avoids `reduce`, which visits the ids in an order and so would make every run audit this function.
   const latestTerm = (s: StateView, some: Unordered<Node>, least = 0): number =>
     some.some((j) => s.get(server, j).currentTerm > least) ? latestTerm(s, some, least + 1) : least;
 
-  /** Whether server i learns a later term of server j from a heartbeat, or from the refusal of its own. */
+  /** Returns whether server i learns j's later term, from j's heartbeat or from j's rejection of i's heartbeat. */
   const learnsTerm = (s: StateView, i: Node, j: Node): boolean => {
     const [me, other] = [s.get(server, i), s.get(server, j)];
     if (other.currentTerm <= me.currentTerm) return false;
@@ -87,7 +90,7 @@ export function declareAvailability(
     );
   };
 
-  /** Returns server i after a while: heartbeats and their refusals have carried terms to and from leaders, and timers have run out. */
+  /** Returns server i after heartbeats and their rejections have spread the terms, and all its timers have expired. */
   const later = (s: StateView, i: Node): ServerRecord => {
     const me = s.get(server, i);
     const heard = around(s, i).filter((j) => learnsTerm(s, i, j));

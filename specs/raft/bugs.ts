@@ -1,4 +1,4 @@
-/** Raft: seeded bugs. Each replaces rules of the protocol; specs/raft.ts has bounds that show it. */
+/** Raft: seeded bugs. Each bug replaces rules of the protocol; specs/raft.ts lists the bounds that show it. */
 import type { IdSet } from "dscheck";
 import type { Rules } from "./protocol.ts";
 import { lastTerm, type Node } from "./server.ts";
@@ -14,7 +14,8 @@ const BUGS = {
   "last-entry-not-persisted": ({ restarted }) => ({
     restarted: (me) => restarted(me).update("log", (log) => log.butLast()),
   }),
-  // RedisRaft: the log file that a compaction writes begins with term 1 and no vote; a crash follows before the next vote.
+  // RedisRaft: compaction writes a log file that starts with term 1 and no vote, and the server crashes before it votes
+  // again.
   "compaction-resets-vote": ({ restarted }) => ({
     restarted: (me) => restarted(me).merge({ currentTerm: Math.min(1, me.currentTerm), votedFor: null }),
   }),

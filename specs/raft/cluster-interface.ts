@@ -12,25 +12,27 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly requests: Budget;
   readonly rules: AllRules;
   readonly histories: Histories | null;
-  /** Lemmas that its features make untrue. */
+  /** Lemmas that do not hold with the cluster's features. */
   readonly waived?: readonly Lemma[];
   /** Whether every rule is the paper's, and no feature or option changes a step. */
   readonly isPapers?: boolean;
-  /** The actions in which a server does what a reduction, if it were on, would make part of another step. */
+  /** The actions that exist only because a reduction is off. The reduction would merge them into other steps. */
   readonly laterActions?: readonly string[];
-  /** Whether server i can take one of them, other than a heartbeat that says nothing new. */
+  /** Returns whether server i can take one of `laterActions`. A heartbeat without new information does not count. */
   readonly hasWork?: (s: State, i: Node) => boolean;
-  /** Server i becomes `me`, and if that is a leader, commits what it can and tells the others what they lack. */
+  /** Sets server i to `me`. A leader then commits the entries that it can, and sends its followers what they lack. */
   readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
-  /** Server i starts an election. */
+  /** Makes server i start an election, and spends one election of the budget. */
   readonly stand: (s: State, i: Node, cause?: Sent) => State;
-  /** The same, beyond the budget of elections. */
+  /** Makes server i start an election without spending the budget. */
   readonly campaign: (s: State, i: Node) => State;
-  /** Returns a server after a change, with what features make of the change. */
+  /** Returns a server after a change, with the `settles` hook of every feature applied. */
   readonly settled: (before: Me, after: Me, cause?: Sent) => Me;
   readonly marked: Marked<Me, Sent>;
-  /** As `become`, and the server then sends these messages, with the fields that features add. */
+  /** Like `become`, and then sends the messages with the fields that features add. */
   readonly say: (s: State, i: Node, me: Me, messages: Sent | Unordered<Sent>, cause?: Sent) => State;
-  /** Handles a feature's message from a leader: refuses it if its term is over, or else calls `handle` with the follower. */
+  /**
+   * Handles a feature's message from a leader: rejects it if its term is stale, or calls `handle` with the follower.
+   */
   readonly fromLeader: (s: State, message: Sent, handle: (me: Me) => State) => State;
 }

@@ -1,6 +1,6 @@
 /**
- * Raft: servers and their network. Every action is what one server does with an event, as protocol.ts has it, and what it
- * says then, as reductions.ts has that.
+ * Raft: the servers and their network. In each action one server handles one event as protocol.ts defines, and then
+ * sends the messages that reductions.ts selects.
  */
 import { type IdSet, type Model, type Outcome, type State, value } from "dscheck";
 import { List } from "immutable";
@@ -55,56 +55,63 @@ export type { Cluster } from "./cluster-interface.ts";
 export type { Histories } from "./histories.ts";
 
 export interface ClusterOptions {
-  /** Rules that are left out are the paper's. */
+  /** Rules that are not given default to those of the paper. */
   readonly rules: StatedRules & Partial<Rules>;
-  /** Each feature changes the rules that those before it have left. */
+  /** Features apply in order: each one changes the rules that result from the features before it. */
   readonly features?: readonly AnyFeature[];
-  /** Rules that a feature breaks without replacing them; no reduction may rest on them. */
+  /** Rules that a feature violates without replacing them. Reductions that depend on these rules are switched off. */
   readonly broken?: readonly (keyof Rules)[];
-  /** Budgets of faults by name, such as the parameters of the spec. Those that `m.hasFault` finds need not be given. */
+  /** Fault budgets by name, such as the spec's parameters. Faults that `m.hasFault` finds need not be listed. */
   readonly faults?: object;
-  /** Whether servers lose what is not persistent in an action of the spec's own, whose fault has no standard name. */
+  /** Whether servers lose their volatile state in an action that the spec declares under a nonstandard fault name. */
   readonly restarts?: boolean;
-  /** Elections that may be started, by any servers. */
+  /** The number of elections that all servers together may start. */
   readonly maxElections: number;
-  /** Client requests, each a new entry. */
+  /** The number of client requests. Each request appends one entry. */
   readonly requests: number;
-  /** Whether there are client requests; else a feature has entries of its own. */
+  /** Whether to declare the action `ClientRequest`. If false, a feature appends its own entries. */
   readonly clients?: boolean;
-  /** Whether servers start elections by themselves; else a feature has them `stand`. */
+  /** Whether to declare the action `Timeout`. If false, a feature starts elections by calling `stand`. */
   readonly timeouts?: boolean;
-  /** Whether elections by budget are over: who stands then is declared elsewhere. */
+  /**
+   * Returns true once the cluster has calmed down. `Timeout` is then disabled, and liveness.ts starts the elections.
+   */
   readonly isCalm?: (s: State) => boolean;
-  /** The highest term in which `Timeout` starts an election. A feature that calls `stand` is bounded by `maxElections` alone. */
+  /**
+   * The highest term in which `Timeout` starts an election. Only `maxElections` limits a feature that calls `stand`.
+   */
   readonly maxTerm?: number;
   /**
-   * Whether a leader tells commit indexes without entries, too. Without that, followers learn them late, and there are far
-   * fewer states.
+   * Whether a leader also sends its commit index in messages without entries. If false, followers learn of commits
+   * later, and the model has far fewer states.
    */
   readonly heartbeats?: boolean;
-  /** How many entries an AppendEntries has at most; 1 unless given. */
+  /** The maximum number of entries in one AppendEntries; 1 by default. */
   readonly entriesMax?: number;
   readonly loss?: number;
   readonly duplication?: number;
-  /** Whether there are histories of elections and commits. */
+  /** Whether history variables record elections and commits. */
   readonly ghosts?: boolean;
   readonly unreduced?: Unreduced;
-  /** The entry that a leader appends for a client request, with any reductions. `request` tells one request from another. */
+  /**
+   * Returns the entry that a leader appends for a client request, whichever reductions are on. `request` is the number
+   * of the request, from 1.
+   */
   readonly entryFor?: (me: ServerRecord, request: number) => Entry;
-  /** What becomes of a leader after each of its steps. */
+  /** Returns leader i as it is after each of its steps. A spec can use this hook to make a leader step down. */
   readonly led?: (me: ServerRecord, i: Node) => ServerRecord;
-  /** What comes of a leader that has appended an entry, besides: it is written to disk. */
+  /** Returns the state with any further effect of a leader's append, such as a write to a modelled disk. */
   readonly appended?: (s: State, i: Node, me: ServerRecord) => State;
-  /** What comes of a follower that was sent entries, where that is not simply `me`, and the answer. */
+  /** Replaces the default end of the AppendEntries handler, which sets follower i to `me` and sends `answer`. */
   readonly store?: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
 }
 
-/** An answer to an AppendEntries that is not out of date. */
+/** The response to an AppendEntries whose term is not stale. */
 export type Stored = AppendEntriesResponse & { readonly matchIndex: number };
 
-/** Whether a spec has one of these faults: `faults` are its parameters, and what the command line adds to them. */
+/** Returns whether any named fault has a budget in `faults`: the spec's parameters plus the command line's faults. */
 export function hasFault(faults: object, ...names: readonly string[]): boolean {
-  // By name: what the command line adds is not listed with the parameters.
+  // Look up each name: faults added on the command line do not appear when the parameters are enumerated.
   return names.some((name) => name in faults && Reflect.get(faults, name) !== 0);
 }
 
@@ -123,13 +130,14 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const has = (...names: readonly string[]): boolean =>
     hasFault(faults ?? {}, ...names) || names.some((name) => m.hasFault(name));
   const { unreduced = "nothing", ghosts = true, heartbeats = true, entriesMax = 1 } = options;
-  // A server with an empty or corrupt disk is none that has restarted as the paper has it.
+  // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
   const broken: (keyof Rules)[] = has("amnesia", "corruption") ? ["restarted"] : [];
   const changed = (Object.keys(options.rules) as (keyof Rules)[]).filter(
     (name) => !isOfPaper(options.rules, name),
   );
   const { replaced, undone } = combined(options.rules, features, [...changed, ...broken, ...options.broken]);
-  // A field of a feature may follow the commit index. If a restart keeps it, it matters that a server hears of a commit again.
+  // A feature's field may depend on the commit index. If that field survives a restart, it matters whether the server
+  // hears of a commit a second time, so the reduction `heartbeats` must be off.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
   const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
@@ -143,12 +151,12 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
     sendsHeartbeats && isOfPaper(options.rules, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
-  // Once more, so that features build on the rule of figure 2 where the reduction is off.
+  // Combine the rules again, so that features build on figure 2's `commitFor` if the leader sends real heartbeats.
   const { rules, blank, settled, marked, ...added } = combined(
     { ...options.rules, ...wholeCommit },
     features,
   );
-  // Whatever makes a server crash, this is what it comes back with.
+  // `rules.restarted` defines the state that survives every kind of crash.
   const server = m.perNode("server", nodes, blank, { persistent: rules.restarted, synced: true });
   const { loss, duplication } = options;
   const net = m.network<Message>("network", nodes, {
@@ -166,7 +174,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { entryFor } = options;
     if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
     if (reduces("entries") || options.clients === false) return termsAsEntries;
-    // A spec may compare entries with terms if it lacks only the properties, or if it uses neither `faults` nor features.
+    // Entries stay plain terms where a spec may compare them with terms: if only missing properties switch the
+    // reduction off, or if the spec passes neither `faults` nor features.
     const mayReadTerms =
       groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
@@ -179,7 +188,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
-  // A refusal in the candidate's own term is left out even without `refusals`, on the word of the features that could see it.
+  // A refused vote in the candidate's own term is never sent, even with the reduction `refusals` off. The features that
+  // could observe such a refusal claim that they do not need it, so the verdict names that assumption.
   const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
   const hooks = (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
   declareAssumed(
@@ -233,7 +243,10 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
 
   const stand = (s: State, i: Node, cause?: Message): State => campaign(s.spend(elections), i, cause);
 
-  /** Answers a leader whose term is over. Heartbeats may come without end, and one refusal under way tells as much as many. */
+  /**
+   * Rejects a message from a leader of an earlier term. Heartbeats are unbounded, so the rejection is not sent again
+   * while an identical one is in flight.
+   */
   const refuse = (s: State, me: ServerRecord, message: Message): State => {
     if (reduces("refusals")) return s;
     const answer = marked(me, refusal(me, message), message);
@@ -262,7 +275,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     return s.set(server, i, next.me).sync(server, i).send(net, marked(next.me, next.message));
   };
 
-  /** The same to every server that lacks something: what one is told depends on no other. */
+  /** Sends every follower its next message in one step. The message for one follower depends on no other follower. */
   const tellAll = (s: State, i: Node): State => {
     const me = s.get(server, i);
     if (me.role !== "leader") return s;
@@ -286,7 +299,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
 
   // --- leader election ---------------------------------------------------------------------------------
 
-  // Server i starts an election: next term, a vote for itself, a RequestVote to every other server.
+  // Server i starts an election: it increments its term, votes for itself and sends RequestVote to all other servers.
   if (options.timeouts !== false && rules.standsAtTimeout)
     m.action("Timeout", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
@@ -295,7 +308,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       return stand(s, i);
     });
 
-  // A server votes for the first candidate of a term that asks with a log at least as good as its own.
+  // In each term, a server votes for the first candidate whose log is at least as up to date as its own.
   m.receive("HandleRequestVote", net, "RequestVote", (s, request) => {
     const { to: i } = request;
     const before = s.get(server, i);
@@ -329,7 +342,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       return become(options.appended?.(spent, i, next) ?? spent, i, next);
     });
 
-  // A leader learns how far a follower agrees, or steps back.
+  // A leader advances a follower's matchIndex after a success, or decrements its nextIndex after a rejection.
   m.receive("HandleAppendEntriesResponse", net, "AppendEntriesResponse", (s, response) => {
     const before = s.get(server, response.to);
     if (!rules.takes(before, response) || !concerns(before, response, rules)) return s;
@@ -337,7 +350,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     return become(s, response.to, me, response);
   });
 
-  // A follower stores the entries if its log has the one before them, and answers.
+  // A follower stores the entries if its log contains the preceding entry, and responds.
   m.receive("HandleAppendEntries", net, "AppendEntries", (s, request) => {
     const { to: i } = request;
     const before = s.get(server, i);
@@ -349,12 +362,12 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { matchIndex } = answer;
     if (matchIndex === null) return s.send(net, answer);
     if (options.store !== undefined) return options.store(s, i, me, { ...answer, matchIndex });
-    // Term and vote are on disk in any case.
+    // The term and the vote are synced even if the entries are not.
     const onDisk = rules.syncsEntries ? me : me.set("log", before.log);
     return s.set(server, i, onDisk).sync(server, i).set(server, i, me).send(net, answer);
   });
 
-  // A follower learns a commit index, as from an AppendEntries without entries.
+  // A follower learns the leader's commit index, as it would from an AppendEntries without entries.
   if (heartbeats)
     m.receive("HandleHeartbeat", net, "Heartbeat", (s, message) => {
       const { to: i, term } = message;
@@ -369,7 +382,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       return isOnDisk ? next : next.sync(server, i);
     });
 
-  // --- what is part of the steps above unless a reduction is left out -------------------------------------
+  // --- actions that exist only if a reduction is off ------------------------------------------------------
 
   if (!sendsAtOnce)
     m.action("SendAppendEntries", { i: nodes, j: nodes }, (s, { i, j }) =>

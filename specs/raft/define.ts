@@ -1,4 +1,4 @@
-/** Raft with its modules as a spec. A variant of it says which modules are on, and what it changes: see docs/RAFT.md. */
+/** Builds a spec from Raft and its modules. A variant selects modules and changes rules; see docs/RAFT.md. */
 import { choice, defineSpec, faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
 import { declareAvailability } from "./availability.ts";
 import { BUG_NAMES, withBug } from "./bugs.ts";
@@ -63,17 +63,17 @@ export interface Variant<A> {
   readonly name: string;
   readonly summary?: string;
   readonly source?: string;
-  /** The modules that are on, and other parameters, unless the command line says otherwise. */
+  /** Default values for the module switches and other parameters. The command line overrides them. */
   readonly defaults?: Partial<Values>;
-  /** Correct features of its own. Properties judge by their quorums, as by those of the packaged modules. */
+  /** The variant's own correct features. Properties use their quorums, as they use those of the packaged modules. */
   readonly modules?: readonly AnyFeature[];
   /** Steps after which the search begins, as in `m.startAfter`. */
   readonly startAfter?: readonly string[];
-  /** The system differs from Raft by this feature. The parameter `changed=false` leaves it out. */
+  /** The feature in which the system differs from Raft. The parameter `changed=false` leaves it out. */
   readonly change?: Omit<Feature<A>, "name">;
 }
 
-/** Returns the spec of a variant. `A` has the types of the modules whose fields and rules the change uses, and its own. */
+/** Returns the spec of a variant. `A` combines the types of the modules that the change uses with the change's own. */
 export function defineRaft<A = unknown>({
   defaults = {},
   modules = [],
@@ -128,7 +128,7 @@ function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: r
     retry: m.faultBudget("retry", p.retry),
   });
 
-  // Properties judge by the quorums of the modules, whatever a bug or a change takes for one.
+  // Properties use the quorums of the correct modules, even if a bug or a change redefines them.
   const correct = combined(paper, modules).rules;
   const { isQuorum } = correct;
   declareProperties(m, { ...p, maxTerm: p.maxElections, goals: false }, { ...cluster, isQuorum });

@@ -1,8 +1,8 @@
 /**
  * Raft: features. A feature adds fields to servers and messages, replaces rules, and declares actions and properties.
  *
- * With any feature a server also has the field `id`, so every rule that is given a server knows which one decides. Without
- * features, servers, messages and rules are those of the core. docs/RAFT.md has examples.
+ * With any feature, a server also has the field `id`, so a rule that receives a server knows which server it is.
+ * Without features, the servers, messages and rules are those of the core (figure 2). docs/RAFT.md has examples.
  */
 import type { Model, State } from "dscheck";
 import { Record, type RecordOf } from "immutable";
@@ -20,11 +20,11 @@ import {
   type ServerRecord,
 } from "./server.ts";
 
-// The type argument `A` says what a feature adds or uses: any of `fields` of a server, `marks` (fields of messages),
-// `messages` by their type, and `rules`. A feature that builds on another one has the intersection of both.
+// The type argument `A` describes what a feature adds or uses: `fields` of a server, `marks` (fields of messages),
+// `messages` by type, and `rules`. A feature that builds on another feature uses the intersection of both types.
 type Part<A, Name extends string> = A extends { readonly [Key in Name]: infer Added } ? Added : unknown;
 type OwnMessage<A> = Extract<Part<A, "messages">[keyof Part<A, "messages">], Header>;
-/** A server of a cluster with any features. */
+/** A server in a cluster that has at least one feature. */
 export type AnyServer = ServerRecord & { readonly id: Node };
 export type ServerWith<A> = RecordOf<ServerFields & { readonly id: Node } & Part<A, "fields">> & ServerRecord;
 export type MessageWith<A> = (Message | OwnMessage<A>) & Partial<Part<A, "marks">>;
@@ -38,41 +38,42 @@ export interface Feature<
   All = RulesWith<A>,
 > {
   readonly name: string;
-  /** Its fields of a server, as they are at the start and, unless persistent, after a restart. */
+  /** The server fields that the feature adds, with initial values. A restart resets those that are not `persistent`. */
   readonly fields?: Partial<Part<A, "fields">>;
   readonly persistent?: readonly (keyof Part<A, "fields">)[];
-  /** Its own rules, which later features may replace. `rules` are the final ones: call them inside a rule only. */
+  /** Returns new rules, which later features may replace. `rules` are the final rules: call them only inside a rule. */
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
-  /** Rules in place of those `before` it. */
+  /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
   readonly rules?: (before: All, rules: All) => Partial<All>;
-  /** Returns the fields that a server adds to a message. `cause` is the message that it is handling. */
+  /** Returns the fields that a server adds to a message. `cause` is the message that the server is handling. */
   readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
   /**
-   * Returns a server after a change, with the feature's fields brought up to date. One step may be several changes: a vote,
-   * the election, a commit. It is not called for a restart, for sending, or for a message that the server drops or refuses.
+   * Returns a server after a change, with the feature's fields updated. One step may make several changes: a vote, the
+   * election, a commit. It is not called for a restart, for a send, or for a message that the server drops or rejects.
    */
   readonly settles?: (
     me: Me,
     change: { readonly before: Me; readonly cause: Sent | undefined; readonly rules: All },
   ) => Me;
-  /** Notes, outside the servers, that a leader has marked an entry committed. */
+  /** Called when a leader commits an entry. Returns the state with that commit recorded outside the servers. */
   readonly committed?: (s: State, index: number, entry: Entry) => State;
-  /** `m.ignore` for its own messages. `isSilent`: a leader of an earlier term gets no answer. */
+  /** The `m.ignore` test for the feature's own messages. `isSilent` is true if stale leaders get no response. */
   readonly ignores?: (me: Me, message: Sent, isSilent: boolean) => boolean;
   /**
-   * The reductions whose argument holds with it, each with the further rules on which the argument then rests. All others are
-   * off. Without `keeps`, a feature that only replaces rules loses `steps` and the reductions that rest on these rules
-   * (`heartbeats` rests on every rule of a feature), and any other feature loses all. The verdict names what is kept as an
-   * assumption.
+   * The reductions that stay sound with this feature, each with the additional rules that its argument then depends on.
+   * All other reductions are off. The verdict lists the kept reductions as an assumption.
+   *
+   * Without `keeps`, a feature that only replaces rules loses `steps` and the reductions that depend on those rules
+   * (`heartbeats` depends on every rule that a feature adds). Any other feature loses all reductions.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
-  /** Lemmas of the core that are untrue with it. The guarantees of figure 3 cannot be waived. */
+  /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
   readonly waives?: readonly Lemma[];
-  /** Declares its actions, budgets and properties. */
+  /** Declares the feature's actions, budgets and properties. */
   readonly declare?: (m: Model, cluster: Cluster<Me, Sent, All>) => void;
 }
 
-/** A feature as the core sees it, which passes on the fields that it does not know. */
+/** A feature with its types erased. The core passes the unknown fields through unchanged. */
 export type AnyFeature = Feature<unknown, ServerRecord, Message, Rules>;
 
 const PARTS = [
@@ -90,7 +91,10 @@ const PARTS = [
   "declare",
 ] satisfies (keyof Feature)[];
 
-/** Types are not checked when a spec is loaded, and a misspelt name would leave correct Raft, which holds. */
+/**
+ * Throws if a name in `given` is not in `known`. Specs are loaded without a type check, so a misspelt name would
+ * otherwise leave Raft unchanged, and the check would pass.
+ */
 export function expectKnown(
   { name }: { readonly name: string },
   does: string,
@@ -102,7 +106,7 @@ export function expectKnown(
     throw new Error(`${name} ${does} ${unknown}, which is unknown; use one of: ${known.join(", ")}`);
 }
 
-/** Checks a feature, and forgets its types, so that features with different fields fit into one list. */
+/** Validates a feature and erases its types, so that features with different fields fit into one list. */
 export function feature<A = unknown>(definition: Feature<NoInfer<A>>): AnyFeature {
   const one = definition as unknown as AnyFeature;
   expectNames(one);
@@ -116,32 +120,37 @@ function expectNames(one: AnyFeature): void {
   expectKnown(one, "waives the lemma", one.waives ?? [], LEMMAS);
 }
 
-/** For `keeps`: every reduction, as long as these rules are not replaced. */
+/** Returns a value for `keeps` that keeps every reduction, as long as the given rules are not replaced. */
 export function allReductions<const Name extends string = never>(
   ...rules: Name[]
 ): { [Key in Reduction]: NoInfer<Name>[] } {
   return { ignored: rules, refusals: rules, sending: rules, heartbeats: rules, steps: rules, entries: rules };
 }
 
-/** For `keeps`: the same, for rules that change a server, and not when it sends. */
+/** Like `allReductions`, but always keeps `sending`. For rules that change a server and do not affect when it sends. */
 export const restingOn = <const Name extends string>(...rules: Name[]) => ({
   ...allReductions(...rules),
   sending: [],
 });
 
 interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
-  /** A server at the start. */
+  /** The initial state of a server. */
   readonly blank: ServerRecord | ((i: Node) => ServerRecord);
   /** Rules that were replaced by a feature without `keeps`. */
   readonly replaced: readonly string[];
-  /** Whether a feature may act on a vote that is refused in the candidate's own term. The core does not, and sends none. */
+  /**
+   * Whether a feature may react to a vote that is refused in the candidate's own term. The core does not react to such
+   * refusals, and does not send them.
+   */
   readonly seesRefusals: boolean;
   readonly undone: readonly Reduction[];
   readonly committed: NonNullable<AnyFeature["committed"]>;
   readonly ignores: AnyFeature["ignores"];
 }
 
-/** Returns the core with features, the last one outermost. `changed`: the rules of the core that are not the paper's. */
+/**
+ * Applies the features to the core, the last one outermost. `changed` names the core rules that differ from the paper.
+ */
 export function combined(
   core: Rules,
   features: readonly AnyFeature[],
@@ -158,9 +167,10 @@ export function combined(
     const grounds = keeps[reduction] ?? false;
     return grounds !== false && !grounds.some((rule) => replaced.includes(rule) || changed.includes(rule));
   };
-  // Any rule may tell the halves of a step apart, and no argument about heartbeats knows the rules of features.
+  // Any replaced rule may distinguish the halves of a merged step, so it switches `steps` off. The argument for
+  // `heartbeats` does not cover rules that features add.
   const isLost = (reduction: Reduction): boolean =>
-    // A leader that sends at once does not ask `sent`, so no feature can keep that reduction with another such rule.
+    // A leader that sends at once does not call `sent`, so replacing that rule always switches `sending` off.
     (reduction === "sending" && rules.sent !== core.sent) ||
     replaced.some((rule) => reduction === "steps" || (reduction === "heartbeats" && !(rule in core)));
   const marking = features.flatMap(({ marks }) => marks ?? []);

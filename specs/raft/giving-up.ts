@@ -1,4 +1,4 @@
-/** Raft: two faults of timing. A server gives up its role, and a leader gives up waiting for an answer. */
+/** Raft: two timing faults. A server steps down, or a leader stops waiting for a response. */
 import type { Budget, Model, State } from "dscheck";
 import type { Cluster } from "./cluster.ts";
 import { asFollower } from "./server.ts";
@@ -9,7 +9,7 @@ export function declareGivingUp(
   { stepDown, retry }: { readonly stepDown: Budget; readonly retry: Budget },
   isCalm: (s: State) => boolean = () => false,
 ): void {
-  // Server i gives up being candidate or leader, in the same term; of leaders, Ongaro's dissertation has that in section 6.2.
+  // Candidate or leader i becomes a follower in the same term (for leaders, see Ongaro's dissertation, section 6.2).
   if (stepDown.limit > 0)
     m.action(
       "StepDown",
@@ -21,7 +21,8 @@ export function declareGivingUp(
       { fault: true },
     );
 
-  // Leader i stops waiting for an answer of server j: "the leader retries AppendEntries RPCs indefinitely" (section 5.3).
+  // Leader i stops waiting for a response from server j: "the leader retries AppendEntries RPCs indefinitely" (section
+  // 5.3).
   if (retry.limit > 0)
     m.action(
       "Retry",

@@ -3,7 +3,7 @@ import { type History, type Model, value } from "dscheck";
 import { is, Map } from "immutable";
 import { type Entry, termOf } from "./server.ts";
 
-/** `entry`, at `index` and of `term`, was marked committed by the leader of term `by`. */
+/** The leader of term `by` committed `entry`, which is at `index` and has the term `term`. */
 export interface CommittedEntry {
   readonly index: number;
   readonly term: number;
@@ -11,15 +11,15 @@ export interface CommittedEntry {
   readonly by: number;
 }
 
-/** The same with only the entry, or only the term where entries are terms. */
+/** A commit to be recorded. It gives either the entry or, where entries are plain terms, only the term. */
 export type Commit = Omit<CommittedEntry, "term"> | Omit<CommittedEntry, "entry">;
 
 export const entryOf = (commit: Commit): Entry => ("entry" in commit ? commit.entry : commit.term);
 
 export interface Histories {
-  /** Term -> how often it was won. */
+  /** Term -> the number of times that a candidate won it. */
   readonly wins: History<Map<number, number>, number>;
-  /** Index -> the entry that was committed there first, and the least term whose leader marked it committed. */
+  /** Index -> the first entry that was committed there, and the lowest term whose leader committed it. */
   readonly committed: History<Map<number, CommittedEntry>, Commit>;
 }
 
@@ -32,7 +32,7 @@ export function declareHistories(m: Model): Histories {
       const entry = entryOf(commit);
       const made = value({ index: commit.index, term: termOf(entry), entry, by: commit.by });
       const first = all.get(made.index);
-      // Another entry at the same index is a violation, which would not be seen if it took the place of the first.
+      // A different entry at the same index is a violation. Keep the first entry, or the properties would miss it.
       const isKnown = first !== undefined && (first.by <= made.by || !is(first.entry, made.entry));
       return isKnown ? all : all.set(made.index, made);
     }),

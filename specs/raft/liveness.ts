@@ -1,11 +1,12 @@
 /**
- * Raft: what happens in the end, once nothing goes wrong any more.
+ * Raft: liveness, once the faults have stopped.
  *
- * Raft promises nothing while elections may collide for ever: it needs "broadcastTime << electionTimeout << MTBF" (Ongaro,
- * Ousterhout 2014, section 5.6). So at some point, when no message is under way and no leader of an earlier term is left, the
- * cluster calms down. From then on there are no faults but lost and doubled messages; one server alone is fast enough to stand,
- * and it is one that can win; a timeout comes only when no message is under way. These timeouts have no budget: the protocol
- * itself ends them.
+ * Raft guarantees no progress while elections can collide forever: it needs "broadcastTime << electionTimeout << MTBF"
+ * (Ongaro, Ousterhout 2014, section 5.6). The model therefore lets the cluster calm down at some point when no message
+ * is in flight and no stale leader is left. From then on:
+ * - the only faults are lost and duplicated messages;
+ * - only one server times out, and that server can win an election;
+ * - it times out only when no message is in flight. These timeouts need no budget, because the protocol ends them.
  */
 import type { Cell, Model, State, StateView } from "dscheck";
 import type { Cluster } from "./cluster.ts";
@@ -19,10 +20,12 @@ const DELIVERIES = [
   "HandleHeartbeat",
 ];
 
-/** Who alone stands for election once it is calm; null until then. */
+/** The only server that may start elections once the cluster has calmed down; null until then. */
 export type Calm = Cell<Node | null>;
 
-/** `losesMessages`: whether a leader may have missed the RequestVote of a later term. */
+/**
+ * Declares fairness and the liveness properties. `losesMessages`: a leader may miss the RequestVote of a later term.
+ */
 export function declareLiveness(
   m: Model,
   cluster: Cluster,
@@ -30,7 +33,7 @@ export function declareLiveness(
   losesMessages = m.hasFault("loss"),
 ): void {
   const { nodes, server, net, rules, become, campaign, laterActions = [], hasWork } = cluster;
-  // Where a leader sends heartbeats at any time, some may always be under way.
+  // If a leader may send heartbeats at any time, some may always be in flight, so `isQuiet` disregards them.
   const beats = laterActions.includes("SendHeartbeat");
   const isQuiet = (s: State): boolean =>
     nodes.every((i) => {
@@ -38,22 +41,23 @@ export function declareLiveness(
       const isIdle = beats ? mailbox.every((_, { type }) => type === "Heartbeat") : mailbox.isEmpty();
       return isIdle && hasWork?.(s, i) !== true;
     });
-  /** Whether server i leads, in the latest term. */
+  /** Returns whether server i is the leader of the latest term. */
   const isInCharge = (s: StateView, i: Node): boolean => {
     const { role, currentTerm } = s.get(server, i);
     return role === "leader" && nodes.every((j) => s.get(server, j).currentTerm <= currentTerm);
   };
-  /** Whether a quorum would vote for server i. */
+  /** Returns whether a quorum would vote for server i. */
   const canWin = (s: StateView, i: Node): boolean => {
     const { log } = s.get(server, i);
     return rules.isQuorum(s.get(server, i), (j) => isUpToDate(lastTerm(log), log.size, s.get(server, j).log));
   };
 
-  // What these actions ask of the whole cluster is asked once for each state, not for each server.
+  // The actions below test the whole cluster in their parameter ranges, so the test runs once per state and not once
+  // per server.
   const whoIsCalm = (s: State): Iterable<Node> => [s.get(calm)].filter((i) => i !== null);
 
-  // "Repeat during idle periods" (figure 2): a heartbeat of leader i comes to server j, which refuses it with a later term.
-  // Without loss, the leader learns of every term from a RequestVote.
+  // "Repeat during idle periods" (figure 2): leader i sends a heartbeat, and server j rejects it with a later term.
+  // Without loss this action is unnecessary, because the leader learns every term from a RequestVote.
   if (losesMessages)
     m.action("RefuseHeartbeat", { i: nodes, j: nodes }, (s, { i, j }) => {
       const me = s.get(server, i);
@@ -62,7 +66,8 @@ export function declareLiveness(
       return become(s, i, withTerm(me, currentTerm));
     });
 
-  // From here on server i alone stands: the leader of the latest term, or if there is none, a server that can win.
+  // From now on only server i starts elections. It is the leader of the latest term or, if there is none, a server that
+  // can win.
   m.action(
     "CalmDown",
     {},
@@ -77,13 +82,13 @@ export function declareLiveness(
     (s, { i }) => s.set(calm, i),
   );
 
-  // It has heard of no leader for longer than messages take.
+  // The chosen server times out: it has heard from no leader for longer than any message takes.
   m.action("CalmTimeout", {}, { i: whoIsCalm }, (s, { i }) =>
     s.get(server, i).role !== "leader" && isQuiet(s) ? campaign(s, i) : undefined,
   );
 
-  // "The leader retries AppendEntries RPCs indefinitely" (section 5.3), and sends heartbeats: here those that a server has not
-  // had, or has forgotten.
+  // "The leader retries AppendEntries RPCs indefinitely" (section 5.3). It also resends its commit index to a follower
+  // that never received it or lost it in a restart.
   m.action("CalmRetry", {}, { i: whoIsCalm, j: (s) => (isQuiet(s) ? nodes : []) }, (s, { i, j }) => {
     const me = s.get(server, i);
     const isBehind = !beats && s.get(server, j).commitIndex < me.commitIndex;

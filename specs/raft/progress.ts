@@ -1,10 +1,10 @@
-/** Raft: what a leader must be willing to do, so that entries get committed. These are invariants, and need no fairness. */
+/** Raft: invariants which say that a leader is ready to send and commit entries. They need no fairness. */
 import type { Model } from "dscheck";
 import type { Cluster } from "./cluster.ts";
 import { appendEntries, committable, type Rules } from "./protocol.ts";
 import { lastTerm } from "./server.ts";
 
-/** `isQuorum` says what a quorum is in truth. */
+/** Declares the invariants. `isQuorum` is the correct quorum test, which no bug has changed. */
 export function declareProgress(
   m: Model,
   { nodes, server, rules, marked }: Cluster,

@@ -1,17 +1,20 @@
 /**
- * Raft: what must hold, and what must be reachable.
+ * Raft: safety properties and reachability goals.
  *
- * The guarantees are those of figure 3 (Ongaro, Ousterhout 2014). The lemmas are facts that their proof
- * leans on; they fail nearer to a mistake than the guarantees do. Fields are read one by one, so that a
- * property is looked at again only when a field that it reads has changed.
+ * The guarantees are those of figure 3 (Ongaro, Ousterhout 2014). The lemmas are facts that their proof uses; a lemma
+ * fails sooner after a mistake than a guarantee does. Properties read fields one by one, so that the checker evaluates
+ * a property again only when a field that it reads has changed.
  *
- * Properties of messages are about those that their receiver does not ignore (`unignored`): the others can do nothing, and to
- * see them would switch the reduction `ignored` off. With `unreduced=ignored` they are about all messages.
+ * Properties of messages cover only the messages that the receiver does not ignore (`unignored`). Ignored messages have
+ * no effect, and reading them would switch the reduction `ignored` off. With `unreduced=ignored`, these properties
+ * cover all messages.
  *
- * Deliberately absent, because correct Raft violates them: "every leader has what any server knows to be
- * committed" (a deposed leader has not), leader completeness by the term of the entry (an entry of term 2
- * that was committed in term 4 may be missing at a leader of term 3), "a log at least as up to date as mine
- * has all that I know to be committed", and "whom I voted for has all that I know to be committed".
+ * These properties are deliberately absent, because correct Raft violates them:
+ * - Every leader has every entry that any server knows to be committed. (A deposed leader does not.)
+ * - Leader completeness by the term of the entry. (A leader of term 3 may lack an entry of term 2 that was committed in
+ *   term 4.)
+ * - A log at least as up to date as server i's contains every entry that i knows to be committed.
+ * - The candidate that server i voted for has every entry that i knows to be committed.
  */
 import type { Budget, History, IdSet, Model, Network, PerNode, StateView } from "dscheck";
 import { is, type Map, Set } from "immutable";
@@ -40,16 +43,16 @@ export interface Variables {
   /** The quorum test that properties use; no seeded bug changes it. By default a majority of the nodes. */
   readonly isQuorum?: Rules["isQuorum"];
   readonly histories?: Histories | null;
-  /** In place of `histories`, for a spec that records them itself. */
+  /** `wins` and `committed` replace `histories` in a spec that records elections and commits itself. */
   readonly wins?: Histories["wins"];
   readonly committed?: History<Map<number, CommittedEntry>, CommittedEntry>;
-  /** The default for the parameter of the same name. */
+  /** The default for `Parameters.isPapers`. */
   readonly isPapers?: boolean;
-  /** Lemmas that the features of the cluster make untrue. */
+  /** Lemmas that do not hold with the cluster's features. */
   readonly waived?: readonly Lemma[];
 }
 
-/** Lemmas that are true of figure 2, and not of every correct extension of it. */
+/** Lemmas that hold for figure 2, but not for every correct extension of it. A feature may waive them. */
 export const LEMMAS = [
   "CommitMonotonic",
   "NoCommittedTruncation",
@@ -74,16 +77,16 @@ export interface Parameters {
   readonly powerLoss?: number;
   /** False if the spec records nothing in `wins` and `committed`. */
   readonly ghosts?: boolean;
-  /** Whether no message arrives twice, and none is sent again. */
+  /** True if the network duplicates no message and no server resends one. */
   readonly once?: boolean;
-  /** Whether every rule is the paper's: only then are the messages that reductions leave out like those that are sent. */
+  /** Whether every rule is the paper's. Only then does SaidOnce also hold for the messages that reductions omit. */
   readonly isPapers?: boolean;
   readonly lemmas: boolean;
-  /** Lemmas that a feature makes untrue. */
+  /** Lemmas that do not hold with the spec's features. */
   readonly waived?: readonly Lemma[];
-  /** Only what figure 3 guarantees; for features that change more than the paper's servers do. */
+  /** Declares only the guarantees of figure 3. For features under which servers do more than in the paper. */
   readonly guarantees?: "alone";
-  /** Whether the entries are those of the budget of requests, of which the goals speak; true unless given. */
+  /** Whether to declare the reachability goals, which assume that each entry is a client request; true by default. */
   readonly goals?: boolean;
 }
 
@@ -101,7 +104,7 @@ function historiesOf({ ghosts }: Parameters, { histories, wins, committed }: Var
 
 export function declareProperties(m: Model, p: Parameters, variables: Variables): void {
   const { nodes, server, net, requests } = variables;
-  /** Whether the servers that pass the test are a quorum to server i. */
+  /** Returns whether the servers that pass the test form a quorum in server i's configuration. */
   const isQuorum = (s: StateView, i: Node, test: (j: Node) => boolean): boolean =>
     variables.isQuorum?.(s.get(server, i), test) ?? nodes.count(test) >= nodes.majority;
   const waived = [...(p.waived ?? []), ...(variables.waived ?? [])];
@@ -115,30 +118,30 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
   const logOf = (s: StateView, i: Node): Log => s.get(server, i).log;
   const commitOf = (s: StateView, i: Node): number => s.get(server, i).commitIndex;
   const isLeader = (s: StateView, i: Node): boolean => roleOf(s, i) === "leader";
-  /** What server i knows to be committed. */
+  /** Returns the prefix of server i's log that it knows to be committed. */
   const known = (s: StateView, i: Node): Log => {
     const commitIndex = commitOf(s, i);
     return logOf(s, i).take(commitIndex);
   };
-  /** Whether server i leads before and after the step, in the same term. */
+  /** Returns whether server i leads before and after the step, in the same term. */
   const keepsLeading = (before: StateView, after: StateView, i: Node): boolean =>
     isLeader(before, i) && isLeader(after, i) && currentTerm(before, i) === currentTerm(after, i);
-  /** Where the last entry of a term stands, or -1. */
+  /** Returns the 0-based position of the last entry with this term, or -1 if there is none. */
   const lastOf = (term: number, log: Log): number => log.findLastIndex((entry) => termOf(entry) === term);
-  /** Whether server j cannot vote against i any more: it voted for i in i's term, or is past that term. */
+  /** Returns whether server j can no longer vote against i in `term`: it voted for i, or has a later term. */
   const hasVoted = (s: StateView, j: Node, i: Node, term: number): boolean => {
     const theirs = currentTerm(s, j);
     return theirs > term || (theirs === term && voteOf(s, j) === i);
   };
-  /** Whether server i has an entry that was committed at some time. */
+  /** Returns whether server i's log contains this committed entry. */
   const hasCommitted = (s: StateView, i: Node, commit: CommittedEntry): boolean =>
     is(logOf(s, i).get(commit.index - 1), entryOf(commit));
-  /** Whether it has all of them that were committed in terms before its own. */
+  /** Returns whether server i's log contains every entry that was committed before its current term. */
   const hasCommittedBefore = (s: StateView, i: Node, entries: Map<number, CommittedEntry>): boolean => {
     const term = currentTerm(s, i);
     return entries.every((entry) => entry.by >= term || hasCommitted(s, i, entry));
   };
-  /** Whether server i could get the votes of a quorum, as far as logs decide. */
+  /** Returns whether server i's log is up to date enough to get the votes of a quorum. */
   const isElectable = (s: StateView, i: Node): boolean => {
     const log = logOf(s, i);
     return isQuorum(s, i, (j) => isUpToDate(lastTerm(log), log.size, logOf(s, j)));
@@ -146,8 +149,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   // --- guarantees (figure 3) -----------------------------------------------------------------------
 
-  // They are about a whole behaviour. Two servers are compared as they are, and each one with the histories; without these a
-  // guarantee is about what servers know at the same time.
+  // The guarantees span a whole behaviour. Each one compares pairs of servers in the current state, and each server
+  // with the history variables. Without history variables, only the comparison of pairs remains.
   const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:
@@ -213,7 +216,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   if (p.guarantees === "alone") return;
 
-  // --- steps -----------------------------------------------------------------------------------------
+  // --- step properties -------------------------------------------------------------------------------
 
   m.stepProperty(
     "TermMonotonic",
@@ -290,7 +293,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     one,
     (before, after, { i }) => {
       const [old, now] = [roleOf(before, i), roleOf(after, i)];
-      // A server whose own vote is enough is a candidate only within the step in which its term begins.
+      // A follower whose own vote is a quorum starts a term and becomes its leader in one step.
       if (old === "follower") return now !== "leader" || currentTerm(before, i) < currentTerm(after, i);
       return old !== "leader" || now !== "candidate";
     },
@@ -365,7 +368,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         one,
         (s, { i }) => {
           const term = currentTerm(s, i);
-          // The last vote makes a leader in the same step, so that this candidate is seen as a leader alone.
+          // The deciding vote makes a candidate the leader in the same step, so check the winner as a leader.
           if (isLeader(s, i)) {
             const last = lastOf(term, logOf(s, i));
             return nodes.every((j) => lastOf(term, logOf(s, j)) <= last);
@@ -410,7 +413,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         two,
         (s, { i, j }) => {
           const term = currentTerm(s, i);
-          // The vote that completes a quorum makes a leader in the same step, and a leader does not keep its votes.
+          // The deciding vote makes a candidate the leader in the same step, and a leader clears votesGranted.
           if (i === j && isLeader(s, i)) return isQuorum(s, i, (k) => hasVoted(s, k, i, term));
           return !s.get(server, i).votesGranted.has(j) || hasVoted(s, j, i, term);
         },
@@ -515,7 +518,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const asked = s
           .unignored(net, j, i)
           .count((_, message) => message.type === "AppendEntries" && message.term === term);
-        // The refusal of an AppendEntries of an earlier term has this term as well.
+        // Do not count the rejection of a stale AppendEntries (matchIndex null), which carries this term too.
         const answered = s
           .unignored(net, i, j)
           .count(
@@ -533,7 +536,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     );
   }
 
-  // Over a whole behaviour, also when the servers that knew have restarted.
+  // These invariants read the history variables, so they apply even after servers forget a commit in a restart.
   function declareEver({ wins, committed }: Recorded): void {
     const lacksCommitted = (s: StateView, i: Node): boolean => {
       const entries = s.get(committed);
@@ -594,7 +597,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       });
   }
 
-  // What a model must show, or it says nothing. The bounds from which on each is reachable were measured.
+  // Reachability goals guard against a vacuous pass. The bounds in `expected` are the measured minimums.
   function declareGoals(): void {
     const election = p.maxElections >= 1;
     const secondElection = p.maxElections >= 2 && p.maxTerm >= 2;

@@ -1,10 +1,9 @@
 /**
- * Raft: the protocol, as figure 2 has it (Ongaro, Ousterhout 2014). Each function is what one server does with what it is
- * told, and begins with the lines of the figure that it stands for.
+ * Raft: the protocol of figure 2 (Ongaro, Ousterhout 2014). Each function describes how one server handles one event,
+ * and its comment quotes the corresponding lines of the figure.
  *
- * What is asked of `rules` is what a seeded bug (bugs.ts) or a feature replaces; which servers are a quorum is among it.
- * When a leader speaks, how much it says at once, and which answers need not be sent is no part of this: see
- * reductions.ts.
+ * Every decision that a seeded bug (bugs.ts) or a feature may replace goes through `rules`, including the quorum test.
+ * reductions.ts decides when a leader sends, how much it sends at once, and which responses are omitted.
  */
 import type { IdSet, Unordered } from "dscheck";
 import { Set } from "immutable";
@@ -30,30 +29,30 @@ import {
 
 /** The rules that figure 2 states. */
 export interface StatedRules<Me = ServerRecord> {
-  /** Whether server i may start an election. */
+  /** Returns whether server i may start an election. */
   readonly mayStand: (me: Me, i: Node) => boolean;
   /** The servers to which leader i sends entries. */
   readonly others: (me: Me, i: Node) => Unordered<Node>;
-  /** All other servers, members or not: those that candidate i asks for votes, and that `others` may give while it leads. */
+  /** Returns all other servers, members or not. Candidate i asks them for votes, and `others` is a subset of them. */
   readonly peers: (i: Node) => Unordered<Node>;
-  /** Whether the servers that pass the test are enough to elect `me`, or to commit an entry of it. */
+  /** Returns whether the servers that pass the test form a quorum, to elect `me` or to commit its entries. */
   readonly isQuorum: (me: Me, test: (j: Node) => boolean) => boolean;
   /** "If votedFor is null or candidateId, [...] grant vote". */
   readonly mayVoteFor: (me: Me, candidate: Node) => boolean;
   /** "And candidate's log is at least as up-to-date as receiver's log" (5.4.1). */
   readonly isUpToDate: (lastLogTerm: number, lastLogIndex: number, mine: Log) => boolean;
-  /** Whether a vote given in a term counts: one of an earlier term is for an election that is over. */
+  /** Returns whether a vote from this term counts. A vote from an earlier term belongs to a finished election. */
   readonly countsVoteOf: (me: Me, term: number) => boolean;
   /** "Reply false if term < currentTerm" (5.1). */
   readonly isOutdated: (me: Me, term: number) => boolean;
   /** "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (5.3). */
   readonly hasPrevious: (log: Log, prevIndex: number, prevTerm: number) => boolean;
   /**
-   * "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that
-   * follow it", and "append any new entries not already in the log" (5.3).
+   * "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all
+   * that follow it", and "append any new entries not already in the log" (5.3).
    */
   readonly appended: (log: Log, prevIndex: number, entries: Log) => Log;
-  /** What a follower says it has stored, of a log that now has the leader's entries up to `lastNew`. */
+  /** Returns the matchIndex that a follower reports once its log has the leader's entries up to `lastNew`. */
   readonly stored: (log: Log, lastNew: number) => number;
   /** "Set commitIndex = min(leaderCommit, index of last new entry)". */
   readonly newCommit: (leaderCommit: number, lastNew: number, log: Log) => number;
@@ -61,60 +60,65 @@ export interface StatedRules<Me = ServerRecord> {
   readonly laterCommit: (known: number, told: number) => number;
   /** "matchIndex[]: increases monotonically". */
   readonly laterMatch: (known: number, told: number) => number;
-  /** "And log[N].term == currentTerm" (5.4.2): an entry of an older term is committed by a later one. */
+  /** "And log[N].term == currentTerm" (5.4.2): an entry of an older term commits only together with a later entry. */
   readonly mayCommit: (me: Me, index: number) => boolean;
-  /** The commit index for a server that has the leader's entries up to `index`. */
+  /** Returns the leaderCommit to send to a follower that has the leader's entries up to `index`. */
   readonly commitFor: (me: Me, index: number) => number;
-  /** What else becomes of a server that has taken entries of a leader. */
+  /** Returns a follower after it has accepted a leader's entries. The paper makes no further change. */
   readonly following: (me: Me) => Me;
-  /** "Updated on stable storage before responding to RPCs": whether a follower does that with entries. */
+  /** "Updated on stable storage before responding to RPCs": whether a follower syncs entries before it responds. */
   readonly syncsEntries: boolean;
-  /** "Persistent state on all servers": what a server is after any crash and a restart, whichever fault it comes from. */
+  /** "Persistent state on all servers": returns a server after a restart, whichever fault caused the crash. */
   readonly restarted: (me: Me) => Me;
 }
 
-/** All rules. Figure 2 takes those below for granted; features decide otherwise. */
+/** All rules. Figure 2 leaves the ones below implicit; features may replace them. */
 export interface Rules<Me = ServerRecord, Received = Message> extends StatedRules<Me> {
-  /** Whether a leader uses the answer to an AppendEntries that was given in this term. */
+  /** Returns whether a leader uses an AppendEntries response that carries this term. */
   readonly countsAnswerOf: (me: Me, term: number) => boolean;
-  /** Whether a server looks at a message at all. If not, it drops the message and does not adopt its term. */
+  /** Returns whether a server handles a message at all. If not, it drops the message and does not adopt its term. */
   readonly takes: (me: Me, message: Received) => boolean;
   /** "If election timeout elapses: convert to candidate". If false, a feature starts the elections. */
   readonly standsAtTimeout: boolean;
-  /** Returns a leader as it begins its term. */
+  /** Returns a new leader as it begins its term. */
   readonly elected: (me: Me) => Me;
   /** "If AppendEntries RPC received from new leader: convert to follower". */
   readonly recognizing: (me: Me) => Me;
-  /** Whether a leader accepts new entries. */
+  /** Returns whether a leader accepts new entries. */
   readonly mayAppend: (me: Me) => boolean;
-  /** The index up to which a leader counts itself for a commit. */
+  /** Returns the leader's own matchIndex: the index up to which it counts itself towards a commit. */
   readonly ownMatch: (me: Me) => number;
-  /** The number of entries at the start of the log that the server has discarded. */
+  /** Returns the number of entries that the server has discarded from the start of its log. */
   readonly offset: (me: Me) => number;
-  /** Whether a leader may send server j an AppendEntries now. */
+  /** Returns whether a leader may send server j an AppendEntries now. */
   readonly maySend: (me: Me, j: Node) => boolean;
-  /** Returns a leader after it has sent this. */
+  /** Returns a leader after it has sent this message. */
   readonly sent: (me: Me, message: AppendEntries) => Me;
-  /** Returns a leader that has stopped waiting for an answer of server j. */
+  /** Returns a leader that has stopped waiting for a response from server j. */
   readonly retrying: (me: Me, j: Node) => Me;
   /** Returns the part of a leader's message that a follower compares with its log. */
   readonly compared: (me: Me, slice: Slice) => Slice;
-  /** For availability.ts: returns a server after all its timers have run out. */
+  /** For availability.ts: returns a server after all its timers have expired. */
   readonly timedOut: (me: Me) => Me;
-  /** For availability.ts, unless `standsAtTimeout`: whether a server gets as far as an election if these servers answer it. */
+  /**
+   * For availability.ts, if `standsAtTimeout` is false: returns whether a server would start an election when the
+   * servers in `others` respond to it.
+   */
   readonly wouldStand: (me: Me, others: Unordered<Me>, marked: Marked<Me, Received>) => boolean;
 }
 
-/** Returns a message of server `me` with the fields that features add to it. `cause` is the message that it is handling. */
+/**
+ * Returns a message from server `me` with the fields that features add. `cause` is the message that `me` is handling.
+ */
 export type Marked<Me, Sent> = <One extends Sent>(me: Me, message: One, cause?: Sent) => One;
 
-/** Entries of a leader, with the index and term of the entry before them. */
+/** Consecutive entries of a leader's log, with the index and term of the preceding entry. */
 export type Slice = Pick<AppendEntries, "prevIndex" | "prevTerm" | "entries">;
 
-/** Marks a rule that is the paper's, and made anew for each set of servers. */
+/** Tags a rule as the paper's. Rules that are created for each set of servers cannot be recognized by identity. */
 const ofPaper = <Rule extends object>(rule: Rule): Rule => Object.assign(rule, { isOfPaper: true });
 
-/** The rules of the paper, for a fixed set of servers any majority of which is a quorum. */
+/** Returns the rules of the paper for a fixed set of servers, in which any majority is a quorum. */
 export function paperRules(nodes: IdSet<Node>): Rules {
   return {
     ...PAPER,
@@ -124,7 +128,7 @@ export function paperRules(nodes: IdSet<Node>): Rules {
   };
 }
 
-/** Whether a rule is the paper's, and was not replaced. */
+/** Returns whether a rule is the paper's, and was not replaced. */
 export function isOfPaper(rules: Rules, name: keyof Rules): boolean {
   const rule = rules[name];
   return (PAPER as Partial<Rules>)[name] === rule || (typeof rule === "function" && "isOfPaper" in rule);
@@ -181,8 +185,8 @@ export function candidate(me: ServerRecord, i: Node): ServerRecord {
 }
 
 /**
- * "Send RequestVote RPCs to all other servers". A server that is no member gets one, too, and its vote does not count. So it
- * learns of the term, which it could also learn from a server that refuses its own messages.
+ * "Send RequestVote RPCs to all other servers". A non-member gets the request too, but its vote does not count. It only
+ * learns the term, which it could also learn when another server rejects its messages.
  */
 export function requestVotes(me: ServerRecord, i: Node, rules: Rules): Unordered<RequestVote> {
   const { currentTerm: term, log } = me;
@@ -190,7 +194,9 @@ export function requestVotes(me: ServerRecord, i: Node, rules: Rules): Unordered
   return rules.peers(i).map((to) => ({ type: "RequestVote", to, ...request }));
 }
 
-/** "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote". */
+/**
+ * "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote".
+ */
 export function onRequestVote(
   before: ServerRecord,
   { from, to, term, lastLogIndex, lastLogTerm }: RequestVote,
@@ -207,7 +213,7 @@ export function onRequestVote(
   };
 }
 
-/** Whether an answer means something to a server: it has a later term, or answers what the server is asking now. */
+/** Returns whether a response affects a server: it has a later term, or it answers the server's current request. */
 export function concerns(
   me: ServerRecord,
   answer: RequestVoteResponse | AppendEntriesResponse,
@@ -216,11 +222,12 @@ export function concerns(
   if (answer.term > me.currentTerm) return true;
   if (answer.type === "RequestVoteResponse")
     return me.role === "candidate" && rules.countsVoteOf(me, answer.term);
-  // The refusal of an AppendEntries of an older term tells a term, and nothing about the present request.
+  // The rejection of a stale AppendEntries (matchIndex null) carries only a term, and does not answer the current
+  // request.
   return me.role === "leader" && answer.matchIndex !== null && rules.countsAnswerOf(me, answer.term);
 }
 
-/** A candidate counts a vote. */
+/** Returns a candidate after it has counted a vote. */
 export function onRequestVoteResponse(
   me: ServerRecord,
   answer: RequestVoteResponse,
@@ -278,7 +285,7 @@ export function appendEntries(
   };
 }
 
-/** A follower stores entries if its log has the one before them. */
+/** Returns the follower and its response. The follower stores the entries if its log contains the preceding entry. */
 export function onAppendEntries(
   before: ServerRecord,
   message: AppendEntries,
@@ -296,12 +303,12 @@ export function onAppendEntries(
   return answered(after, true, rules.stored(after.log, prevIndex + entries.size));
 }
 
-/** The answer of a server to a message of an older term: it tells the server's term alone. */
+/** Returns a server's rejection of a message with a stale term. The rejection carries only the server's term. */
 export function refusal({ currentTerm: term }: ServerRecord, { from, to }: Header): AppendEntriesResponse {
   return { type: "AppendEntriesResponse", from: to, to: from, term, success: false, matchIndex: null };
 }
 
-/** The server after a message of its leader; null if its log lacks the entry before the new ones. */
+/** Returns the follower after a message from its leader, or null if its log lacks the entry at prevIndex. */
 export function followed(
   me: ServerRecord,
   message: AppendEntries | Heartbeat,
@@ -340,8 +347,8 @@ export function onAppendEntriesResponse(
 }
 
 /**
- * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm: set
- * commitIndex = N" (5.3, 5.4): the highest, or commitIndex as it is.
+ * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
+ * set commitIndex = N" (5.3, 5.4). Returns the highest such N, or the current commitIndex if there is none.
  */
 export function committable(me: ServerRecord, i: Node, rules: Rules): number {
   for (let index = me.log.size; index > me.commitIndex; index--) {

@@ -1,39 +1,43 @@
 /**
- * Raft: what is left out or merged, so that there are fewer states, and why no violation is missed for it.
+ * Raft: the reductions, which omit or merge steps to save states, and why they hide no violation.
  *
- * Each reduction has a name. `--set unreduced=NAME` runs the model without it. The manifest has such a run for each of them,
- * with the same verdict; a test compares which logs, commit indexes and leaders are reachable together; and every night the
- * properties that fail are compared for every seeded bug.
+ * `--set unreduced=NAME` runs the model without the named reduction. The manifest has such a run for each one, with the
+ * same verdict. A test compares which logs, commit indexes and leaders are reachable together, and a nightly test
+ * compares the failing properties for every seeded bug.
  *
- * ignored     Messages that their receiver would ignore, now and for ever, leave the network. Terms only grow, and a vote
- *             stays in its term, so a message of an older term, a request to a server that has voted for another, and an
- *             answer to a server that does not ask any more can never do anything again. The checker holds this claim
- *             against every value of a server.
- * refusals    A refused RequestVote, and any message of an older term, gets no reply. In figure 2 the reply would carry the
- *             term T of its sender. Its receiver can learn T all the same, from the RequestVote that the candidate of term T
- *             sent to every server: it has come, or is in flight and can come now. (A server that takes the RequestVote may
- *             also give its vote, which changes nothing as long as the vote does not arrive, or is the vote that the server
- *             gives next in that term.) The property SaidOnce is about all messages that are sent. With a seeded bug a
- *             message that is left out may be under way twice, so the spec has this property only without one.
- * sending     A leader sends a message in the step in which it has something to send. In steps of its own a message may
- *             carry a newer commit index, or an entry in place of a question.
- * heartbeats  A heartbeat is sent to tell a commit index, to a server known to have the entries, and once: a server that
- *             forgets it in a restart could have received it after that. A heartbeat that tells nothing but its term is left
- *             out for the same reason as refusals. (A candidate that it would make a follower has lost, and may do what a
- *             follower may.) The sender of a message cuts leaderCommit to what it covers; in figure 2 the receiver does.
- * steps       A step does all that follows from it at its server: the new term of a message is adopted when the message
- *             is handled; the vote that completes a quorum makes the leader; the answer that completes a quorum commits.
- *             What another server can do between the halves of such a step, it can do before or after it, and a crash
- *             between them is a crash after it with messages that never arrive. A candidate with a quorum is not seen: what
- *             properties say of it, they say of the leader that it has become.
- * entries     An entry is its term: index and term identify it (5.3), as a term is won once, and its leader only appends.
- *             Unreduced, each entry tells the request that it is from.
+ * ignored     The network drops a message if its receiver would ignore it now and forever. Terms only grow, and a vote
+ *             is fixed within its term. So these messages can never have an effect: a message with a stale term, a
+ *             RequestVote to a server that voted for another candidate, and a response to a server that no longer waits
+ *             for it. The checker tests this claim against every value of a server.
+ * refusals    A server does not reply to a RequestVote that it refuses, or to any message with a stale term. In figure
+ *             2 the reply would carry the server's term T. The receiver can still learn T from the RequestVote that the
+ *             candidate of term T sent to every server: that request has either arrived or can arrive now. (The
+ *             receiver may then also grant its vote. That changes nothing if the vote never arrives, or if the server
+ *             would cast the same vote next in that term.) The property SaidOnce covers all messages that are sent.
+ *             With a seeded bug, an omitted message could be in flight twice, so the spec declares SaidOnce only
+ *             without a bug.
+ * sending     A leader sends a message in the same step in which it gets something to send. If sending is a separate
+ *             step, the message may carry a newer commit index, or an entry in place of an empty probe.
+ * heartbeats  A leader sends a heartbeat only to announce a commit index, only to a follower that is known to have the
+ *             entries, and only once: a follower that forgets the index in a restart could equally have received the
+ *             heartbeat after the restart. A heartbeat that carries only a term is omitted for the same reason as a
+ *             refusal. (It would turn a candidate into a follower; but that candidate has lost, and can do all that a
+ *             follower can.) The leader caps leaderCommit at the last entry that the message covers; in figure 2 the
+ *             follower does that.
+ * steps       One step includes all its consequences at the same server. A server adopts a message's term when it
+ *             handles the message, the deciding vote makes the candidate a leader, and the deciding response commits
+ *             the entry. Whatever another server could do between the halves of such a step, it can do before or after
+ *             the step. A crash between the halves equals a crash after the step whose messages never arrive. No state
+ *             shows a candidate with a quorum, so the properties check the new leader in its place.
+ * entries     An entry is represented by its term. Index and term identify an entry (5.3), because a term has one
+ *             leader and that leader only appends. Without the reduction, each entry also carries its request number.
  *
- * Each argument rests on rules of the protocol and on properties. A reduction is off as soon as one of its rules is not the
- * paper's: a seeded bug or a feature has replaced it, or a fault breaks it. It is also off in a spec that does not declare its
- * properties. Otherwise these are checked in every run, also when others were selected.
- * A feature that does more than replace rules has only the reductions that it `keeps`: see feature.ts.
- * No search can check that claim, so the verdict names it as an assumption.
+ * Each argument depends on rules of the protocol and on properties. A reduction is off if one of its rules differs from
+ * the paper, because a seeded bug or a feature replaces it or a fault violates it. A reduction is also off if the spec
+ * does not declare its properties. Otherwise every run checks these properties, even if the user selects others.
+ *
+ * A feature that does more than replace rules has only the reductions that it `keeps`; see feature.ts. No search can
+ * check that claim, so the verdict lists it as an assumption.
  */
 import type { Model, Network, PerNode } from "dscheck";
 import { appendEntries, isOfPaper, type Rules } from "./protocol.ts";
@@ -58,17 +62,20 @@ interface Ground {
   readonly properties: readonly string[];
 }
 
-/** The rules that let a term be won only once: how votes are given and kept, which ones count, and how many are enough. */
+/**
+ * The rules that ensure one leader per term: how servers grant and persist votes, which votes count, and the quorum.
+ */
 const ONE_LEADER = ["mayVoteFor", "countsVoteOf", "isQuorum", "following", "restarted"] as const;
 
 /** Rules that return a server, and so can change its term, its vote and its log. */
 const REWRITING = ["elected", "recognizing", "sent", "retrying"] as const;
 
 const GROUNDS = {
-  // The checker holds the claim itself against every value of a server, and needs no property for it.
+  // The checker tests this reduction directly against every value of a server, so it needs no property.
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
-  // This one and `steps` are about when a server sends or counts, whatever figure 2 says; the seeded bugs are held against them.
+  // `sending` and `steps` only change when a server sends or counts, so they depend on no rule that figure 2 states.
+  // Tests run the seeded bugs with and without them.
   sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
   heartbeats: {
     rules: [
@@ -87,23 +94,23 @@ const GROUNDS = {
     properties: [],
   },
   steps: { rules: ["takes", "mayAppend", "ownMatch"], properties: [] },
-  // A follower that stores an entry at another index makes two entries with the same index and term, too.
+  // The log rules are listed because an entry stored at the wrong index also gives two entries the same index and term.
   entries: {
     rules: [...ONE_LEADER, "hasPrevious", "appended", "compared", ...REWRITING],
     properties: ["ElectionSafety", "LeaderAppendOnly"],
   },
 } as const satisfies { readonly [Name in Reduction]: Ground };
 
-/** The reduction that a run is told to do without. */
+/** The reduction that the user has switched off. */
 export type Unreduced = "nothing" | Reduction;
 
-/** Which rules a cluster has as the paper has them, and which reductions it can therefore have. */
+/** Says which rules of a cluster are the paper's, and therefore which reductions are on. */
 export interface Grounds {
   readonly isPapers: (...names: readonly (keyof Rules)[]) => boolean;
   readonly reduces: (reduction: Reduction) => boolean;
 }
 
-/** `broken`: rules that are the paper's, and that something else does not let stand: a fault, or a feature beside them. */
+/** Decides which reductions are on. `broken` names rules that are unchanged, but that a fault or a feature violates. */
 export function groundsOf(
   rules: Rules,
   broken: readonly string[],
@@ -119,14 +126,14 @@ export function groundsOf(
   };
 }
 
-/** The reductions that rest on a property which the spec does not declare. */
+/** Returns the reductions that depend on a property which the spec does not declare. */
 export function unsupportedIn(m: Model): Reduction[] {
   return REDUCTIONS.filter(
     (reduction) => !GROUNDS[reduction].properties.every((name) => m.hasProperty(name)),
   );
 }
 
-/** The properties on which the reductions of a cluster rest are checked with any selection of properties. */
+/** Makes every run check the properties that the active reductions depend on, whichever properties the user selects. */
 export function declareGrounds(m: Model, { reduces }: Grounds): void {
   for (const reduction of REDUCTIONS) {
     const { properties } = GROUNDS[reduction];
@@ -138,11 +145,11 @@ export function declareGrounds(m: Model, { reduces }: Grounds): void {
 export interface Claimants {
   /** Names of the features that have `keeps`. */
   readonly features: readonly string[];
-  /** Names of the options of the cluster that change what a step does. */
+  /** Names of the cluster options that change the effect of a step. */
   readonly options: readonly string[];
 }
 
-/** Has the verdict name the claim that the reductions which are `on` hide no violation. The checker itself tests `ignored`. */
+/** Adds to the verdict the assumption that the reductions in `on` are sound. The checker tests `ignored` itself. */
 export function declareAssumed(m: Model, on: readonly Reduction[], { features, options }: Claimants): void {
   const unchecked = on.filter((reduction) => reduction !== "ignored");
   const claimants = [...named("feature", features), ...named("option", options)];
@@ -151,14 +158,14 @@ export function declareAssumed(m: Model, on: readonly Reduction[], { features, o
   m.assume(`${claimants.join(" and ")} ${keep} ${named("reduction", unchecked)[0]} sound`);
 }
 
-/** `the features a, b`; nothing without names. */
+/** Returns a phrase such as `the features a, b` in a one-element list, or an empty list if there are no names. */
 function named(noun: string, names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
 }
 
 // --- refusals ------------------------------------------------------------------------------------------
 
-/** Whether the sender of a request can use the answer. */
+/** Returns whether the response must be sent, because the sender of the request can use it. */
 export function isWorthSending(
   answer: RequestVoteResponse | AppendEntriesResponse,
   request: RequestVote | AppendEntries,
@@ -171,7 +178,7 @@ export function isWorthSending(
 
 // --- heartbeats ----------------------------------------------------------------------------------------
 
-/** What leader i tells server j next, and the leader after it; null if j lacks nothing that i knows of. */
+/** Returns leader i's next message to server j, and the leader after sending it; null if i has nothing new for j. */
 export function nextMessage(
   me: ServerRecord,
   i: Node,
@@ -191,7 +198,7 @@ export function nextMessage(
     : null;
 }
 
-/** An AppendEntries about entries that j is known to have. */
+/** Returns an empty AppendEntries that refers only to entries which server j is known to have. */
 export function heartbeat<Me extends ServerRecord>(
   me: Me,
   i: Node,
@@ -211,12 +218,12 @@ interface Ignoring {
   readonly server: PerNode<Node, ServerRecord>;
   readonly net: Network<Message>;
   readonly rules: Rules;
-  /** By default those of `rules` and `unreduced`. */
+  /** Computed from `rules` and `unreduced` by default. */
   readonly grounds?: Grounds;
   readonly unreduced?: Unreduced;
-  /** Whether servers may forget in a crash what is not persistent. */
+  /** Whether servers may crash and lose their volatile state. */
   readonly restarts: boolean;
-  /** The same claim for the messages of features; absent without features. */
+  /** The `m.ignore` test for the messages that features add; undefined if there are no features. */
   readonly ofFeatures?: ((me: ServerRecord, message: Message, isSilent: boolean) => boolean) | undefined;
 }
 
@@ -230,7 +237,8 @@ export function declareIgnored(
   const ignoresOldVotes = isPapers("countsVoteOf");
   const ignoresOldAnswers = isPapers("countsAnswerOf");
   const ignoresOldAppends = isPapers("isOutdated");
-  // A commit index that a server knows already tells it nothing, unless it forgets it, or more than that is done with it.
+  // A heartbeat with a commit index that the follower already knows has no effect, unless the follower may forget the
+  // index in a restart, or a feature or changed rule does more with the heartbeat.
   const isOldNewsIdle = !restarts && ofFeatures === undefined && isPapers("appended", "laterCommit");
 
   m.ignore(net, server, (me, message) => {
@@ -240,7 +248,7 @@ export function declareIgnored(
     const isCurrent = message.term === me.currentTerm;
     switch (message.type) {
       case "RequestVote":
-        // A refusal is an answer, and every request is of an older term one day.
+        // If servers send refusals, no request can be dropped: its term will become stale, and it will get a reply.
         return !answersRefusals && (!isCurrent || !rules.mayVoteFor(me, message.from));
       case "RequestVoteResponse":
         return ignoresOldVotes && (me.role !== "candidate" || !isCurrent);

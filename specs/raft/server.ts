@@ -1,9 +1,9 @@
 /**
- * Raft: what a server holds and what servers say to each other (Ongaro, Ousterhout 2014, figure 2).
+ * Raft: the state of a server and the messages (Ongaro, Ousterhout 2014, figure 2).
  *
- * Everything here is a value or a pure function of values. A log is a list of entries: entry k, counted from 1 as in the
- * paper, is `log.get(k - 1)`. Equal situations are equal values: what only a candidate or only a leader uses is empty on
- * every other server, where nothing reads it.
+ * This file has only values and pure functions. A log is a list of entries: entry k, counted from 1 as in the paper, is
+ * `log.get(k - 1)`. Fields that only a candidate or a leader uses are empty in every other role, so that equivalent
+ * servers are equal values.
  */
 import type { ModelValue, Value } from "dscheck";
 import { is, List, Map, Record, type RecordOf, Set } from "immutable";
@@ -11,8 +11,8 @@ import { is, List, Map, Record, type RecordOf, Set } from "immutable";
 export type Node = ModelValue<"node">;
 export type Role = "follower" | "candidate" | "leader";
 /**
- * An entry is its term, alone or beside what a feature puts there. Index and term identify an entry (section 5.3), so the
- * protocol looks at nothing else.
+ * A log entry: its term, or an object with the term and the fields that a feature adds. Index and term identify an
+ * entry (section 5.3), so the protocol reads only the term.
  */
 export type Entry = number | Value<{ readonly term: number }>;
 export type Log = List<Entry>;
@@ -22,15 +22,15 @@ export interface ServerFields {
   readonly currentTerm: number;
   readonly votedFor: Node | null;
   readonly log: Log;
-  // Volatile state on all servers. There is no lastApplied: an entry is applied when it is known committed.
+  // Volatile state on all servers. There is no lastApplied: a server applies an entry when it learns of the commit.
   readonly role: Role;
   readonly commitIndex: number;
-  // Candidates: the servers whose votes were counted, itself included.
+  // Candidates: the servers whose votes the candidate has counted, itself included.
   readonly votesGranted: Set<Node>;
-  // Leaders, for each other server: the next entry to send, the last entry known to be stored there,
+  // Leaders, for each other server: the next entry to send to it, and the last entry that it is known to have.
   readonly nextIndex: Map<Node, number>;
   readonly matchIndex: Map<Node, number>;
-  // whether an AppendEntries to it has not been answered, and the commit index in the last message to it.
+  // Leaders: the servers that owe an AppendEntries response, and the last commit index sent to each server.
   readonly awaiting: Set<Node>;
   readonly commitSent: Map<Node, number>;
 }
@@ -81,11 +81,11 @@ export interface AppendEntries extends Header {
 export interface AppendEntriesResponse extends Header {
   readonly type: "AppendEntriesResponse";
   readonly success: boolean;
-  /** On success: the last entry that the AppendEntries spoke of. Null if the AppendEntries was of an older term than `term`. */
+  /** On success, the last index that the AppendEntries covered. Null if the AppendEntries had a stale term. */
   readonly matchIndex: number | null;
 }
 
-/** An AppendEntries without entries, whose answer would tell the leader nothing; so there is none. */
+/** An AppendEntries without entries. It gets no response, because the leader would learn nothing from one. */
 export interface Heartbeat extends Header {
   readonly type: "Heartbeat";
   readonly prevIndex: number;
@@ -97,14 +97,14 @@ export type Message = RequestVote | RequestVoteResponse | AppendEntries | Append
 
 const TYPES = ["RequestVote", "RequestVoteResponse", "AppendEntries", "AppendEntriesResponse", "Heartbeat"];
 
-/** Whether a message is one of figure 2, and not of a feature. */
+/** Returns whether a message belongs to figure 2, and not to a feature. */
 export const isOfCore = ({ type }: { readonly type: string }): boolean => TYPES.includes(type);
 
 export function termOf(entry: Entry): number {
   return typeof entry === "number" ? entry : entry.term;
 }
 
-/** The term of entry `index`; 0 before the first entry, null after the last. */
+/** Returns the term of entry `index`: 0 for index 0, and null beyond the end of the log. */
 export function termAt(log: Log, index: number): number | null {
   if (index === 0) return 0;
   const entry = log.get(index - 1);
@@ -116,7 +116,7 @@ export function lastTerm(log: Log): number {
   return entry === undefined ? 0 : termOf(entry);
 }
 
-/** Whether a log that ends with entry `index` of `term` is at least as up to date as another (5.4.1). */
+/** Returns whether a log whose last entry has this term and index is at least as up to date as `other` (5.4.1). */
 export function isUpToDate(term: number, index: number, other: Log): boolean {
   return term > lastTerm(other) || (term === lastTerm(other) && index >= other.size);
 }
@@ -125,7 +125,7 @@ export function isPrefix(start: Log, log: Log): boolean {
   return start.size <= log.size && start.every((entry, at) => is(log.get(at), entry));
 }
 
-/** The server as a follower in the same term. */
+/** Returns the server as a follower in the same term. */
 export function asFollower<Me extends ServerRecord>(me: Me): Me {
   return me.merge({
     role: "follower",
@@ -142,7 +142,7 @@ export function withTerm<Me extends ServerRecord>(me: Me, term: number): Me {
   return term > me.currentTerm ? asFollower(me).merge({ currentTerm: term, votedFor: null }) : me;
 }
 
-/** Whether a leader has committed an entry of its own term, and so knows all that earlier leaders committed. */
+/** Returns whether a leader has committed an entry in its own term, and so knows every commit of earlier leaders. */
 export function hasCommittedInTerm({ log, commitIndex, currentTerm }: ServerRecord): boolean {
   return termAt(log, commitIndex) === currentTerm;
 }

@@ -1,12 +1,12 @@
-/** Raft: beginnings for `startAfter`, for bugs that come late. They need the reductions `sending` and `steps`. */
+/** Raft: trace prefixes for `startAfter`, to reach deep bugs. They need the reductions `sending` and `steps`. */
 
 /** n1 is elected with the vote of n2. */
 export const ELECTION = ["Timeout(n1)", "HandleRequestVote(n1->n2)", "HandleRequestVoteResponse(n2->n1)"];
 
-/** n2 stores an entry of n1, and n1 learns of it. */
+/** n2 stores an entry from n1, and n1 receives the acknowledgement. */
 export const ROUND = ["HandleAppendEntries(n1->n2)", "HandleAppendEntriesResponse(n2->n1)"];
 
-/** Of three servers n1 leads term 1, and all know its first entry to be committed.  */
+/** For three servers: n1 leads term 1, and every server knows that the first entry is committed. */
 export const FIRST_COMMIT = [
   "Timeout(n1)",
   "HandleRequestVote(n1->n2)",

@@ -1,14 +1,17 @@
 /**
- * etcd's Raft library (go.etcd.io/raft/v3, v3.7.0) and the application around it, at the grain of the code, so that its
- * logs can be checked: see examples/etcd-raft and docs/CONFORM.md. Each message is handled in one step, in memory. The
- * application then takes a Ready, saves it and sends its messages, and may crash in between.
+ * etcd's Raft library (go.etcd.io/raft/v3, v3.7.0) and the application around it. The steps are as fine-grained as the
+ * code's, so that real logs can be checked against the spec; see examples/etcd-raft and docs/CONFORM.md. The library
+ * handles each message in one step, in memory. The application then takes a Ready, saves it and sends its messages, and
+ * may crash in between.
  *
- * Left open: when a node campaigns, and when a leader sends which of the entries that a follower has not acknowledged.
- * That stands for timers, probing, flow control and the hints in refusals. Left out: the content of entries, PreVote,
- * CheckQuorum, learners, joint consensus, reads, asynchronous writes, and a leader that sends while it saves.
+ * Left open: when a node campaigns, when a leader sends entries, and which unacknowledged entries it sends. This
+ * nondeterminism covers timers, probing, flow control and rejection hints.
+ * Left out: the content of entries, PreVote, CheckQuorum, learners, joint consensus, reads, asynchronous writes, and a
+ * leader that sends while it saves.
  *
- * The network delays and reorders, and a message that is lost is one that stays under way. Budgets bound the search.
- * Without `batching` a node takes no input until its last output is saved and sent, and a MsgApp goes to the end of the log.
+ * The network delays and reorders messages; a lost message is one that stays in flight. Budgets bound the search.
+ * Without `batching`, a node takes no input until its last output is saved and sent, and a MsgApp always extends to the
+ * end of the log.
  */
 import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
 import { declareApplication } from "./etcd-raft/application.ts";

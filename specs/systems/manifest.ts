@@ -1,4 +1,4 @@
-/** The recorded runs of the specs in this folder: a part of ../manifest.ts. */
+/** The recorded checks of the specs in this folder, as rows of ../manifest.ts. */
 import type { RecordedCheck } from "dscheck";
 
 const spec = "systems/etcd-raft.ts";

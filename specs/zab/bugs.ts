@@ -1,4 +1,4 @@
-/** Zab: seeded bugs. Each replaces rules of the protocol; specs/zab.ts has bounds that show it. */
+/** Zab: seeded bugs. Each bug replaces rules of the protocol; specs/zab.ts lists the bounds that show it. */
 import type { Rules } from "./protocol.ts";
 import { lastZxid } from "./server.ts";
 
@@ -34,19 +34,19 @@ export type Bug = keyof typeof BUGS;
 export const BUG_NAMES = Object.keys(BUGS) as Bug[];
 
 interface Circumstances {
-  /** Whether servers find out who leads, by what they have. */
+  /** Whether the servers elect the leader themselves, by comparing their histories. */
   readonly isElected: boolean;
   readonly split: boolean;
 }
 
-/** Seeded bugs that break nothing in some circumstances: there they are not offered. */
+/** The conditions under which some seeded bugs do harm. The spec refuses such a bug if its condition is not met. */
 export const NEEDS: readonly {
   readonly bugs: readonly Bug[];
   readonly isMet: (p: Circumstances) => boolean;
   readonly meaning: string;
 }[] = [
   {
-    // No server in the quorum that elected it has more, so none has anything that is committed and that it lacks.
+    // An elected leader has the most recent history in its quorum, so it already has every committed transaction.
     bugs: ["own-history", "history-by-epoch-alone"],
     isMet: ({ isElected }) => !isElected,
     meaning:

@@ -1,9 +1,10 @@
 /**
- * Zab: connections between leaders and followers. Messages arrive in order as long as a connection lasts; when it is lost,
- * all that is under way on it is, and both ends learn it.
+ * Zab: connections between leaders and followers. Messages arrive in order while a connection lasts. A lost connection
+ * drops all its messages in flight, and both ends notice the loss.
  *
- * `atomic`: in the same step, as in apache/zookeeper's specification. `lazy`: each end for itself, one day. Until then a leader
- * counts on followers that have left it, and a server may follow one leader while another still thinks that it has it.
+ * atomic  Both ends notice in the step of the loss, as in apache/zookeeper's specification.
+ * lazy    Each end notices in a later step of its own. Until then a leader counts followers that have left, and a
+ *         server may follow a new leader while the old leader still counts it.
  */
 import type { Budget, IdSet, Model, Network, PerNode, State } from "dscheck";
 import { isSupported, type Rules, without } from "./protocol.ts";
@@ -14,19 +15,19 @@ export interface Ensemble {
   readonly server: PerNode<Node, ServerRecord>;
   readonly net: Network<Message>;
   readonly rules: Rules;
-  /** A server looks for a leader again. */
+  /** Makes server j look for a leader again. */
   readonly lookAgain: (s: State, j: Node) => State;
 }
 
 export interface Connections {
-  /** Whether follower j may connect to leader i. */
+  /** Returns whether follower j may connect to leader i. */
   readonly isFree: (s: State, i: Node, j: Node) => boolean;
   readonly connect: (s: State, i: Node, j: Node) => State;
-  /** Whether what is said on a connection can arrive. */
+  /** Returns whether a message that is sent now can arrive, that is, whether its connection is intact. */
   readonly carries: (s: State, message: Message) => boolean;
-  /** Follower j leaves its leader, which gives up if it has no quorum any more and knows that. */
+  /** Makes follower j leave its leader. The leader resigns if it notices that it has lost its quorum. */
   readonly leave: (s: State, j: Node) => State;
-  /** Leader i gives up. */
+  /** Makes leader i resign and close its connections. */
   readonly resign: (s: State, i: Node) => State;
 }
 
@@ -66,10 +67,10 @@ export function atomicConnections(m: Model, ensemble: Ensemble, disconnects: Bud
 
 export function lazyConnections(m: Model, ensemble: Ensemble, disconnects: Budget): Connections {
   const { nodes, server, net, rules, lookAgain } = ensemble;
-  /** Whether the connection of the first to the second, as the first still sees it, is lost. */
+  /** True for (a, b) if their connection is lost and server a has not noticed yet. */
   const isLost = m.perPair("isLost", [nodes, nodes], false);
 
-  /** The first ends its connection to the second, who will notice. */
+  /** Makes server `one` close its connection to `other`. Server `other` notices in a later step. */
   const end = (s: State, one: Node, other: Node): State =>
     s.get(isLost, one, other)
       ? s.set(isLost, one, other, false)
@@ -110,7 +111,7 @@ export function lazyConnections(m: Model, ensemble: Ensemble, disconnects: Budge
   });
 
   return {
-    // A new connection takes the place of one that the leader has not noticed to be lost.
+    // A new connection replaces a lost one, even if the leader has not noticed the loss yet.
     isFree: (s, i, j) => !s.get(server, i).followers.has(j) || s.get(isLost, i, j),
     connect: (s, i, j) => s.set(isLost, i, j, false),
     carries: (s, { from, to }) => !s.get(isLost, from, to),

@@ -3,16 +3,16 @@ import type { State } from "dscheck";
 import type { Node } from "./server.ts";
 
 export interface Election {
-  /** Server j looks for a leader from now on. */
+  /** Called when server j starts to look for a leader. */
   readonly begin: (s: State, j: Node) => State;
-  /** Server j, which is looking after a restart, has forgotten what it heard; null if there is nothing to forget. */
+  /** Clears the election state of server j after a restart. Null if this election keeps no state per server. */
   readonly forget: ((s: State, j: Node) => State) | null;
-  /** Server j follows leader i from now on, or leads if it is that itself. */
+  /** Called when server j starts to follow leader i, or starts to lead if j is i. */
   readonly end: (s: State, i: Node, j: Node) => State;
-  /** Whether server i, which is looking, may lead. */
+  /** Returns whether server i, which is looking for a leader, may lead. */
   readonly mayLead: (s: State, i: Node) => boolean;
-  /** Whether server j, which is looking, may follow leader i. */
+  /** Returns whether server j, which is looking for a leader, may follow leader i. */
   readonly mayFollow: (s: State, i: Node, j: Node) => boolean;
-  /** Whether leader i, which has no quorum, waits for one. */
+  /** Returns whether leader i, which has no quorum, must keep waiting for one and may not give up. */
   readonly isAwaited: (s: State, i: Node) => boolean;
 }

@@ -1,12 +1,12 @@
 /**
- * Zab: elections. "Leader election" is outside of the paper's protocol: it begins with a server that takes itself for the leader
- * and others that follow it. What decides that is one of these:
+ * Zab: leader elections. The paper's protocol starts once a server considers itself the leader and others follow it.
+ * The model offers four ways to choose that server:
  *
- * oracle  Whom an oracle names. It may name any server at any time; only who follows the one named last finds a leader.
- * free    Nothing: any server that is looking leads, or follows any leader.
- * coarse  In one step, a quorum that is looking follows the one that has the most recent history; others may join it. Of several
- *         such, any may win: server ids decide nothing, and servers are interchangeable.
- * fast    ZooKeeper's fast leader election, by votes: votes.ts.
+ * oracle  An oracle may name any server at any time. Servers can join only the leader that it named last.
+ * free    No restriction: any server that is looking for a leader may lead, or follow any leader.
+ * coarse  In one step, a quorum of looking servers follows its member with the most recent history; others may join
+ *         later. Any server may win a tie, so ids do not matter and the servers are interchangeable.
+ * fast    ZooKeeper's fast leader election, which exchanges votes; see votes.ts.
  */
 import type { IdSet, Model, PerNode } from "dscheck";
 import type { Election } from "./election-interface.ts";
@@ -19,7 +19,7 @@ export type { Election } from "./election-interface.ts";
 export const ELECTIONS = ["oracle", "free", "coarse", "fast"] as const;
 export type ElectionName = (typeof ELECTIONS)[number];
 
-/** Any server may lead, and any follow it. */
+/** Any server may lead, and any server may follow any leader. */
 const free: Election = {
   begin: (s) => s,
   forget: null,

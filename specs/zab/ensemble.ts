@@ -1,7 +1,7 @@
 /**
- * Zab: an ensemble of servers. Every action is what one server does with an event, as protocol.ts has it.
+ * Zab: the servers and their network. In each action one server handles one event as protocol.ts defines.
  *
- * Who leads is not decided here, but in elections.ts.
+ * elections.ts decides which server may lead.
  */
 import { type IdSet, type Model, type State, value } from "dscheck";
 import { Set } from "immutable";
@@ -53,36 +53,39 @@ export type { Commit, Histories, Variables } from "./variables.ts";
 export interface EnsembleOptions {
   readonly rules: Rules;
   readonly election: ElectionName;
-  /** Who alone leads from some point on, if there is such a point. */
+  /** The variable that eventually fixes one leader, for liveness checks; see liveness.ts. */
   readonly calm?: Calm | null;
-  /** Whether a server may join a leader that has chosen its history. */
+  /** Whether a server may join a leader that has already chosen its initial history. */
   readonly lateJoin: boolean;
-  /** Whether a leader without a quorum looks for another. */
+  /** Whether a leader without a quorum resigns and looks for a leader again. */
   readonly giveUp: boolean;
-  /** Whether a leader gives up when a server that joins has promised a later epoch. */
+  /** Whether a leader resigns when a joining server has promised a later epoch. */
   readonly yields?: boolean;
-  /** Whether each end learns for itself that a connection is lost. */
+  /** Whether each end notices a lost connection in a step of its own. */
   readonly lazy: boolean;
-  /** Whether a transaction is appended in one step and proposed in another. */
+  /** Whether a leader appends a transaction in one step and proposes it in another. */
   readonly split: boolean;
-  /** Client requests, each a new transaction. */
+  /** The number of client requests. Each request creates one transaction. */
   readonly requests: number;
-  /** The latest epoch that is proposed. */
+  /** The highest epoch that a leader may propose. */
   readonly maxEpoch: number;
   readonly disconnect: number;
   readonly restart: number;
-  /** Whether there are histories of epochs and commits. */
+  /** Whether history variables record epochs and commits. */
   readonly ghosts: boolean;
-  /** A reduction to do without. */
+  /** A reduction to switch off. */
   readonly unreduced?: Unreduced;
-  /** By default those that the rules allow. A reduction is always off if the spec lacks a property on which it rests. */
+  /**
+   * The reductions to use; by default all that the rules allow. A reduction is always off if the spec lacks a property
+   * that it depends on.
+   */
   readonly reductions?: Reductions;
 }
 
-/** Whether a restart, which makes `next` of a server, changes nothing. */
+/** Returns whether a restart that turns `me` into `next` changes nothing. */
 function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reductions): boolean {
   if (!reductions.has("forgetting")) return next.equals(me);
-  // Who is looking for a leader holds nothing else (see FieldsOfRole), and what is not read need not be remembered.
+  // A looking server has no other state (see FieldsOfRole). Reading only these fields keeps the cache key small.
   return (
     me.role === "looking" &&
     me.delivered === next.delivered &&
@@ -92,7 +95,7 @@ function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reduction
   );
 }
 
-/** The reductions that a spec asks for, and those of them that its rules and properties allow. */
+/** Returns the reductions that a spec asks for, and the subset that its rules and properties allow. */
 function reductionsOf(
   m: Model,
   nodes: IdSet<Node>,
@@ -115,8 +118,9 @@ function reductionsOf(
 
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
   const { rules } = options;
-  // A spec's properties read servers as it asked for them: without stale fields, and with zxids as transactions. Where such a
-  // reduction is not allowed, only what could hide a violation is undone: no restart is left out, and a zxid that is used again names its leader.
+  // A spec's properties expect servers in the form that the spec asked for: without stale fields, and with zxids as
+  // transactions. If such a reduction is not allowed, the model undoes only the part that could hide a violation: it
+  // omits no restart, and a transaction that reuses a zxid also names its leader.
   const { asked, allowed: reductions } = reductionsOf(m, nodes, options);
   declareGrounds(m, reductions);
   const usedZxids =
@@ -146,7 +150,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     ? lazyConnections(m, ensemble, disconnects)
     : atomicConnections(m, ensemble, disconnects);
 
-  /** Server i, which was `before`, has taken its turn. */
+  /** Applies the result of a handler to server i, whose previous state was `before`, and sends its messages. */
   const take = (s: State, i: Node, before: ServerRecord, { me, says = [], surprise }: Turn): State => {
     if (surprise !== undefined) return s.record(surprises, surprise);
     const next = s.set(server, i, me).send(net, ...says.filter((message) => carries(s, message)));
@@ -175,7 +179,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     return role === "leading" && (options.lateJoin || phase === "discovery");
   };
 
-  /** Server j connects to leader i. */
+  /** Connects server j to leader i. */
   const join = (s: State, i: Node, j: Node): State => {
     const connected = connect(s, i, j).update(server, i, (leader) =>
       leader.update("followers", (followers) => followers.set(j, "connected")),
@@ -191,7 +195,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   const isBehind = (s: State, i: Node, j: Node): boolean => PAPER.isMoreRecent(summary(s, j), summary(s, i));
 
   if (options.election === "coarse")
-    // Servers that are looking follow the one of them with the most recent history.
+    // A quorum of looking servers follows its member with the most recent history.
     m.action(
       "Elect",
       { i: nodes, others: nodes.subsets(nodes.majority - 1) },
@@ -204,7 +208,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
       },
       { by: ["i", "others"] },
     );
-  // Server i finds itself leader.
+  // Server i concludes that it is the leader.
   else
     m.action("Lead", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
@@ -238,7 +242,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     });
   }
 
-  // A leader without a quorum looks for another, when there is one ("initLimit", "syncLimit").
+  // A leader without a quorum times out ("initLimit", "syncLimit"), unless the election still makes it wait.
   if (options.giveUp && options.election !== "coarse")
     m.action("GiveUp", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
@@ -261,7 +265,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     });
   };
 
-  // Discovery. The latest epoch is not gone beyond: a quorum that wants another waits.
+  // Discovery. A CEPOCH stays in the channel if handling it would make the leader propose an epoch beyond maxEpoch.
   m.receive("CEPOCH", net, "CEPOCH", (s, message) => {
     const me = s.get(server, message.to);
     if (!me.followers.has(message.from)) return s.record(surprises, "sender");
@@ -275,7 +279,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   receive("NEWEPOCH", "leader", (me, message) => onNEWEPOCH(me, message, rules));
   receive("ACKEPOCH", "follower", (me, message) => onACKEPOCH(me, message, rules));
 
-  // Synchronization. Where the writes are several steps, the message is there until the last of them.
+  // Synchronization. If the follower writes in several steps, NEWLEADER stays in the channel until the last step.
   m.receive(
     "NEWLEADER",
     net,
@@ -322,7 +326,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
 
   // --- restarts ----------------------------------------------------------------------------------------------
 
-  // Server i crashes and comes back with its stable storage. A crash is a restart after which a server does nothing.
+  // Server i crashes and restarts with its stable storage. A permanent crash is a restart after which it takes no step.
   if (options.restart > 0)
     m.action(
       "Restart",
@@ -338,7 +342,8 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
       { fault: "restart" },
     );
 
-  // All is done: an end, and no deadlock. Anything else that is stuck is a server that waits for nothing.
+  // Once every server has delivered everything, a state without successors is a valid end. Any other such state is a
+  // deadlock.
   m.final("Settled", (s) =>
     nodes.some((i) => {
       const { role, phase, history, delivered } = s.get(server, i);

@@ -1,29 +1,33 @@
 /**
- * ZooKeeper: fast leader election, as what one server makes of what it hears. zookeeper-election.ts has one election of it alone,
- * votes.ts all those of Zab.
+ * ZooKeeper's fast leader election: how one server handles notifications. zookeeper-election.ts checks a single
+ * election in isolation, and votes.ts uses these functions for every election in Zab.
  *
- * Source: org.apache.zookeeper.server.quorum.FastLeaderElection (lookForLeader, totalOrderPredicate, checkLeader). A server that
- * looks for a leader tells all its vote, which is first for itself. It takes over a better one, and tells that. When a quorum has
- * its vote, it has found its leader. Whoever has found one tells that to those who look.
+ * Source: org.apache.zookeeper.server.quorum.FastLeaderElection (lookForLeader, totalOrderPredicate, checkLeader). A
+ * server that looks for a leader first votes for itself, and broadcasts its vote. If it receives a better vote, it
+ * adopts and broadcasts that vote. It has found its leader once a quorum shares its vote. A server that has found a
+ * leader reports that leader to the servers that are still looking.
  *
- * Two votes agree if they are for the same server, as in ZooKeeper between those who have found a leader; between others it
- * compares the last transactions, too, which one server has two of in a round only if it restarts.
+ * Here two votes agree if they name the same server. ZooKeeper does the same for servers that have found a leader. For
+ * other servers it also compares the last zxid, which differs within a round only if the named server restarts.
  */
 import { type Value, value } from "dscheck";
 import { Map, Record, type RecordOf, Set } from "immutable";
 import type { Node } from "./server.ts";
 
-/** For a server, with the epoch that it has come to and its last transaction. */
+/** A vote for a server, with that server's current epoch and last zxid. */
 export type Vote = Value<{ readonly leader: Node; readonly epoch: number; readonly zxid: number }>;
 
 export interface VoterFields {
-  /** "logicalclock"; 0 before the server has begun. */
+  /** ZooKeeper's "logicalclock"; 0 before the server's first election. */
   readonly round: number;
-  /** Null when it does not look for a leader. */
+  /** The server's current vote; null while it is not looking for a leader. */
   readonly vote: Vote | null;
-  /** Who else who looks has this vote, of "recvset": a vote only becomes better in a round, so others never count again. */
+  /**
+   * The other looking servers that share this vote. ZooKeeper's "recvset" also keeps differing votes, but those never
+   * count again, because a server's vote only improves within a round.
+   */
   readonly agreeing: Set<Node>;
-  /** What those told who have found a leader ("outofelection"). */
+  /** The last notification from each server that has found a leader (ZooKeeper's "outofelection"). */
   readonly found: Map<Node, Found>;
 }
 export type Found = Value<{ readonly round: number; readonly leader: Node }>;
@@ -35,13 +39,13 @@ interface Header {
   readonly to: Node;
   readonly round: number;
 }
-/** "Notification": of a server that looks for a leader, and of one that has found it. */
+/** ZooKeeper's "Notification": VOTE from a server that is looking, FOUND from a server that has found its leader. */
 export type Notification =
   | (Header & { readonly type: "VOTE"; readonly vote: Vote })
   | (Header & { readonly type: "FOUND"; readonly leader: Node });
 export type NotificationOf<Type extends Notification["type"]> = Notification & { readonly type: Type };
 
-/** What a server says: its vote, or the leader that it has found. */
+/** Returns a server's notification: its vote, or the leader that it has found. */
 export function notification(
   from: Node,
   to: Node,
@@ -53,23 +57,24 @@ export function notification(
     : { type: "VOTE", from, to, round, vote };
 }
 
-/** Whether the first is better. */
+/** Returns whether vote `one` is better than vote `other`. */
 export type Order = (one: Vote, other: Vote) => boolean;
 
-/** "totalOrderPredicate" */
+/** ZooKeeper's "totalOrderPredicate": compares the epoch, then the zxid, then the server id. */
 export const isBetter: Order = (one, other) =>
   one.epoch > other.epoch ||
   (one.epoch === other.epoch &&
     (one.zxid > other.zxid || (one.zxid === other.zxid && one.leader > other.leader)));
 
-/** A server begins to look for a leader, and votes for itself. */
+/** Returns a server that starts a new round and votes for itself. */
 export function voting({ round }: Voter, own: Vote): Voter {
   return Voter({ round: round + 1, vote: own });
 }
 
 /**
- * A server that looks for a leader hears another that does. It tells all if it votes for another then, or in a later round. To
- * who is in an earlier round, ZooKeeper answers; here no notification is lost, so that one will hear it without.
+ * Returns a looking server after it receives a vote. The caller must broadcast the server's vote if the vote or the
+ * round has changed. ZooKeeper also replies to a sender in an earlier round. The model loses no notifications, so that
+ * sender learns of the round without a reply.
  */
 export function onVOTE(
   before: Voter,
@@ -89,13 +94,13 @@ export function onVOTE(
   });
 }
 
-/** A server that looks for a leader hears another that has found one. */
+/** Returns a looking server after it hears from a server that has found a leader. */
 export function onFOUND(me: Voter, { from, round, leader }: NotificationOf<"FOUND">): Voter {
   const found: Found = value({ round, leader });
   return me.merge({ found: me.found.set(from, found), agreeing: me.agreeing.delete(from) });
 }
 
-/** Whether a quorum votes in this round as this server does, for this leader. */
+/** Returns whether this server and a quorum vote for `leader` in the current round. */
 export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => boolean): boolean {
   if (me.vote?.leader !== leader) return false;
   const following = me.found.count((one) => one.leader === leader && one.round === me.round);
@@ -103,11 +108,11 @@ export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => 
 }
 
 /**
- * Whether server i knows of a quorum that follows this leader, which says so itself ("receivedFollowingNotification",
- * "checkLeader"). Its own vote counts where it is the leader and votes for itself.
+ * Returns whether server i knows of a quorum that follows `leader`, and the leader has confirmed that itself
+ * ("receivedFollowingNotification", "checkLeader"). If i is that leader and votes for itself, its own vote counts.
  */
 export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: number) => boolean): boolean {
-  // Who follows i since another round follows what it was before.
+  // A server that chose i in another round follows an earlier leadership of i, and does not count.
   const following = me.found.filter(
     (one) => one.leader === leader && (i !== leader || one.round === me.round),
   );
@@ -115,7 +120,7 @@ export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: n
   return isQuorum(following.size + (me.vote?.leader === i ? 1 : 0));
 }
 
-/** A server has found its leader, and forgets how. */
+/** Returns a server that has found its leader. It keeps only its round. */
 export function decided(round: number): Voter {
   return Voter({ round });
 }

@@ -1,14 +1,14 @@
 /**
- * Zab: what happens in the end, once nothing goes wrong any more.
+ * Zab: liveness, once the faults have stopped.
  *
- * Zab promises progress to a leader that keeps its quorum. An oracle that names one server after another gives it to
- * nobody; so at some point it stays with its choice: a leader with a quorum, or if there is none, any server. An
- * election by ZooKeeper's rules needs no such help. All servers run, messages arrive, and what faults are left in the
- * budgets comes to an end.
+ * Zab guarantees progress only for a leader that keeps its quorum. An oracle that names one server after another
+ * prevents that, so the model makes the oracle settle at some point: on a leader with a quorum or, if there is none, on
+ * any server. An election by ZooKeeper's rules needs no such help. All servers keep running, messages arrive, and the
+ * budgets limit the remaining faults.
  *
- * A leader must not wait for its quorum for ever, either. A follower that restarts after it has promised the epoch, and
- * is back before the leader notices, does not count any more: its promise is lost, and it gives no other for the same
- * epoch.
+ * A leader must also not wait forever for its quorum. Suppose that a follower promises the epoch, restarts, and
+ * reconnects before the leader notices. The follower then no longer counts: its promise was lost, and it does not
+ * promise the same epoch again.
  */
 import type { Cell, Model, State, StateView } from "dscheck";
 import type { Election, ElectionName } from "./elections.ts";
@@ -16,10 +16,10 @@ import { isSupported, type Rules } from "./protocol.ts";
 import type { Node } from "./server.ts";
 import type { Variables } from "./variables.ts";
 
-/** Who leads once it is calm; null until then. */
+/** The only server that may lead once the ensemble has calmed down; null until then. */
 export type Calm = Cell<Node | null>;
 
-/** An election in which nobody else leads or is followed once it is calm. */
+/** Restricts an election: once `calm` names a server, no other server leads or gains followers. */
 export function calmed(election: Election, calm: Calm): Election {
   const among = (s: State, i: Node, before: boolean): boolean =>
     s.get(calm) === null ? before : s.get(calm) === i;
@@ -58,8 +58,8 @@ export function declareLiveness(
     m.fair("weak", "CalmDown", { per: "group" });
   }
 
-  // Leader i has a quorum of connections, and nothing more comes of them. It looks for another leader ("initLimit").
-  // The limit is for all that it does until it may broadcast, whoever comes and goes meanwhile.
+  // Leader i has a quorum of connections, but no message is in flight on them, so it times out ("initLimit") and
+  // resigns. The limit covers everything before the broadcast phase, even if followers join and leave meanwhile.
   if (p.lazy || p.disconnect + p.restart > 1) {
     m.action("StopWaiting", { i: nodes }, (s, { i }) => {
       const isOver = nodes.every((j) => s.channel(net, i, j).isEmpty() && s.channel(net, j, i).isEmpty());
@@ -87,7 +87,7 @@ export function declareLiveness(
     "COMMIT",
   ]);
 
-  // Whatever stops is an end here. Whether it is a good one, the properties tell.
+  // No state counts as a deadlock here. The liveness properties decide whether the ensemble stopped in a good state.
   m.final("Stopped", () => true);
 
   const inBroadcast = (s: StateView, i: Node): boolean => s.get(server, i).phase === "broadcast";

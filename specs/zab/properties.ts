@@ -1,10 +1,12 @@
 /**
- * Zab: what must hold, and what must be reachable.
+ * Zab: safety properties and reachability goals.
  *
- * The guarantees are those of the paper (Junqueira, Reed, Serafini: Zab, DSN 2011), stated for everybody who
- * delivers, and over whole behaviours. The lemmas are facts that their proof leans on; they fail nearer to a mistake.
+ * The guarantees are those of the paper (Junqueira, Reed, Serafini: Zab, DSN 2011), stated for every server that
+ * delivers, and over whole behaviours. The lemmas are facts that their proof uses; a lemma fails sooner after a mistake
+ * than a guarantee does.
  *
- * Several of these are published in weaker or wrong forms; test/specs/zab-properties.test.ts has those, and what is wrong.
+ * Several of these properties are published in weaker or wrong forms. test/specs/zab-properties.test.ts has those
+ * forms, and shows their faults.
  */
 import type { Model, StateView } from "dscheck";
 import { is, Set } from "immutable";
@@ -35,7 +37,7 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
-  /** These two are read only if the variables do not have `forgets`. */
+  /** `reductions` and `unreduced` are used only if `Variables.forgets` is not given. */
   readonly reductions?: Reductions;
   readonly unreduced?: Unreduced;
 }
@@ -47,12 +49,12 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
 
   const historyOf = (s: StateView, i: Node): Transactions => s.get(server, i).history;
   const epochAt = (s: StateView, i: Node): number => s.get(server, i).currentEpoch;
-  /** What server i has delivered. */
+  /** Returns the transactions that server i has delivered. */
   const delivered = (s: StateView, i: Node): Transactions => {
     const count = s.get(server, i).delivered;
     return historyOf(s, i).take(count);
   };
-  /** Whether server i leads an epoch, with a history that it chose. */
+  /** Returns whether server i is a leader that has chosen the initial history of its epoch. */
   const isPrimary = (s: StateView, i: Node): boolean => {
     const { role, phase } = s.get(server, i);
     return role === "leading" && phase !== "discovery";
@@ -114,7 +116,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     meaning: "no message comes that ZooKeeper would treat as an error",
   });
 
-  // --- steps ------------------------------------------------------------------------------------------------
+  // --- step properties --------------------------------------------------------------------------------------
 
   m.stepProperty(
     "EpochsMonotonic",
@@ -179,7 +181,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (s, { i }) => {
       const me = s.get(server, i);
-      // Between its two writes a follower may have the history of an epoch that it only promised.
+      // Between its two writes, a follower may have the history of an epoch that is not yet its currentEpoch.
       return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
     },
     { meaning: "no server has a transaction of an epoch that it has not come to" },
@@ -232,13 +234,13 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
   if (histories !== null) declareEver(histories);
   declareGoals();
 
-  // As long as leaders and followers agree on who is connected.
+  // These invariants hold only if leaders and followers notice a lost connection at the same time.
   function declareConnected(): void {
     m.invariant("Supported", one, (s, { i }) => !isPrimary(s, i) || isSupported(s.get(server, i), rules), {
       meaning: "a leader that has chosen a history has a quorum of followers, or gives up",
     });
 
-    // A transaction that is proposed later may be sent to a follower that has it.
+    // With `split`, a leader may propose a transaction to a follower that already has it, so InStep does not hold.
     if (p.split) return;
 
     m.invariant(
@@ -257,7 +259,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     );
   }
 
-  // Over a whole behaviour, also when those who knew have restarted.
+  // These invariants read the history variables, so they apply even after servers forget a commit in a restart.
   function declareEver({ leaders, established, committed }: Histories): void {
     m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
       meaning: "an epoch has no second leader",
@@ -348,7 +350,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     );
   }
 
-  // What a model must show, or it says nothing. The bounds from which on each is reachable were measured.
+  // Reachability goals guard against a vacuous pass. The bounds in `expected` are the measured minimums.
   function declareGoals(): void {
     const faults = p.disconnect + p.restart;
     const others = (s: StateView, i: Node, test: (me: ServerRecord) => boolean): boolean =>

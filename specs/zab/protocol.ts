@@ -1,9 +1,9 @@
 /**
  * Zab: the protocol (Junqueira, Reed, Serafini: Zab, DSN 2011; Medeiros: ZooKeeper's atomic broadcast protocol, 2012).
- * Each function is what one server does with one message, and what it says then.
+ * Each function describes how one server handles one message, and which messages it sends in return.
  *
- * What is asked of `rules` is what a seeded bug (bugs.ts) replaces, or what versions of the protocol differ in. Where the
- * paper leaves open what decides correctness, the function says what is done.
+ * Every decision that a seeded bug (bugs.ts) replaces, or in which versions of the protocol differ, goes through
+ * `rules`. Where the paper leaves open a detail that affects correctness, the function's comment states the choice.
  */
 import { value } from "dscheck";
 import { Map, Set } from "immutable";
@@ -25,13 +25,13 @@ import {
   zxidOf,
 } from "./server.ts";
 
-/** What a follower writes when its leader has sent the initial history, and that it then answers. */
+/** One part of a follower's handling of NEWLEADER: it writes the history, writes the epoch, or sends the ACKLD. */
 export type Write = "history" | "epoch" | "answer";
 
-/** What the protocol never sees as long as it is right; ZooKeeper treats each as an error. */
+/** The kinds of unexpected message. The correct protocol never receives one, and ZooKeeper treats each as an error. */
 export type Surprise = "state" | "proposal" | "commit" | "acknowledgement" | "sender";
 
-/** A server after a message, and what it says. */
+/** The result of a handler: the server's new state, the messages that it sends, and any unexpected event. */
 export interface Turn {
   readonly me: ServerRecord;
   readonly says?: readonly Message[];
@@ -39,39 +39,43 @@ export interface Turn {
 }
 
 export interface Rules {
-  /** Whether so many servers are a quorum. */
+  /** Returns whether this many servers form a quorum. */
   readonly isQuorum: (count: number) => boolean;
-  /** Whether a transaction that so many servers have may be committed. */
+  /** Returns whether a leader may commit a transaction that this many servers have. */
   readonly mayCommit: (count: number) => boolean;
-  /** The epoch that a leader proposes: later than any that a CEPOCH told. */
+  /** Returns the epoch that a leader proposes, given the highest epoch in any CEPOCH. */
   readonly newEpoch: (heard: number) => number;
-  /** A follower promises an epoch (f.p). */
+  /** Returns a follower that has promised an epoch (f.p in the paper). */
   readonly promised: (me: ServerRecord, epoch: number) => ServerRecord;
   /**
-   * How a follower answers an epoch that it has promised already. It leaves (the paper), follows without being counted
-   * (ZooKeeper; the default), or promises again and counts for the quorum (apache/zookeeper's specification of the protocol).
+   * How a follower handles a NEWEPOCH for an epoch that it has already promised.
+   * strict     It leaves the leader (the paper).
+   * uncounted  It follows, but does not count towards the quorum (ZooKeeper; the default).
+   * counted    It promises again, and counts (apache/zookeeper's protocol specification).
    */
   readonly equalEpoch?: "strict" | "uncounted" | "counted";
-  /** False has the effect of "strict". */
+  /** False is the same as `equalEpoch: "strict"`. */
   readonly followsEqualEpoch?: boolean;
-  /** True has the effect of "counted". */
+  /** True is the same as `equalEpoch: "counted"`. */
   readonly countsEqualEpoch?: boolean;
-  /** Whose history a new leader takes over: that of the latest epoch, and of those the one with the latest transaction. */
+  /** Returns whether a new leader prefers history `one` to `other`: by the later epoch, then by the later zxid. */
   readonly isMoreRecent: (one: Summary, other: Summary) => boolean;
-  /** What a follower writes, and when it answers; it may crash between two steps. */
+  /**
+   * The steps in which a follower handles NEWLEADER, each with its writes. The follower may crash between two steps.
+   */
   readonly writes: readonly (readonly Write[])[];
-  /** Which followers are sent new transactions: all that the initial history was sent to. */
+  /** Returns whether a follower at this stage gets new proposals. It does once it was sent the initial history. */
   readonly getsProposals: (stage: Stage) => boolean;
-  /** Up to what a follower that comes later may deliver at once. */
+  /** Returns the zxid up to which a follower that joins late may deliver at once. */
   readonly committedFor: (me: ServerRecord, acked: Zxid) => Zxid;
   /**
-   * True: after any ACK or ACKLD the leader commits, in order, every transaction that a quorum has. False: an ACK commits at
-   * most the transaction that it names (LeaderTryToCommit in apache/zookeeper's Zab.tla).
+   * True: after any ACK or ACKLD the leader commits, in order, every transaction that a quorum has. False: an ACK
+   * commits at most the transaction that it names (LeaderTryToCommit in apache/zookeeper's Zab.tla).
    */
   readonly commitsAll: boolean;
-  /** Whether a follower takes a transaction that it has for a repetition. */
+  /** Whether a follower ignores the proposal of a transaction that it already has. If false, that is an error. */
   readonly knowsRepetitions: boolean;
-  /** What a server is after a crash and a restart. */
+  /** Returns a server after a crash and a restart. */
   readonly restarted: (me: ServerRecord) => ServerRecord;
 }
 
@@ -91,13 +95,13 @@ export const PAPER: Required<Omit<Rules, "isQuorum" | "mayCommit">> = {
   restarted: (me) => looking(me).set("delivered", 0),
 };
 
-/** The rule `equalEpoch`, however it is given. */
+/** Returns the effective value of `equalEpoch`, which `followsEqualEpoch` and `countsEqualEpoch` can also set. */
 export function equalEpochOf(rules: Rules): NonNullable<Rules["equalEpoch"]> {
   if (rules.followsEqualEpoch === false || rules.equalEpoch === "strict") return "strict";
   return rules.countsEqualEpoch === true || rules.equalEpoch === "counted" ? "counted" : "uncounted";
 }
 
-/** To each follower that has come so far. */
+/** Returns one message for each follower whose stage passes the test `has`. */
 function toFollowers(
   me: ServerRecord,
   has: (stage: Stage) => boolean,
@@ -111,12 +115,12 @@ const withStage = (me: ServerRecord, j: Node, stage: Stage): ServerRecord =>
 
 // --- election -----------------------------------------------------------------------------------------------
 
-/** A server that is named leader: the first promise of each quorum is its own. */
+/** Returns a server that has become the prospective leader. It counts itself towards every quorum. */
 export function leading(me: ServerRecord): ServerRecord {
   return looking(me).merge({ role: "leading", phase: "discovery", heard: me.acceptedEpoch });
 }
 
-/** Follower j connects to leader i, and tells the last epoch that it promised (CEPOCH). */
+/** Follower j connects to leader i, and sends the last epoch that it promised (CEPOCH). */
 export function following(me: ServerRecord, j: Node, i: Node): Turn {
   return {
     me: looking(me).merge({ role: "following", phase: "discovery", leader: i }),
@@ -124,12 +128,14 @@ export function following(me: ServerRecord, j: Node, i: Node): Turn {
   };
 }
 
-/** Whether leader `me` has a quorum of connections. */
+/** Returns whether leader `me` and its connected followers form a quorum. */
 export function isSupported(me: ServerRecord, rules: Rules): boolean {
   return rules.isQuorum(me.followers.size + 1);
 }
 
-/** The leader has lost follower j. What that acknowledged still counts, as far as it is not committed. */
+/**
+ * Returns a leader that has lost follower j. The follower's acknowledgements of uncommitted transactions still count.
+ */
 export function without(me: ServerRecord, j: Node): ServerRecord {
   return forgetCommitted(me.update("followers", (followers) => followers.delete(j)));
 }
@@ -144,8 +150,8 @@ function forgetCommitted(me: ServerRecord): ServerRecord {
 // --- phase 1: discovery ---------------------------------------------------------------------------------------
 
 /**
- * When a quorum has sent CEPOCH, the prospective leader proposes a later epoch to it (NEWEPOCH). A follower that comes later
- * is told the same epoch.
+ * Once a quorum has sent CEPOCH, the prospective leader proposes a later epoch to that quorum (NEWEPOCH). It sends the
+ * same epoch to followers that join later.
  */
 export function onCEPOCH(before: ServerRecord, message: MessageOf<"CEPOCH">, rules: Rules): Turn {
   const { from: j, to: i, epoch } = message;
@@ -167,8 +173,8 @@ export function onCEPOCH(before: ServerRecord, message: MessageOf<"CEPOCH">, rul
 }
 
 /**
- * A follower that has promised no later epoch promises this one, and tells its current epoch and its history (ACKEPOCH). Null: it
- * leaves its leader, which is behind.
+ * A follower promises the proposed epoch, and sends its current epoch and its history (ACKEPOCH). Returns null if the
+ * follower leaves the leader, because it has promised a later epoch (or the same epoch, under "strict").
  */
 export function onNEWEPOCH(me: ServerRecord, message: MessageOf<"NEWEPOCH">, rules: Rules): Turn | null {
   const { from: i, to: j, epoch } = message;
@@ -192,8 +198,8 @@ export function onNEWEPOCH(me: ServerRecord, message: MessageOf<"NEWEPOCH">, rul
 }
 
 /**
- * When a quorum has confirmed the epoch, the leader takes over the most recent history that it was told, or its own. It is sent
- * to all that have confirmed, now or later.
+ * Once a quorum has promised the epoch, the leader adopts the most recent history of that quorum, its own included. It
+ * sends this initial history (NEWLEADER) to every follower that has promised, now or later.
  */
 export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">, rules: Rules): Turn {
   const { from: j, to: i, epoch, history, counts } = message;
@@ -222,8 +228,9 @@ export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">,
 // --- phase 2: synchronization -----------------------------------------------------------------------------------
 
 /**
- * A follower that still promises the epoch comes to it (f.a), takes over the initial history in the same step, and acknowledges
- * both. Null: it leaves its leader. `isDone`: all that is written, and answered.
+ * A follower that still promises this epoch makes it its current epoch (f.a), adopts the initial history in the same
+ * step, and acknowledges both (ACKLD). Returns null if the follower leaves the leader. `isDone` is true after the last
+ * step of `rules.writes`.
  */
 export function onNEWLEADER(
   me: ServerRecord,
@@ -245,8 +252,8 @@ export function onNEWLEADER(
 }
 
 /**
- * When a quorum has acknowledged the initial history, the leader tells all followers to commit it. A follower that comes later
- * may deliver what is committed by then.
+ * Once a quorum has acknowledged the initial history, the leader sends COMMITLD to the synchronized followers. A
+ * follower that acknowledges later may deliver everything that is committed by then.
  */
 export function onACKLD(before: ServerRecord, message: MessageOf<"ACKLD">, rules: Rules): Turn {
   const { from: j, to: i, zxid } = message;
@@ -281,13 +288,13 @@ export function onCOMMITLD(me: ServerRecord, { zxid }: MessageOf<"COMMITLD">): T
 
 // --- phase 3: broadcast ---------------------------------------------------------------------------------------------
 
-/** The next transaction of a leader. */
+/** Returns the zxid of a leader's next transaction. */
 export function nextZxid({ history, currentEpoch }: ServerRecord): Zxid {
   const last = lastZxid(history);
   return epochOf(last) === currentEpoch ? last + 1 : firstZxid(currentEpoch);
 }
 
-/** The leader proposes its transactions in the order of their zxids: the first that it has not proposed yet. */
+/** A leader proposes its first transaction that it has not proposed yet, so proposals go out in zxid order. */
 export function propose(me: ServerRecord, i: Node, rules: Rules): Turn {
   const txn = me.history.get(me.proposed)!;
   return {
@@ -309,7 +316,7 @@ export function onPROPOSE(me: ServerRecord, message: MessageOf<"PROPOSE">, rules
   return isKnown ? { me } : { me, surprise: "proposal" };
 }
 
-/** When a quorum has acknowledged a transaction, the leader tells its followers to commit it. */
+/** Once a quorum has acknowledged a transaction, the leader sends COMMIT to its followers. */
 export function onACK(before: ServerRecord, message: MessageOf<"ACK">, rules: Rules): Turn {
   const { from: j, to: i, zxid } = message;
   const position = positionOf(before.history, zxid);
@@ -318,7 +325,7 @@ export function onACK(before: ServerRecord, message: MessageOf<"ACK">, rules: Ru
   return rules.commitsAll || position === me.delivered + 1 ? committed(me, i, rules) : { me };
 }
 
-/** The leader delivers, in their order, the transactions that a quorum has, and tells its followers. */
+/** The leader delivers, in order, the transactions that a quorum has, and sends a COMMIT for each. */
 function committed(
   me: ServerRecord,
   i: Node,
@@ -343,7 +350,7 @@ function committed(
   return { me: forgetCommitted(me.set("delivered", delivered)), says };
 }
 
-/** A follower delivers a transaction when all earlier ones are delivered: here, nothing else can be next. */
+/** A follower delivers its next undelivered transaction. A COMMIT for any other transaction is an error. */
 export function onCOMMIT(me: ServerRecord, { zxid }: MessageOf<"COMMIT">): Turn {
   const next: Txn | undefined = me.history.get(me.delivered);
   if (next === undefined || zxidOf(next) !== zxid) return { me, surprise: "commit" };

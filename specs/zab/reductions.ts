@@ -1,25 +1,29 @@
 /**
- * Zab: what is left out or merged, so that there are fewer states, and why no violation is missed for it.
+ * Zab: the reductions, which omit or merge steps to save states, and why they hide no violation.
  *
- * Each reduction has a name, and the rules and properties on which its argument rests (GROUNDS). It is off where one of these
- * rules is not the paper's, as with a seeded bug, and where one of these properties is not declared. The properties are
- * checked with any selection of others (m.restsOn), because faults from outside may break them too.
+ * GROUNDS lists the rules and properties that each argument depends on. A reduction is off if one of its rules differs
+ * from the paper, as with a seeded bug, or if the spec does not declare one of its properties. Every run checks these
+ * properties, even if the user selects others (m.restsOn), because injected faults may violate them too.
  *
- * `--set unreduced=NAME` runs the model without that reduction; the manifest has such a run for each of them, with the same
- * verdict. specs/classic/zab-protocol.ts has none of these, nor the shorter records of server.ts: an acknowledged position for
- * each follower in place of a set of servers in each transaction, one set for the quorum that is awaited, and of what followers
- * promised no more than what the leader will use.
+ * `--set unreduced=NAME` runs the model without the named reduction. The manifest has such a run for each one, with the
+ * same verdict.
  *
- * forgetting  A server that does not lead any more forgets what it noted about its followers; nothing reads it again. A restart
- *             of a server that is looking and has nothing to lose is left out.
- * joining     A server that is looking follows a leader in the step in which it connects to it. In a step of its own it would
- *             wait for a leader that may not come, and then look again.
- * payload     A transaction is its zxid. Two leaders of one epoch could propose different ones with the same zxid, so the
- *             argument needs that no epoch has two leaders, and the rules for epochs, of which that follows.
- * notifications  With `election: "fast"`. Of what a server says to another in the election, the last alone is under way: ZooKeeper's
- *             QuorumCnxManager keeps no more to send. It is not if the other learns nothing from it, now or later. And a server
- *             that has found a leader answers in the step in which it is asked; later, it would answer the same, unless it looked
- *             again, and that it tells all.
+ * specs/classic/zab-protocol.ts has none of these reductions. It also lacks the compact records of server.ts, which
+ * store one acknowledged position per follower (not a set of servers per transaction), one set for the awaited quorum,
+ * and only the parts of the followers' promises that the leader uses.
+ *
+ * forgetting     A server that stops leading clears its data about followers, which nothing reads again. The model also
+ *                omits the restart of a looking server that has no state to lose.
+ * joining        A looking server becomes a follower in the step in which it connects to a leader. In a separate step,
+ *                it would only wait for a leader that may never come, and then look again.
+ * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
+ *                transactions with the same zxid. The argument therefore depends on one leader per epoch, and on the
+ *                rules for epochs that ensure it.
+ * notifications  Applies to `election: "fast"`. Only the latest notification from one server to another is in flight,
+ *                as in the send queue of ZooKeeper's QuorumCnxManager. Even that one is dropped if the receiver can
+ *                never learn anything from it. A server that has found a leader replies in the step in which it is
+ *                asked. A later reply would be the same, unless the server starts looking again, and then it notifies
+ *                all servers.
  */
 import type { Model } from "dscheck";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
@@ -30,11 +34,11 @@ export const REDUCTIONS = ["forgetting", "joining", "payload", "notifications"] 
 export type Reduction = (typeof REDUCTIONS)[number];
 
 interface Ground {
-  /** Rules that the argument needs as the paper has them. */
+  /** The rules that must be the paper's for the argument to hold. */
   readonly rules: readonly (keyof Rules)[];
-  /** Properties that it needs. */
+  /** The properties that the argument depends on. */
   readonly properties: readonly string[];
-  /** Whether these are declared with histories alone (`ghosts`). */
+  /** Whether those properties exist only with history variables (`ghosts`). */
   readonly needsHistories?: boolean;
 }
 
@@ -49,12 +53,12 @@ const GROUNDS = {
   notifications: { rules: [], properties: [] },
 } as const satisfies { readonly [Name in Reduction]: Ground };
 
-/** The reduction that a run does without. */
+/** The reduction that the user has switched off. */
 export type Unreduced = "nothing" | Reduction;
-/** The reductions of a run. */
+/** The reductions that are on. */
 export type Reductions = ReadonlySet<Reduction>;
 
-/** All reductions but `unreduced` and those whose ground is gone. */
+/** Returns all reductions except `unreduced` and those whose argument does not hold with these rules and options. */
 export function reductionsFor(
   rules: Rules,
   paper: Rules,
@@ -67,19 +71,19 @@ export function reductionsFor(
   return new Set(REDUCTIONS.filter((name) => name !== unreduced && isGrounded(GROUNDS[name])));
 }
 
-/** Whether a reduction is on. The name of a reduction stands for all others. */
+/** Returns whether a reduction is on. If `reductions` is a name, every reduction except that one is on. */
 export function isOn(reductions: Reductions | Unreduced, name: Reduction): boolean {
   return typeof reductions === "string" ? reductions !== name : reductions.has(name);
 }
 
-/** The reductions, of those given, whose properties the spec declares. */
+/** Returns those of the given reductions whose properties the spec declares. */
 export function supportedIn(m: Model, reductions: Reductions): Reductions {
   const isSupported = (name: Reduction): boolean =>
     GROUNDS[name].properties.every((one) => m.hasProperty(one));
   return new Set([...reductions].filter(isSupported));
 }
 
-/** Has the properties checked on which the reductions of a run rest. */
+/** Makes every run check the properties that the active reductions depend on. */
 export function declareGrounds(m: Model, reductions: Reductions): void {
   for (const name of supportedIn(m, reductions)) {
     const { properties } = GROUNDS[name];
@@ -87,7 +91,7 @@ export function declareGrounds(m: Model, reductions: Reductions): void {
   }
 }
 
-/** What a server is when it looks for a leader again. */
+/** Returns a server that starts to look for a leader again. */
 export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduced): ServerRecord {
   return isOn(reductions, "forgetting")
     ? looking(me)
@@ -95,8 +99,8 @@ export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduce
 }
 
 /**
- * Whether a server that is looking learns anything from a notification. A server that restarts in the first round votes twice in
- * it, perhaps for the same leader with another last transaction.
+ * Returns whether a looking server learns anything from a notification. A server that restarts in round 1 votes twice
+ * in that round, possibly for the same leader with a different last zxid.
  */
 export function isNews({ round, vote, agreeing, found }: Voter, message: Notification): boolean {
   const known = found.get(message.from);

@@ -1,61 +1,61 @@
 /**
- * Zab: what a server holds and what servers say to each other (Junqueira, Reed, Serafini: Zab, DSN 2011).
+ * Zab: the state of a server and the messages (Junqueira, Reed, Serafini: Zab, DSN 2011).
  *
- * Everything here is a value or a pure function of values. Equal situations are equal values: what only a leader or only a
- * follower uses is empty on every other server.
+ * This file has only values and pure functions. Fields that only a leader or a follower uses are empty in every other
+ * role, so that equivalent servers are equal values.
  */
 import type { ModelValue, OrderedId, Value } from "dscheck";
 import { List, Map, Record, type RecordOf, Set } from "immutable";
 
-/** Interchangeable, but where an election decides by server ids. */
+/** A server id. Ids are interchangeable, except in the fast election, where they break ties. */
 export type Node = ModelValue<"node"> | OrderedId<"node">;
 
 /**
- * Identifies a transaction: the epoch of the leader that proposed it and a counter from 1, as one number of which the last
- * two digits are the counter. ZooKeeper has both in one number, too. 0 is before all transactions.
+ * Identifies a transaction by the epoch of the leader that proposed it and a counter that starts at 1. As in ZooKeeper,
+ * both share one number; here the last two decimal digits are the counter. 0 precedes all transactions.
  */
 export type Zxid = number;
 const COUNTERS = 100;
-/** The most transactions of one epoch. */
+/** The maximum number of transactions in one epoch. */
 export const COUNTER_MAX = COUNTERS - 1;
 
 /**
- * A transaction is its zxid, which tells all that the protocol looks at; that no epoch has two leaders is checked. Where that
- * is broken, `by` tells whose transaction it is.
+ * A transaction is represented by its zxid, because the protocol reads nothing else, and an invariant checks that no
+ * epoch has two leaders. In models where that may fail, `by` names the leader that created the transaction.
  */
 export type Txn = Zxid | Value<{ readonly zxid: Zxid; readonly by: Node }>;
 export type History = List<Txn>;
 
-/** What a server says of itself when it promises an epoch: who is more recent is decided by it. */
+/** The current epoch and history that a server reports in ACKEPOCH. The leader picks the most recent summary. */
 export type Summary = Value<{ readonly epoch: number; readonly history: History }>;
 
 /**
- * How far a leader has come with a connected follower: it has not heard from it (connected), has its CEPOCH (asked), its
- * ACKEPOCH (promised), its ACKLD (synced).
+ * A follower's progress, as its leader sees it: nothing received yet (connected), CEPOCH received (asked), ACKEPOCH
+ * received (promised), ACKLD received (synced).
  */
 export type Stage = "connected" | "asked" | "promised" | "synced";
 
 export interface ServerFields {
-  // On stable storage. The last epoch that the server promised to follow (f.p in the paper),
+  // On stable storage: the last epoch that the server promised to follow (f.p in the paper).
   readonly acceptedEpoch: number;
-  // the last whose leader it took the history of (f.a), and all transactions that it accepted.
+  // On stable storage: the last epoch whose initial history it adopted (f.a), and all accepted transactions.
   readonly currentEpoch: number;
   readonly history: History;
   // Volatile.
   readonly role: "looking" | "following" | "leading";
   readonly phase: "election" | "discovery" | "synchronization" | "broadcast";
-  /** How many transactions of the history were delivered; 0 after a restart, and then they are delivered again. */
+  /** The number of delivered transactions. A restart resets it to 0, and the server delivers them again. */
   readonly delivered: number;
-  // Followers. Writes that were done of a NEWLEADER, if not all are one step.
+  // Followers: the leader, and the number of completed steps of a NEWLEADER that takes several steps.
   readonly leader: Node | null;
   readonly written: number;
-  // Leaders: those connected, and the others that count for the quorum that is awaited, connected or not.
+  // Leaders: the connected followers, and the servers (connected or not) that count towards the awaited quorum.
   readonly followers: Map<Node, Stage>;
   readonly counted: Set<Node>;
-  // Before it proposes an epoch: the last that anybody promised. After that: the most recent history that it was told.
+  // Leaders in discovery: the highest epoch in any CEPOCH; after NEWEPOCH, the most recent history reported so far.
   readonly heard: number;
   readonly best: Summary | null;
-  // How many transactions each follower has acknowledged, and if that is a step of its own, how many it was sent.
+  // Leaders: the number of transactions that each follower has acknowledged, and the number proposed so far.
   readonly acked: Map<Node, number>;
   readonly proposed: number;
 }
@@ -87,18 +87,20 @@ interface Header {
   readonly to: Node;
 }
 
-/** In the order of an epoch's life; the names are the paper's. */
+/** The messages, with the paper's names, in the order in which an epoch uses them. */
 export type Message =
-  // Discovery: the last epoch that a follower promised; the epoch that its leader proposes; its promise.
+  // Discovery: the follower's last promised epoch, the leader's proposed epoch, and the follower's promise.
   | (Header & { readonly type: "CEPOCH" | "NEWEPOCH"; readonly epoch: number })
   | (Header & {
       readonly type: "ACKEPOCH";
       readonly epoch: number;
       readonly history: History;
-      /** Whether it is a promise. A follower that had promised the epoch before may follow, and is not counted. */
+      /**
+       * Whether this is a new promise. A follower that had already promised the epoch may follow, but does not count.
+       */
       readonly counts: boolean;
     })
-  // Synchronization: the initial history of the epoch; a follower has it; all of that is committed.
+  // Synchronization: the epoch's initial history, the follower's acknowledgement, and the commit of that history.
   | (Header & { readonly type: "NEWLEADER"; readonly epoch: number; readonly history: History })
   | (Header & { readonly type: "ACKLD" | "COMMITLD"; readonly zxid: Zxid })
   // Broadcast.
@@ -117,14 +119,14 @@ export function lastZxid(history: History): Zxid {
   return last === undefined ? 0 : zxidOf(last);
 }
 
-/** How many transactions a history has up to the one with this zxid; -1 if it has none such. */
+/** Returns the 1-based position of a zxid in a history: 0 for zxid 0, and -1 if the history lacks it. */
 export function positionOf(history: History, zxid: Zxid): number {
   if (zxid === 0) return 0;
   const at = history.findIndex((txn) => zxidOf(txn) === zxid);
   return at < 0 ? -1 : at + 1;
 }
 
-/** What the leader of an epoch may propose after `last`: the first of a new epoch, or the next. */
+/** Returns whether `zxid` can directly follow `last`: it is the next in the same epoch, or the first of a later one. */
 export function isNext(last: Zxid, zxid: Zxid): boolean {
   return counterOf(zxid) === 1 ? epochOf(zxid) > epochOf(last) : zxid === last + 1;
 }
@@ -134,8 +136,8 @@ export function isPrefix(start: History, history: History): boolean {
 }
 
 /**
- * What is the same for every server that looks for a leader. Writing it reads nothing of the server, so a step that does is
- * remembered for every history; a new record made of what is kept would be another step for each.
+ * The fields that are equal on every looking server. Merging them reads nothing from the server, so one cached
+ * transition serves all histories. Building a new record from the remaining fields would need one for each history.
  */
 const LOOKING = {
   role: "looking",
@@ -150,5 +152,5 @@ const LOOKING = {
   proposed: 0,
 } as const;
 
-/** Looks for a leader; it has its stable storage, and knows what it delivered. */
+/** Returns the server as it looks for a leader. It keeps its stable storage and its count of delivered transactions. */
 export const looking = (me: ServerRecord): ServerRecord => me.merge(LOOKING);

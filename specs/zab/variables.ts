@@ -4,7 +4,7 @@ import { Map, type Set } from "immutable";
 import type { Surprise } from "./protocol.ts";
 import type { Message, Node, ServerRecord, History as Transactions, Txn } from "./server.ts";
 
-/** Transaction `position` was first committed by the leader of epoch `by`. */
+/** The transaction at `position` was first committed by the leader of epoch `by`. */
 export interface Commit {
   readonly position: number;
   readonly txn: Txn;
@@ -17,9 +17,9 @@ interface Established {
 }
 
 export interface Histories {
-  /** Epoch -> how many leaders chose a history for it. */
+  /** Epoch -> the number of leaders that chose an initial history for it. */
   readonly leaders: History<Map<number, number>, number>;
-  /** Epoch -> its initial history, once a quorum had that. */
+  /** Epoch -> its initial history, once a quorum has acknowledged that history. */
   readonly established: History<Map<number, Transactions>, Established>;
   readonly committed: History<Map<number, Commit>, Commit>;
 }
@@ -31,7 +31,7 @@ export interface Variables {
   readonly requests: Budget;
   readonly surprises: History<Set<Surprise>, Surprise>;
   readonly histories: Histories | null;
-  /** Leader i gives up. */
+  /** Makes leader i resign and close its connections. */
   readonly resign: (s: State, i: Node) => State;
   /** Whether a server that looks for a leader again clears the fields of its last role. */
   readonly forgets?: boolean;

@@ -1,13 +1,13 @@
 /**
- * Zab: leaders are elected by votes, as fast-election.ts has it, again and again.
+ * Zab: repeated leader elections by votes, with the rules of fast-election.ts.
  *
- * Servers are told every vote, in order. ZooKeeper repeats votes when nothing comes: here, who begins to look for a leader is told
- * the votes of all others who do, and who finds one tells them that. A server votes in the step in which it begins; later, its
- * vote would only arrive later. Who has found a leader that does not lead yet, or no longer, goes on looking; it would try to
- * connect in vain.
+ * Servers receive every vote, in order. ZooKeeper resends votes after a timeout. In the model, a server that starts
+ * looking instead receives the votes of all other looking servers, and a server that finds a leader notifies them. A
+ * server votes in the step in which it starts looking; voting later would only delay the vote's arrival. A server keeps
+ * looking if the leader that it found is not leading yet, or any more, because connecting would fail.
  *
- * No server gives a leader up while the election goes on: time-outs are longer. One that is too short is a lost connection, and
- * has a budget. Without this, servers could go from round to round for ever.
+ * No server gives up on a leader while an election is in progress: the model assumes that timeouts are long enough. A
+ * premature timeout counts as a lost connection, which has a budget. Otherwise servers could start new rounds forever.
  */
 import { type IdSet, type Model, type PerNode, type State, value } from "dscheck";
 import { is } from "immutable";
@@ -28,11 +28,11 @@ import {
 import { isNews, isOn, type Reductions, type Unreduced } from "./reductions.ts";
 import { lastZxid, type Node, type ServerRecord } from "./server.ts";
 
-/** How servers hear of each other. */
+/** Delivers notifications, with or without the reduction `notifications`. */
 interface Post {
-  /** Server i tells j what it knows. */
+  /** Sends server i's vote, or the leader that it has found, to server j. */
   readonly tell: (s: State, i: Node, j: Node) => State;
-  /** Server j knows something else now. */
+  /** Called after server j's election state has changed. May drop the notifications that j no longer needs. */
   readonly settle: (s: State, j: Node) => State;
 }
 
@@ -58,7 +58,9 @@ export function votes(
     settle: (s) => s,
   };
 
-  /** The reduction "notifications". */
+  /**
+   * For the reduction `notifications`: clears the channel from i to j, and sends i's notification if it is new to j.
+   */
   const say = (s: State, i: Node, j: Node): State => {
     const message = newsOf(s, i, j);
     const next = s.clear(net, i, j);
@@ -82,7 +84,7 @@ export function votes(
 
   const tellAll = (s: State, i: Node): State => nodes.others(i).reduce((next, j) => tell(next, i, j), s);
 
-  /** Server i votes, and tells all. */
+  /** Sets server i's vote, and broadcasts it. */
   const cast = (s: State, i: Node, me: Voter): State => tellAll(settle(s.set(voter, i, me), i), i);
 
   const lookers = (s: State, j: Node) => nodes.others(j).filter((i) => isLooking(s, i));
@@ -108,13 +110,13 @@ export function votes(
     return next.round === me.round && is(next.vote, me.vote) ? s.set(voter, i, next) : cast(s, i, next);
   });
 
-  /** Whether server j knows that leader i was elected. */
+  /** Returns whether server j knows that leader i was elected. */
   const hasFound = (s: State, i: Node, j: Node): boolean => {
     const me = s.get(voter, j);
     return isElected(me, i, isQuorum) || isFollowed(me, j, i, isQuorum);
   };
 
-  /** Whether server j will hear something, or can lead or follow a leader. */
+  /** Returns whether server j has a notification in flight to it, or is ready to lead or to follow a leader. */
   const isBusy = (s: State, j: Node): boolean =>
     nodes.others(j).some((i) => !s.channel(net, i, j).isEmpty()) ||
     (isLooking(s, j) &&

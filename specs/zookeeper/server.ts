@@ -1,6 +1,6 @@
 /**
- * ZooKeeper: what a server holds and what servers say to each other, from the election of a leader on. Names in quotation marks
- * are those of its source, org.apache.zookeeper.server.quorum.
+ * ZooKeeper: the state of a server and the messages, from the election of a leader onwards. Names in quotation marks
+ * are from its source code, org.apache.zookeeper.server.quorum.
  */
 import { List, Map, Record, type RecordOf, Set } from "immutable";
 import { lastZxid, type Node, type Zxid } from "../zab/server.ts";
@@ -12,27 +12,33 @@ export interface ServerFields {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: Log;
-  /** What is on disk as long as memory has a snapshot that is not; null if the log is. */
+  /** The log on disk while memory holds a snapshot that is not written yet; null if `log` is on disk. */
   readonly disk: Log | null;
-  /** Transactions that a restart passes over, as the snapshot on disk is marked as having them. */
+  /** Transactions that a restart skips, because the snapshot on disk is marked as containing them. */
   readonly passedOver: Log;
   // In memory.
   readonly role: "looking" | "following" | "leading";
   readonly phase: "election" | "synchronization" | "broadcast";
-  /** How many transactions of the log clients of this server can see. */
+  /** The number of transactions in the log that this server's clients can see. */
   readonly applied: number;
-  /** The last transaction that it tells of itself in an election. */
+  /** The last zxid that the server reports in an election. */
   readonly claimed: Zxid;
-  // Followers. Proposals that nobody has begun to write ("packetsNotLogged"), those that the log thread will write
-  // ("SyncRequestProcessor"), commits that the commit thread will apply, and what is done of a NEWLEADER.
+  // Followers:
+  // unlogged  proposals that no thread has started to write ("packetsNotLogged")
+  // queue     proposals that the log thread will write ("SyncRequestProcessor")
+  // commits   commits that the commit thread will apply
+  // done      the number of completed steps of the current NEWLEADER
   readonly leader: Node | null;
   readonly unlogged: Log;
   readonly queue: Log;
   readonly commits: Log;
   readonly done: number;
-  /** Transactions that it has, and as a leader would not send to others ("committedLog" lacks them); see versions.ts. */
+  /** Transactions that the server has but would not send as a leader, as "committedLog" lacks them; see versions.ts. */
   readonly untold: Log;
-  // Leaders: who has acknowledged NEWLEADER (true), and up to which transaction each follower has the log.
+  // Leaders:
+  // followers  whether each connected follower has acknowledged NEWLEADER
+  // counted    the followers that count towards the quorum for NEWLEADER
+  // acked      the number of transactions that each follower has acknowledged
   readonly followers: Map<Node, boolean>;
   readonly counted: Set<Node>;
   readonly acked: Map<Node, number>;
@@ -70,37 +76,37 @@ interface Header {
 }
 
 export type Message =
-  /** All that is committed, for a follower that lacks something of it. */
+  /** All committed transactions, for a follower that lacks some of them. */
   | (Header & { readonly type: "SNAP"; readonly txns: Log })
   /**
-   * DIFF or TRUNC, the proposals and commits after it, and NEWLEADER itself: until that comes a follower does nothing with them
-   * that a crash would not undo.
+   * Combines DIFF or TRUNC, the proposals and commits that follow, and NEWLEADER itself. That is sound because, until
+   * NEWLEADER arrives, a crash would undo everything that a follower does with the earlier messages.
    */
   | (Header & {
       readonly type: "NEWLEADER";
       readonly epoch: number;
-      /** The transaction after which the follower's log is cut off; null for DIFF. */
+      /** The follower truncates its log after this transaction; null for DIFF. */
       readonly cutAfter: Zxid | null;
       readonly txns: Log;
-      /** How many of these are committed. */
+      /** The number of transactions in `txns` that are committed. */
       readonly committed: number;
-      /** Whether it comes after a SNAP, which the follower now writes. */
+      /** Whether this message follows a SNAP. The follower then writes that snapshot to disk. */
       readonly isSnapshot: boolean;
     })
   | (Header & { readonly type: "UPTODATE" })
-  /** An ACK with counter 0 is that of NEWLEADER. */
+  /** An ACK whose zxid has the counter 0 acknowledges NEWLEADER. */
   | (Header & { readonly type: "PROPOSAL" | "COMMIT" | "ACK"; readonly zxid: Zxid });
 
 export type MessageOf<Type extends Message["type"]> = Message & { readonly type: Type };
 
-/** All that a follower was told to write, whether it is written or not. */
+/** Returns the transactions that a follower has written or has queued for writing. */
 export const accepted = ({ log, queue }: ServerRecord): Log => log.concat(queue);
 
-/** Writes transactions. */
+/** Returns the server after it has written these transactions to its log. */
 export const withWritten = (me: ServerRecord, txns: Log): ServerRecord =>
   me.merge({ log: me.log.concat(txns), disk: me.disk === null ? null : me.disk.concat(txns) });
 
-/** After a crash: the disk is read again. */
+/** Returns the server after a crash and a restart from its disk. */
 export function restarted({
   acceptedEpoch,
   currentEpoch,

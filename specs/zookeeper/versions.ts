@@ -1,31 +1,40 @@
 /**
- * ZooKeeper: what versions, and repairs that were proposed, differ in: the order in which a follower does what NEWLEADER asks for,
- * and what a server remembers when it looks for a leader again.
+ * ZooKeeper: its versions and proposed fixes. They differ in the order of a follower's steps for NEWLEADER, and in the
+ * state that a server keeps when it looks for a leader again.
  */
 import { lastZxid } from "../zab/server.ts";
 import { accepted, Server, type ServerRecord } from "./server.ts";
 
 /**
- * One thing that a follower does with a NEWLEADER: writes the epoch; writes all proposals, or only those that are committed;
- * leaves them to the log thread; shows clients what is committed; answers.
+ * One step in a follower's handling of NEWLEADER:
+ * epoch          Writes the epoch.
+ * log            Writes all proposals.
+ * log-committed  Writes only the committed proposals.
+ * queue          Hands the proposals to the log thread.
+ * apply          Makes the committed transactions visible to clients.
+ * apply-untold   Like apply, but leaves them out of the in-memory log that the server would send as a leader.
+ * answer         Sends the ACK.
  */
 export type Deed = "epoch" | "log" | "log-committed" | "queue" | "apply" | "apply-untold" | "answer";
 
 export interface Version {
-  /** In their order. Between two of them the follower may crash, and its other threads go on. */
+  /** The steps, in order. Between two steps the follower may crash, and its other threads continue. */
   readonly deeds: readonly Deed[];
-  /** What a server is that looks for a leader again without having crashed. */
+  /** Returns a server that looks for a leader again without having crashed. */
   readonly lookingAgain: (me: ServerRecord) => ServerRecord;
-  /** Whether a snapshot is marked as having what is committed while it is made, and that comes after NEWLEADER. */
+  /**
+   * Whether a snapshot is marked as containing the transactions that commit while it is made, which follow NEWLEADER.
+   */
   readonly marksAhead?: boolean;
   /**
-   * Set where the mistake shows only with snapshots (true), or only without. With them a follower that lacks anything committed
-   * is sent all of it in a snapshot, which it writes before it answers; so nothing committed comes as a proposal.
+   * True if the bug shows only with snapshots, false if only without them. With snapshots, a follower that lacks a
+   * committed transaction gets all of them in a snapshot, and writes it before it responds. No committed transaction
+   * then arrives as a proposal.
    */
   readonly needsSnapshots?: boolean;
 }
 
-/** The log thread ends when its queue is written; what is claimed is read from the log after that. */
+/** The log thread writes its whole queue before it exits. The server then reads its last zxid from the log. */
 const lookingAgain = (me: ServerRecord): ServerRecord => {
   const { acceptedEpoch, currentEpoch, applied, disk, passedOver } = me;
   const log = disk ?? accepted(me);
@@ -35,16 +44,16 @@ const lookingAgain = (me: ServerRecord): ServerRecord => {
 export const VERSIONS = {
   // ZOOKEEPER-4394, pull request #2152: 3.9.3.
   repaired: { deeds: ["log-committed", "apply", "epoch", "answer"], lookingAgain },
-  // Before ZOOKEEPER-3911: proposals are written when the follower is up to date.
+  // Before ZOOKEEPER-3911: the follower writes the proposals only after UPTODATE.
   "unlogged-until-uptodate": { deeds: ["epoch", "answer"], lookingAgain, needsSnapshots: false },
-  // After it: the log thread writes them, some time. 3.9.0.
+  // After ZOOKEEPER-3911, as in 3.9.0: the log thread writes the proposals asynchronously.
   "logged-by-thread": { deeds: ["epoch", "queue", "answer"], lookingAgain },
   // Pull requests #1848, #1930, #1993 and #2111.
   "pr-1848": { deeds: ["epoch", "log", "apply", "answer"], lookingAgain },
   "pr-1930": { deeds: ["queue", "epoch", "answer"], lookingAgain },
   "pr-1993": { deeds: ["epoch", "log", "answer"], lookingAgain },
   "pr-2111": { deeds: ["log", "epoch", "answer"], lookingAgain },
-  // ZOOKEEPER-2845: what is claimed is what the memory has, and that is what was committed.
+  // ZOOKEEPER-2845: the server reports the last zxid that it has applied in memory, not the last one in its log.
   "claims-memory": {
     deeds: ["log-committed", "apply", "epoch", "answer"],
     lookingAgain: (me) => {
@@ -52,13 +61,14 @@ export const VERSIONS = {
       return next.set("claimed", lastZxid(next.log.take(next.applied)));
     },
   },
-  // ZOOKEEPER-4925: what is applied while a follower catches up is missing in the log that it keeps in memory for others. 3.9.3.
+  // ZOOKEEPER-4925, in 3.9.3: transactions that a follower applies while it catches up are missing from the in-memory
+  // log that it would send to others.
   "hole-in-memory": {
     deeds: ["log-committed", "apply-untold", "epoch", "answer"],
     lookingAgain: (me) => lookingAgain(me).set("untold", me.untold),
     needsSnapshots: false,
   },
-  // ZOOKEEPER-3642: a snapshot that was not written when the leader was lost stays in memory.
+  // ZOOKEEPER-3642: if the follower loses its leader before it has written a snapshot, the snapshot stays in memory.
   "snapshot-in-memory": {
     deeds: ["log-committed", "apply", "epoch", "answer"],
     lookingAgain: (me) => {
@@ -67,14 +77,14 @@ export const VERSIONS = {
     },
     needsSnapshots: true,
   },
-  // ZOOKEEPER-3104: NEWLEADER is sent before the snapshot is made.
+  // ZOOKEEPER-3104: the leader queues NEWLEADER before it makes the snapshot.
   "newleader-too-early": {
     deeds: ["log-committed", "apply", "epoch", "answer"],
     lookingAgain,
     marksAhead: true,
     needsSnapshots: true,
   },
-  // ZOOKEEPER-4712: the log thread goes on writing what it had left.
+  // ZOOKEEPER-4712: the log thread continues to write its queue after the server has started to look for a leader.
   "queue-survives": {
     deeds: ["log-committed", "apply", "epoch", "answer"],
     lookingAgain: (me) => {

@@ -1,9 +1,11 @@
 /**
- * Clients of a Raft cluster: operations with a name, which may be submitted again, and what becomes of them.
+ * Clients of a Raft cluster, which submit operations with an id and may retry them.
  *
- * A leader answers an operation when it has committed it; a client that gets no answer may submit it once more, to whoever
- * leads then. What a leader refuses because too many wait is refused for good. A server applies what it knows to be
- * committed, in order.
+ * Frozen: this file is kept for compatibility and gets no new features. New specs should use ../modules/sessions.ts.
+ *
+ * A leader responds to an operation once it has committed it. A client that gets no response may resubmit the operation
+ * to the current leader. If a leader refuses an operation because too many are pending, the refusal is final. A server
+ * applies committed entries in order.
  */
 import {
   type Environment,
@@ -27,24 +29,24 @@ interface OperationEntry {
 
 export interface ClientsOptions {
   readonly operations: number;
-  /** How often an operation may be submitted once more. */
+  /** The number of resubmissions, over all operations. */
   readonly retries: number;
   /** Whether a server applies an operation that it has applied before. */
   readonly repeats: "applied" | "ignored";
-  /** How many entries may wait for their commit at a leader; 0 for any number. */
+  /** The maximum number of uncommitted entries at a leader; 0 means no limit. */
   readonly waitingMax: number;
-  /** Whether a leader looks at that before it appends an entry. */
+  /** When a leader enforces `waitingMax`: before it appends the entry, after it, or never. */
   readonly refuses: "before" | "after" | "never";
-  /** Whether servers that crashed may come back, and whether the network may be partitioned. */
+  /** Whether crashed servers may restart (`restarts`), and whether the network may be partitioned (`partitions`). */
   readonly restarts: boolean;
   readonly partitions: boolean;
-  /** Where operations are applied; RedisRaft did it in the context of a waiting client alone. */
+  /** Which servers execute operations. RedisRaft executed them only on a server with a waiting client. */
   readonly applies: "everywhere" | "for-clients";
 }
 
 interface MachineFields {
   readonly applied: number;
-  /** What the operations that were executed have left. */
+  /** The operations that the server has executed, in order. */
   readonly data: List<Operation>;
 }
 type MachineRecord = RecordOf<MachineFields>;
@@ -69,17 +71,17 @@ export function declareClients(
   const refused = m.cell("refused", Set<Operation>());
   const retries = m.budget("retries", options.retries);
   const machine = m.perNode("machine", nodes, Machine());
-  /** Index and term of the entries that a leader took while most servers were down, */
+  /** The index and term of each entry that a leader accepted while at least half of the servers were down. */
   const stranded = m.history("stranded", Set<Place>(), (all, place: Place) => all.add(place));
-  /** and of those that waited at a leader that stepped down. */
+  /** The index and term of each entry that was uncommitted when its leader stepped down. */
   const abandoned = m.history("abandoned", Set<Place>(), (all, place: Place) => all.add(place));
-  /** Index and term of the entries that a leader took while another led a later term. */
+  /** The index and term of each entry that a leader accepted while another server led a later term. */
   const late = m.history("late", Set<Place>(), (all, place: Place) => all.add(place));
 
   const leads = (s: StateView, i: Node): boolean =>
     s.get(server, i).role === "leader" && !environment.isDown(s, i);
 
-  // A client submits an operation to leader i, perhaps again.
+  // A client submits or resubmits an operation to leader i.
   m.action("Submit", { i: nodes, operation: operations }, (s, { i, operation }) => {
     const me = s.get(server, i);
     if (me.role !== "leader" || s.get(refused).has(operation)) return;
@@ -119,7 +121,7 @@ export function declareClients(
     );
   });
 
-  // Leader i has not heard from a majority and gives up; what waits there may still be committed by others.
+  // Leader i cannot reach a majority and steps down. A later leader may still commit its pending entries.
   m.action("StepDown", { i: nodes }, (s, { i }) => {
     const me = s.get(server, i);
     const reached = nodes.count(
@@ -172,7 +174,7 @@ export function declareClients(
     (s, { i }) => committed(s, i).every((entry) => !s.get(refused).has(operationIn(entry))),
     { meaning: "an operation that was refused is never committed" },
   );
-  // Whoever comes back may acknowledge what was sent meanwhile.
+  // This invariant fails with restarts: a restarted server may acknowledge entries that were sent while it was down.
   if (!options.restarts)
     m.invariant(
       "NoCommitWithoutMajority",

@@ -1,26 +1,34 @@
 /**
  * The disk of dqlite's Raft library: snapshots, and a log in segments.
  *
- * Source: canonical/raft, src/uv_*.c as of 2021 to 2023. Entries are written to an open segment, a file whose name does not
- * say where it begins; the name of a closed one does. A barrier closes the open segments, in the background. A truncation
- * works on closed segments alone, so it needs a barrier first; so does a snapshot, since there was one.
+ * Frozen: this file is kept for compatibility and gets no new features. New specs should use ../modules (snapshots.ts,
+ * leader-writes.ts; see docs/RAFT.md).
  *
- * Three defects, each repaired upstream by itself:
- *   no-barrier         A snapshot closes nothing. After a crash, an open segment is read as if it began after the snapshot
- *                      (repaired by pull request #264, 2022).
- *   truncation-lost    The barrier of a snapshot owns all open segments. A truncation that comes meanwhile finds none to
- *                      wait for, and is never done on disk (issue #372, pull request #435, 2023).
+ * Source: canonical/raft, src/uv_*.c as of 2021 to 2023. A server writes entries to an open segment, a file whose name
+ * does not give its first index. The name of a closed segment does. A barrier closes the open segments in the
+ * background. A truncation works only on closed segments, so it needs a barrier first. Since pull request #264, a
+ * snapshot has a barrier too.
+ *
+ * Three defects, each fixed separately upstream:
+ *   no-barrier         A snapshot closes no segment. After a crash, the server reads an open segment as if it began
+ *                      right after the snapshot (fixed by pull request #264, 2022).
+ *   truncation-lost    The barrier of a snapshot owns all open segments. A concurrent truncation finds no segment to
+ *                      wait for, and never reaches the disk (issue #372, pull request #435, 2023).
  *   failed-write-kept  A follower whose write fails keeps the entry in memory (issue #450, pull request #466, 2023).
  *
  * A truncation has two assertions (uv_truncate.c):
- *   index < uv->append_next_index  The entry was written. Issue #450 reports this one; failed-write-kept violates it.
- *   i < n_segments                 A closed segment contains the entry. MALLORY reported this one (issue #291). It fails
- *                                  after the fault lostSegment, with or without a defect. The library has no repair for it.
+ *   index < uv->append_next_index  The entry was written. Issue #450 reports this assertion; failed-write-kept violates
+ *                                  it.
+ *   i < n_segments                 A closed segment contains the entry. MALLORY reported this assertion (issue #291).
+ *                                  It fails after the fault lostSegment, with or without a defect. The library has no
+ *                                  fix for it.
  *
- * Abstractions: a write is done before its handler ends, or has failed then. A leader counts its whole log as stored. A
- * snapshot has the entries that it stands for, and the log in memory keeps them: dqlite leaves 8192 entries behind a
- * snapshot, so that no server in a short run is sent the snapshot itself. A server that cannot read its disk does not
- * restart. A server stops only by a crash, never by a shutdown that closes its segments.
+ * Abstractions:
+ * - A write completes or fails within its handler. A leader counts its whole log as stored.
+ * - A snapshot contains the entries that it covers, and the in-memory log keeps them too. dqlite retains 8192 entries
+ *   behind a snapshot, so a leader never sends the snapshot itself in a short behaviour.
+ * - A server that cannot read its disk does not restart.
+ * - A server stops only by a crash, never by a shutdown that closes its segments.
  */
 import {
   assert,
@@ -39,13 +47,13 @@ export const DEFECTS = ["no-barrier", "truncation-lost", "failed-write-kept"] as
 export type Defect = "none" | (typeof DEFECTS)[number];
 
 interface SegmentFields {
-  /** The index of its first entry: in the name of a closed one; of others, only the running server knows it. */
+  /** The index of the first entry. A closed segment has it in its file name; otherwise it exists only in memory. */
   readonly first: number;
   readonly log: Log;
   /**
-   * closing: the barrier of a snapshot owns it, and a restart reads it as an open segment.
-   * unlinked: it is open and its file was deleted. Writes to it still succeed.
-   * missing: its file was deleted, so a barrier fails to close it. The server continues without noticing.
+   * closing: the barrier of a snapshot owns the segment, and a restart reads it as an open segment.
+   * unlinked: the segment is open and its file was deleted. Writes to it still succeed.
+   * missing: the file was deleted, so a barrier fails to close the segment. The server continues without noticing.
    */
   readonly state: "open" | "closing" | "closed" | "unlinked" | "missing";
 }
@@ -57,7 +65,7 @@ type SegmentState = SegmentFields["state"];
 interface DiskFields {
   readonly snapshot: Log;
   readonly segments: Segments;
-  /** The index up to which a snapshot is being taken, or 0; forgotten in a crash. */
+  /** The last index of the snapshot in progress, or 0 if there is none. A crash resets it. */
   readonly taking: number;
 }
 type DiskRecord = RecordOf<DiskFields>;
@@ -75,9 +83,9 @@ function withStates(
   return segments.map((segment) => segment.set("state", changes[segment.state] ?? segment.state));
 }
 
-// --- what is done to a disk ------------------------------------------------------------------------------
+// --- disk operations -------------------------------------------------------------------------------------
 
-/** An entry is written to the open segment, or to a new one. */
+/** Returns the disk with an entry appended to the open segment, or to a new segment if none is open. */
 function written(disk: DiskRecord, index: number, entry: Entry): DiskRecord {
   const { segments } = disk;
   const last = segments.last();
@@ -89,7 +97,7 @@ function written(disk: DiskRecord, index: number, entry: Entry): DiskRecord {
   );
 }
 
-/** Closed segments as the directory lists them: a file that gets the name of another replaces it. */
+/** Returns the closed segments as the directory lists them. A newer file replaces an older file with the same name. */
 function closedIn(segments: Segments): Segments {
   const closed = segments.filter(({ state }) => state === "closed");
   const isReplaced = (old: SegmentRecord, at: number): boolean =>
@@ -106,7 +114,7 @@ function truncated(disk: DiskRecord, index: number): DiskRecord | null {
   const cut = closed.get(at)!;
   const rest = cut.set("log", cut.log.take(index - cut.first));
   const kept = rest.log.isEmpty() ? closed.take(at) : closed.take(at).push(rest);
-  // The server still counts their entries as written.
+  // The server still counts the entries of missing segments as written.
   const missing = segments.filter(({ state, first }) => state === "missing" && first < index);
   return disk.set(
     "segments",
@@ -114,7 +122,7 @@ function truncated(disk: DiskRecord, index: number): DiskRecord | null {
   );
 }
 
-/** The snapshot is written, and the segments of its barrier are closed. */
+/** Returns the disk after the snapshot is written and its barrier has closed the segments. */
 function withSnapshot(disk: DiskRecord, log: Log): DiskRecord {
   return Disk({
     snapshot: log.take(disk.taking),
@@ -122,11 +130,13 @@ function withSnapshot(disk: DiskRecord, log: Log): DiskRecord {
   });
 }
 
-/** What a start makes of a disk (uv.c, uvLoadSnapshotAndEntries and uvFilterSegments); null if it gives up. */
+/**
+ * Returns the disk and log after startup (uv.c, uvLoadSnapshotAndEntries and uvFilterSegments); null if startup fails.
+ */
 function loaded({ snapshot, segments }: DiskRecord): { readonly disk: DiskRecord; readonly log: Log } | null {
   const closed = closedIn(segments);
   const open = segments.filter(isOpenFile);
-  // The longest list of closed segments without a gap, from the last one back.
+  // Keep the longest suffix of closed segments that has no gap.
   let from = Math.max(0, closed.size - 1);
   while (from > 0 && lastIndex(closed.get(from - 1)!) === closed.get(from)!.first - 1) from--;
   let kept = closed.skip(from);
@@ -153,22 +163,22 @@ function storedIn({ snapshot, segments }: DiskRecord): number {
 
 export interface DiskOptions {
   readonly defect: Defect;
-  /** Snapshots that may be taken, by any servers. */
+  /** The number of snapshots that all servers together may take. */
   readonly snapshots: number;
-  /** Crashes, each followed by a restart from disk. */
+  /** The number of crashes, each followed by a restart from disk. */
   readonly restart: number;
-  /** Writes of a follower that fail. */
+  /** The number of writes that may fail on followers. */
   readonly writeError: number;
-  /** Deletions of the open segment files of a running server; 0 unless given. */
+  /** How often the open segment files of a running server may be deleted; 0 by default. */
   readonly lostSegment?: number;
 }
 
 export interface Disks {
   readonly disk: PerNode<Node, DiskRecord>;
-  /** For the options of the same name of a cluster. */
+  /** `appended` and `store` are values for the cluster options with the same names. */
   readonly appended: (s: State, i: Node, me: ServerRecord) => State;
   readonly store: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
-  /** Snapshots, crashes and properties, once there are servers. */
+  /** Declares snapshots, crashes and properties. Call it after `declareCluster`. */
   readonly declare: (cluster: Cluster) => void;
 }
 
@@ -180,11 +190,11 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
   const writeError = m.faultBudget("writeError", options.writeError);
   let servers: Cluster;
 
-  /** Returns how many entries of a log of this size the server has written: all, unless it keeps those that failed. */
+  /** Returns how many of the first `size` entries are on disk. That is all of them, except with failed-write-kept. */
   const storedOf = (mine: DiskRecord, size: number): number =>
     defect === "failed-write-kept" ? Math.min(size, storedIn(mine)) : size;
 
-  /** The disk numbers entries itself, so an entry that follows a failed write gets the index of that write. */
+  /** Writes an entry. The disk numbers entries itself, so the entry after a failed write gets that write's index. */
   const write = (mine: DiskRecord, index: number, entry: Entry): DiskRecord =>
     written(mine, storedOf(mine, index - 1) + 1, entry);
 
@@ -202,7 +212,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         .set(server, i, me.merge({ log: entries, commitIndex }))
         .send(net, { ...answer, matchIndex });
     };
-    // The first entry that is not as it was.
+    // The index of the first new or changed entry, or 0 if the log is unchanged.
     const index = me.log.findIndex((entry, at) => entry !== log.get(at)) + 1;
     if (index === 0) return became(s, me.log, answer.matchIndex);
 
@@ -210,7 +220,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
     if (index <= log.size) {
       assert(index <= storedOf(mine, log.size), "the truncation index is below the index of the next write");
       const isLost = defect === "truncation-lost" && !mine.segments.some(takesWrites);
-      // The message waits for the barrier of the snapshot.
+      // The message stays in flight until the snapshot's barrier completes.
       if (mine.taking > 0 && !isLost) return;
       if (mine.taking === 0) {
         const rest = truncated(mine, index);
@@ -233,7 +243,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
     servers = cluster;
     const { server } = cluster;
 
-    // Server i begins to write a snapshot of all that it has applied, and closes its open segments.
+    // Server i starts to write a snapshot of all applied entries, and starts to close its open segments.
     if (options.snapshots > 0) {
       m.action("TakeSnapshot", { i: nodes }, (s, { i }) => {
         const { commitIndex, log } = s.get(server, i);
@@ -268,7 +278,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         { fault: "restart" },
       );
 
-    // Something outside server i deletes its open segment files while it runs.
+    // Another process deletes the open segment files of server i while the server runs.
     if (lostSegment > 0) {
       const losses = m.faultBudget("lostSegment", lostSegment);
       m.action(

@@ -1,11 +1,14 @@
 /**
- * A leader that writes its log in the background: entries are stored one by one, some time after they were appended.
+ * A leader that writes its log in the background: it stores entries one by one, some time after it appends them.
  *
- * With it an assertion of canonical/raft, removed by pull request #233: when a write ends on a leader that is no member of
- * its own configuration, the entry is the change that removed it.
+ * Frozen: this file is kept for compatibility and gets no new features. New specs should use
+ * ../modules/leader-writes.ts.
  *
- * Abstraction: only the assertion reads what is stored. A leader counts itself for an entry as soon as it has appended it, where
- * canonical/raft waits for the write; and a crash costs it no entry.
+ * The model includes an assertion that canonical/raft removed in pull request #233: if a write completes on a leader
+ * that is not in its own configuration, the written entry is the change that removed the leader.
+ *
+ * Abstraction: only the assertion reads the number of stored entries. A leader counts itself towards a commit as soon
+ * as it appends an entry, whereas canonical/raft waits for the write. A crash loses no entry.
  */
 import { assert, type IdSet, type Model } from "dscheck";
 import type { Cluster } from "../cluster.ts";

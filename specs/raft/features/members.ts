@@ -1,12 +1,13 @@
 /**
- * Membership changes, one server at a time (Ongaro's dissertation, chapter 4), and what systems made of them.
+ * Membership changes, one server at a time (Ongaro's dissertation, chapter 4), with the variants of real systems.
  *
- * A configuration is an entry of the log. The first is there from the start, committed, on every server that it names; a
- * server that is in none takes no part until it is sent one. `effective`: a server goes by the latest configuration in its
- * log, or (etcd 0.x) by the latest that it knows to be committed. `pending`: how many changes may be under way.
+ * Frozen: this file is kept for compatibility and gets no new features. New specs should use
+ * ../modules/configurations.ts, which combines with the other modules. Only this file has the option `effective`,
+ * servers that start without a configuration, and a leader that steps down in the step of its commit.
  *
- * New variants should build on ../modules/configurations.ts, which combines with the other modules. This file has what that
- * one lacks: `effective`, servers that begin without a configuration, and a leader that steps down in the step of its commit.
+ * A configuration is a log entry. The founders start with the first configuration, already committed. Any other server
+ * is inactive until it receives a configuration. `effective` selects the configuration that a server uses: the latest
+ * in its log, or (etcd 0.x) the latest that it knows to be committed. `pending` limits concurrent changes.
  */
 import { type IdSet, type Model, type State, type StateView, type Value, value } from "dscheck";
 import { List, Map } from "immutable";
@@ -24,12 +25,12 @@ import {
   type ServerRecord,
 } from "../server.ts";
 
-/** A spare has the log, and neither votes nor counts. */
+/** A spare receives the log, but neither votes nor counts towards a quorum. */
 type Part = "voter" | "spare";
 type Members = Map<Node, Part>;
 type MembersEntry = Value<{ readonly term: number; readonly members: Members }>;
 
-/** The changes, and the actions that ask for them. */
+/** The name of the action that requests each kind of change. */
 const ACTION_OF = {
   add: "AddServer",
   remove: "RemoveServer",
@@ -40,26 +41,29 @@ const ACTION_OF = {
 export interface MembersOptions {
   /** How many servers are members at the start. */
   readonly founders: number;
-  /** Changes that may be asked for. */
+  /** The number of membership changes that may be requested. */
   readonly changes: number;
   readonly does: readonly (keyof typeof ACTION_OF)[];
   readonly pending: "unlimited" | "one" | "one-after-own-entry";
   readonly effective: "append" | "commit";
-  /** Which leader steps down when a configuration is committed: one that is no member of it, or one without a vote in it. */
+  /** When a leader steps down after a configuration commits: if it is not a member, or already if it is not a voter. */
   readonly leaves: "no-member" | "no-voter";
-  /** Which servers start elections: also those that a change removes, until they know it to be committed (the default), or voters alone. */
+  /**
+   * Which servers start elections. "removed-too" (the default) includes a removed server until it knows that its
+   * removal is committed; "voters" does not.
+   */
   readonly stands?: "removed-too" | "voters";
 }
 
 export interface Membership {
   readonly rules: Partial<Rules> & Pick<Rules, "mayStand" | "others" | "isQuorum">;
-  /** For the option of the same name of a cluster. */
+  /** The value for the cluster option `led`. */
   readonly led: (me: ServerRecord, i: Node) => ServerRecord;
   readonly membersOf: (me: ServerRecord) => Members;
   readonly declare: (m: Model, cluster: Cluster) => void;
 }
 
-/** Null for an entry of a client. */
+/** Returns the configuration in an entry, or null for a client's entry. */
 export function membersIn(entry: Entry): Members | null {
   return typeof entry === "object" && "members" in entry ? (entry as MembersEntry).members : null;
 }
@@ -69,7 +73,7 @@ const latestIn = (log: Log): Members => {
   return entry === undefined ? Map() : membersIn(entry)!;
 };
 
-/** Whether a server knows the latest configuration in its log to be committed. */
+/** Returns whether a server knows the latest configuration in its log to be committed. */
 const isSettled = ({ log, commitIndex }: ServerRecord): boolean =>
   log.skip(commitIndex).every((entry) => membersIn(entry) === null);
 
@@ -86,8 +90,8 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
 
   const rules: Membership["rules"] = {
     // "A server that is not part of its own latest configuration should still start new elections, as it might still be
-    // needed until the Cnew entry is committed" (dissertation, 4.2.2). It does not count its own vote: see isQuorum.
-    // A server that has demoted itself may be needed in the same way.
+    // needed until the Cnew entry is committed" (dissertation, 4.2.2). It does not count its own vote; see isQuorum. A
+    // server that has demoted itself may be needed in the same way.
     mayStand: (me, i) => {
       const part = membersOf(me).get(i);
       if (part === "voter") return true;
@@ -102,7 +106,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
     isQuorum: (me, test) => isMajority(membersOf(me), test),
   };
 
-  // "A leader that is removed from the configuration steps down once the Cnew entry is committed" (dissertation, 4.2.2).
+  // "A leader that is removed from the configuration steps down once the Cnew entry is committed" (section 4.2.2).
   const led = (me: ServerRecord, i: Node): ServerRecord => {
     if (me.role !== "leader" || !isSettled(me)) return me;
     const part = latestIn(me.log).get(i);
@@ -131,7 +135,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       return options.pending === "one" || hasCommittedInTerm(me);
     };
 
-    /** Leader i appends a configuration. */
+    /** Makes leader i append the configuration that `make` returns. Returns null if the change is not allowed. */
     const change = (s: State, i: Node, make: (members: Members) => Members): State | null => {
       const me = s.get(server, i);
       if (me.role !== "leader" || !mayChange(me)) return null;

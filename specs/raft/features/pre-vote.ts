@@ -1,8 +1,11 @@
 /**
  * Pre-vote: a server asks whether it could win before it raises its term (Ongaro's dissertation, section 9.6).
  *
- * Each timeout makes a server ask. That changes neither its term nor its vote, and nor does an answer. Until pull request #247
- * (2021) a server of canonical/raft forgot its vote when it began to ask: `forgets`.
+ * Frozen: this file is kept for compatibility and gets no new features. New specs should use ../modules/pre-vote.ts.
+ *
+ * At each timeout a server requests pre-votes. Neither a request nor a response changes a term or a vote. The option
+ * `forgets` models canonical/raft before pull request #247 (2021), where a server cleared its vote when it requested
+ * pre-votes.
  */
 import type { IdSet, Model } from "dscheck";
 import { Set } from "immutable";
@@ -13,7 +16,7 @@ interface PreVote {
   readonly type: "PreVote";
   readonly from: Node;
   readonly to: Node;
-  /** The term in which it would stand. */
+  /** The term in which the sender would campaign. */
   readonly term: number;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
@@ -26,14 +29,14 @@ interface PreVoteResponse {
 }
 
 /**
- * The servers of the cluster must not start elections by themselves: its option `timeouts`.
- * @deprecated It sends no refusals, so a cluster can be left without a server that could win. Use ../modules/pre-vote.ts.
+ * Adds pre-vote to a cluster. The cluster must have `timeouts: false`, so that only pre-votes start elections.
+ * @deprecated It sends no refusals, so a cluster can be left with no server that can win. Use ../modules/pre-vote.ts.
  */
 export function declarePreVote(m: Model, nodes: IdSet<Node>, cluster: Cluster, forgets: boolean): void {
   const { server, rules, stand } = cluster;
   const net = m.network<PreVote | PreVoteResponse>("pre-votes", nodes, { kind: "bag" });
   const polls = m.budget("polls", 3);
-  /** The servers that would vote for a server that asks, itself included; empty for a server that does not ask. */
+  /** The servers that granted each server a pre-vote, itself included; empty if the server is not asking. */
   const promised = m.perNode("promised", nodes, Set<Node>());
 
   // Server i asks whether the others would vote for it in the next term.
@@ -63,7 +66,7 @@ export function declarePreVote(m: Model, nodes: IdSet<Node>, cluster: Cluster, f
     return would ? s.send(net, { type: "PreVoteResponse", from: i, to: from, term }) : s;
   });
 
-  // With the promises of a quorum it starts an election.
+  // A server counts a pre-vote, and starts an election once it has a quorum.
   m.receive("HandlePreVoteResponse", net, "PreVoteResponse", (s, { from, to: i, term }) => {
     const me = s.get(server, i);
     const all = s.get(promised, i);

@@ -1,4 +1,4 @@
-/** Raft: seeded bugs of the modules. Each is a feature; the manifest has bounds that show it. */
+/** Raft: seeded bugs in the modules. Each bug is a feature; the manifest has the bounds that show it. */
 import { List } from "immutable";
 import { type AnyFeature, allReductions, type Feature, feature } from "../feature.ts";
 import { type Log, lastTerm, termOf } from "../server.ts";
@@ -13,7 +13,7 @@ import type { Sessions } from "./sessions.ts";
 import type { Snapshots } from "./snapshots.ts";
 
 interface ModuleBug {
-  /** Of each of these lists one module must be on. */
+  /** The bug needs at least one module from each of these lists. */
   readonly needs: readonly (readonly Switch[])[];
   readonly feature: AnyFeature;
 }
@@ -40,14 +40,14 @@ export const MODULE_BUGS = {
     rules: ({ retrying }) => ({ retrying: (me, j) => retrying(me, j).set("hasRetried", true) }),
     marks: (me, { type }) => (type === "AppendEntries" && me.hasRetried ? { entries: List() } : {}),
   }),
-  // It takes two leaders in a term, so one vote also wins an election.
+  // This bug needs two leaders in one term, so the change also lets a single vote win an election.
   "leader-accepts-entries": bug([], {
     rules: ({ recognizing, isQuorum }) => ({
       recognizing: (me) => (me.role === "leader" ? me : recognizing(me)),
       isQuorum: (me, test) => me.role === "candidate" || isQuorum(me, test),
     }),
   }),
-  // Flexible quorums whose sizes add up to the number of servers, and not to more.
+  // Flexible quorums that need not intersect: the election and commit quorums add up to exactly the cluster size.
   "commit-quorum-too-small": bug([], {
     rules: ({ isQuorum, peers }) => ({
       isQuorum: (me, test) => {
@@ -75,7 +75,7 @@ export const MODULE_BUGS = {
     rules: ({ installed }) => ({
       installed: (me, snapshot) => installed(me, snapshot).set("currentTerm", lastTerm(snapshot)),
     }),
-    // It changes nothing about how votes and answers are counted.
+    // The bug does not change how servers count votes and responses.
     keeps: { steps: [] },
   }),
   "leader-grants-pre-vote": bug<PreVote>(["preVote"], {
@@ -85,26 +85,26 @@ export const MODULE_BUGS = {
   }),
   "read-not-confirmed": bug<ReadIndex>([["readIndex", "followerReads"]], {
     rules: () => ({ isConfirmed: () => true }),
-    // It only answers earlier.
+    // The bug only makes the leader answer a read earlier.
     keeps: allReductions(),
   }),
   "follower-reads-early": bug<FollowerReads>(["followerReads"], {
     rules: () => ({ hasApplied: () => true }),
   }),
-  // The leader trusts its timer, and does not look at the clock. With a margin that is safe until the process pauses.
+  // The leader trusts its timer and does not read the clock. With a margin, that is safe unless the process pauses.
   "lease-ends-by-timer": bug<Leases>(["leases"], {
     rules: ({ hasLease }) => ({ hasLease: (me) => hasLease(me, 0) }),
-    // It only answers for longer.
+    // The bug only makes the leader answer reads for longer.
     keeps: allReductions(),
   }),
   "promise-not-persisted": bug<Leases>(["leases"], {
     rules: ({ restarted }) => ({ restarted: (me) => restarted(me).set("promisedUntil", 0) }),
-    // It is a restart, and a promise that ends early.
+    // The bug equals a normal restart plus a lease promise that expires early.
     keeps: allReductions(),
   }),
   "change-before-own-entry": bug<Configurations>([CHANGING], {
     rules: () => ({ mayChange: isSettled }),
-    // A change before a commit is a change before the answer that brings the commit.
+    // `steps` stays sound: a change before a commit equals a change before the response that causes the commit.
     keeps: { ...allReductions(), entries: false },
   }),
   "concurrent-changes": bug<Configurations>([CHANGING], { rules: () => ({ mayChange: () => true }) }),
@@ -118,7 +118,7 @@ export const MODULE_BUGS = {
       },
     }),
   }),
-  // An operator wipes a server whose removal is committed, and starts it again under its old name.
+  // An operator wipes a server whose removal is committed, and restarts it under its old id.
   "identity-reused": bug<Configurations>([CHANGING], {
     declare(m, { nodes, server }) {
       const wipes = m.faultBudget("wipes", 1);
@@ -136,7 +136,7 @@ export const MODULE_BUGS = {
         { fault: true, by: null },
       );
     },
-    // Neither argument rests on what a server remembers.
+    // These two reductions do not depend on a server's persistent state.
     keeps: { sending: [], steps: [] },
   }),
   "sessions-not-in-snapshot": bug<Sessions>(["sessions", "snapshots"], {

@@ -1,7 +1,9 @@
 /**
- * Check-quorum with stickiness (Ongaro's dissertation, sections 6.2 and 4.2.3). A leader steps down if no quorum has answered
- * it since its last check. A leader, and a server that has heard of one lately, drop requests for votes and pre-votes, unless
- * they come from a leadership transfer. Both timers may run out at any time; leases.ts has the clocks.
+ * Check-quorum with leader stickiness (Ongaro's dissertation, sections 6.2 and 4.2.3).
+ *
+ * A leader steps down if no quorum has responded since its last check. Leaders, and servers that have recently heard
+ * from a leader, drop vote and pre-vote requests unless a leadership transfer caused them. Both timers may expire at
+ * any time; leases.ts models clocks.
  */
 import { Set } from "immutable";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
@@ -11,9 +13,9 @@ import { asFollower, type Node, type ServerRecord, withTerm } from "../server.ts
 
 export interface CheckQuorum {
   readonly fields: {
-    /** The current term, if the server has heard of its leader lately. */
+    /** The current term if the server has recently heard from its leader, or else null. */
     readonly heardIn: number | null;
-    /** The servers that have answered a leader since its last check. */
+    /** The servers that have responded to this leader since its last check. */
     readonly active: Set<Node>;
   };
   readonly rules: OwnRules<ServerWith<this>>;
@@ -23,7 +25,7 @@ interface OwnRules<Me> {
   readonly passesCheck: (me: Me) => boolean;
 }
 
-/** Whether a message asks a server to help replace its leader, against the leader's will. */
+/** Returns whether a message is a vote or pre-vote request that could depose the leader without a transfer. */
 export const isDisruptive = (
   me: ServerRecord,
   message: { readonly type: string; readonly term: number; readonly isTransfer?: boolean },
@@ -51,18 +53,18 @@ export const checkQuorum = feature<CheckQuorum>({
       ? me.set("active", me.active.add(cause.from))
       : me;
   },
-  // `refusals` and `heartbeats` need that a server can learn any term from its RequestVote. A follower still can, after MissLeader,
-  // and a heartbeat without news would only make it drop messages, which may as well stay under way. A leader cannot, so it
-  // has RefuseHeartbeat.
+  // `refusals` and `heartbeats` require that a server can learn any term from that term's RequestVote. A follower still
+  // can, after MissLeader. An omitted heartbeat would only make the follower drop messages, and those may as well stay
+  // in flight. A leader cannot learn a term that way, so the action RefuseHeartbeat exists.
   keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
   declare(m, { nodes, server, rules, become, marked }) {
-    // Server i has not heard of its leader for the shortest election timeout.
+    // Server i has not heard from its leader for the minimum election timeout.
     m.action("MissLeader", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       return me.heardIn !== null && become(s, i, me.set("heardIn", null));
     });
 
-    // Server j refuses a heartbeat of leader i with a later term. Stickiness does not protect a leader from that.
+    // Server j rejects leader i's heartbeat with a later term. Stickiness does not protect a leader from that.
     m.action(
       "RefuseHeartbeat",
       { i: nodes, j: nodes },
@@ -79,7 +81,8 @@ export const checkQuorum = feature<CheckQuorum>({
       { by: ["i", "j"] },
     );
 
-    // Server j answers a heartbeat without news. The core has no such answer; here it keeps an idle leader in office.
+    // Server j responds to an empty heartbeat. The core omits this response; here an idle leader needs it to pass its
+    // check.
     m.action(
       "AnswerHeartbeat",
       { i: nodes, j: nodes },
@@ -98,7 +101,7 @@ export const checkQuorum = feature<CheckQuorum>({
       { by: ["i", "j"] },
     );
 
-    // An election timeout has passed at leader i.
+    // Leader i checks its quorum after an election timeout.
     m.action("CheckQuorum", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       if (me.role !== "leader") return;

@@ -1,9 +1,10 @@
 /**
- * Configurations in the log (Ongaro's dissertation, chapter 4), for the modules that change them: single-changes.ts, joint.ts
- * and learners.ts.
+ * Cluster configurations as log entries (Ongaro's dissertation, chapter 4), for the modules that change them:
+ * single-changes.ts, joint.ts and learners.ts.
  *
- * A server goes by the latest configuration in its log or snapshot, committed or not, and by the first one before that. It
- * takes messages from any server. A leader begins a change only when the last one, and an entry of its own term, are committed.
+ * A server uses the latest configuration in its log or snapshot, committed or not, or the initial configuration if
+ * there is none. It accepts messages from any server. A leader starts a change only after it has committed both the
+ * previous change and an entry of its own term.
  */
 import { type Model, type State, type Value, value } from "dscheck";
 import { Set } from "immutable";
@@ -20,7 +21,7 @@ import { asFollower, type Entry, hasCommittedInTerm, isPrefix, type Node } from 
 
 export type Configuration = Value<{
   readonly voters: Set<Node>;
-  /** The voters of the old half of a joint configuration; empty in any other. */
+  /** The voters of C(old) in a joint configuration; empty in any other configuration. */
   readonly outgoing: Set<Node>;
   readonly learners: Set<Node>;
 }>;
@@ -31,9 +32,9 @@ export interface Configurations {
 }
 
 interface OwnRules<Me> {
-  /** The configuration by which a server goes. */
+  /** Returns the configuration that a server uses. */
   readonly configuration: (me: Me) => Configuration;
-  /** Whether a leader may begin a change. */
+  /** Returns whether a leader may begin a change. */
   readonly mayChange: (me: Me) => boolean;
 }
 
@@ -42,7 +43,7 @@ type Me = AnyServer & Configurations["fields"];
 const hasConfiguration = (entry: Entry): entry is Value<{ term: number; configuration: Configuration }> =>
   typeof entry === "object" && "configuration" in entry;
 
-/** Returns the index of the latest configuration in the log; 0 for the first one. */
+/** Returns the index of the latest configuration in the log, or 0 if the initial configuration still applies. */
 export const configurationIndex = (me: Me): number => me.log.findLastIndex(hasConfiguration) + 1;
 
 /** Returns the configuration in force at an index, or at the end of the log. */
@@ -55,7 +56,7 @@ export function configurationAt(me: Me, index = me.log.size): Configuration {
   return me.firstConfiguration;
 }
 
-/** Whether a server knows its latest configuration to be committed. */
+/** Returns whether a server knows its latest configuration to be committed. */
 export const isSettled = (me: Me): boolean => configurationIndex(me) <= me.commitIndex;
 
 export const hasVote = ({ voters, outgoing }: Configuration, i: Node): boolean =>
@@ -66,7 +67,9 @@ export function isQuorumOf({ voters, outgoing }: Configuration, test: (j: Node) 
   return isMajority(voters) && (outgoing.isEmpty() || isMajority(outgoing));
 }
 
-/** A server that a change removes may be needed until the change is committed (section 4.2.2). */
+/**
+ * Returns whether a server may campaign. A removed voter may be needed until its removal is committed (section 4.2.2).
+ */
 const isEligible = (me: Me, configuration: Configuration): boolean =>
   hasVote(configuration, me.id) ||
   (!isSettled(me) && hasVote(configurationAt(me, configurationIndex(me) - 1), me.id));
@@ -74,7 +77,7 @@ const isEligible = (me: Me, configuration: Configuration): boolean =>
 export const withConfiguration = <Leader extends Me>(me: Leader, configuration: Configuration): Leader =>
   withEntry(me, value({ term: me.currentTerm, configuration }));
 
-/** Leader i appends the configuration that `make` returns for its present one, if it may. */
+/** Makes leader i append the configuration that `make` derives from its current one. Returns null if it may not. */
 export type Propose = (
   s: State,
   cluster: ClusterWith<Configurations>,
@@ -95,7 +98,9 @@ export function declareChanges(m: Model, count: number): Propose {
   };
 }
 
-/** `outsiders` servers have no vote at the start; `areLearners` says whether they get the log. */
+/**
+ * Returns the feature. `outsiders` servers start without a vote: as learners if `areLearners`, or else as non-members.
+ */
 export const configurations = (outsiders: number, areLearners: boolean): AnyFeature =>
   feature<Configurations>({
     name: "configurations",
@@ -113,15 +118,15 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       },
       isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
     }),
-    // A candidate still asks every server, so each can learn every term. A configuration that depended on the commit index
-    // would make it matter when a server commits, and when it tells the others.
+    // A candidate still asks every server for its vote, so every server can learn every term. The reductions depend on
+    // the rule `configuration`: if it read the commit index, the timing of commits and their messages would matter.
     keeps: {
       ...allReductions("configuration"),
       ignored: [],
       refusals: [],
       entries: ["configuration", "mayChange"],
     },
-    // They speak of one set of quorums for all servers and all times.
+    // These lemmas assume that all servers use the same quorums at all times.
     waives: [
       "QuorumHoldsCommitted",
       "QuorumHoldsCommittedEver",

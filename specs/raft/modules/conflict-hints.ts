@@ -1,8 +1,8 @@
 /**
- * Conflict hints (Ongaro, Ousterhout 2014, end of section 5.3): a rejection tells the leader how far to step back.
+ * Conflict hints (Ongaro, Ousterhout 2014, end of section 5.3): a rejection says how far to move nextIndex back.
  *
- * Terms never decrease along a log. So the follower names its last entry that can still agree with the leader's, and the leader
- * goes on behind its own last entry that can agree with that one.
+ * Terms never decrease along a log. The follower therefore reports its last entry that could still match the leader's
+ * log. The leader continues after its own last entry that could match the reported entry.
  */
 import { type Value, value } from "dscheck";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
@@ -17,11 +17,11 @@ export interface ConflictHints {
 
 interface OwnRules<Me> {
   readonly hintFor: (me: Me, rejected: AppendEntries) => Hint;
-  /** Returns nextIndex for server j, of a leader that has stepped back as it would without a hint. */
+  /** Returns nextIndex for server j. Leader `me` has already decremented nextIndex as it would without a hint. */
   readonly nextAfterHint: (me: Me, j: Node, hint: Hint) => number;
 }
 
-/** Returns the last index, up to `index`, whose entry has no later term than `term`. */
+/** Returns the last index, up to `index`, whose entry has a term of at most `term`; 0 if there is none. */
 const lastUpTo = (log: Log, index: number, term: number): number =>
   log.take(index).findLastIndex((entry) => termOf(entry) <= term) + 1;
 
@@ -43,11 +43,11 @@ export const conflictHints = feature<ConflictHints>({
   settles: (me, { cause, rules }) => {
     if (cause?.type !== "AppendEntriesResponse" || me.role !== "leader") return me;
     const { from: j, hint = null } = cause;
-    // A leader that still waits has found the rejection stale (pipelining.ts).
+    // If the leader is still waiting for server j, pipelining.ts has discarded this rejection as stale.
     return hint === null || me.awaiting.has(j)
       ? me
       : me.setIn(["nextIndex", j], rules.nextAfterHint(me, j, hint));
   },
-  // A hint stands for several rejections in a row.
+  // A hint has the effect of several consecutive rejections.
   keeps: allReductions(),
 });

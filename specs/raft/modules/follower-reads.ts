@@ -1,6 +1,7 @@
 /**
- * Reads at followers (Ongaro's dissertation, section 6.4): a follower asks the leader for a confirmed read index, and answers
- * when it has applied that much. It needs read-index.ts. The terms in these two messages decide nothing.
+ * Follower reads (Ongaro's dissertation, section 6.4): a follower asks the leader for a confirmed read index, and
+ * answers the client once it has applied its log up to that index. Servers ignore the terms in ReadIndexRequest and
+ * ReadIndexResponse. This module needs read-index.ts.
  */
 import { Map } from "immutable";
 import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
@@ -8,7 +9,7 @@ import { confirming, type ReadIndex } from "./read-index.ts";
 import type { Readers } from "./reads.ts";
 
 export interface FollowerReads {
-  /** The reads that wait at this server, with their read index once it is known. */
+  /** Read number -> read index, for the reads that wait at this server; null until the leader sends the index. */
   readonly fields: { readonly waitingReads: Map<number, number | null> };
   readonly rules: OwnRules<ServerWith<this>>;
 }
@@ -22,10 +23,10 @@ export const followerReads = (readers: Readers): AnyFeature =>
     name: "follower reads",
     fields: { waitingReads: Map() },
     ownRules: () => ({ hasApplied: (me, index) => me.commitIndex >= index }),
-    // Any server that does not lead may ask, so nothing depends on a heartbeat that makes a candidate a follower.
+    // Candidates may serve reads too, so omitting a heartbeat that turns a candidate into a follower loses nothing.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say }) {
-      // A client asks server i, which takes server j for the leader.
+      // A client sends a read to server i, which believes that server j is the leader.
       m.action("FollowerRead", { i: nodes, j: nodes }, (s, { i, j }) => {
         const me = s.get(server, i);
         if (i === j || me.role === "leader") return;
@@ -39,7 +40,7 @@ export const followerReads = (readers: Readers): AnyFeature =>
         });
       });
 
-      // The request waits until its receiver can serve it, which may be never.
+      // The request stays in flight until its receiver can serve it, possibly forever.
       m.receive("HandleReadIndexRequest", net, "ReadIndexRequest", (s, request) => {
         const { from, to: i, read } = request;
         const before = s.get(server, i);

@@ -1,4 +1,4 @@
-/** Raft's modules: a switch for each, their bounds, and the features that they stand for. */
+/** Raft's modules: their switches, their bounds, and the feature that each switch enables. */
 import { faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
 import { hasFault } from "../cluster.ts";
 import type { AnyFeature } from "../feature.ts";
@@ -63,7 +63,7 @@ export const BOUNDS = {
 const READING: readonly Switch[] = ["readIndex", "followerReads", "leases"];
 export const CHANGING: readonly Switch[] = ["singleChanges", "joint", "learners"];
 
-/** The modules of which one must be on for a bound to mean something. */
+/** For each bound, the modules that use it. The bound has no effect unless one of them is on. */
 export const USERS: { readonly [Bound in Exclude<keyof typeof BOUNDS, "entriesMax">]: readonly Switch[] } = {
   writeError: ["leaderWrites"],
   maxSnapshots: ["snapshots"],
@@ -83,7 +83,7 @@ export const USERS: { readonly [Bound in Exclude<keyof typeof BOUNDS, "entriesMa
 export const hasAny = (p: ParameterValues<typeof SWITCHES>, some: readonly Switch[]): boolean =>
   some.some((name) => p[name]);
 
-/** Declares what the modules that are on share, and returns their features in the order in which they apply. */
+/** Declares the state that the enabled modules share, and returns their features in the order in which they apply. */
 export function declareModules(
   m: Model,
   p: ParameterValues<typeof SWITCHES & typeof BOUNDS> & { readonly maxElections: number },
@@ -93,7 +93,8 @@ export function declareModules(
   return [
     p.entriesMax > 1 && batches,
     p.noOp && noOp,
-    // Hints come after pipelining, which tells stale rejections, and snapshots after it, because they stop a stream.
+    // Pipelining comes first: hints rely on it to detect stale rejections, and snapshots must be able to stop its
+    // stream.
     p.pipelining && pipelining,
     p.conflictHints && conflictHints,
     p.snapshots && snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss")),

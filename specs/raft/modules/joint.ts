@@ -1,6 +1,7 @@
 /**
- * Joint consensus (Ongaro, Ousterhout 2014, section 6): any change of the voters, through a configuration in which elections and
- * commits need a majority of the old voters and one of the new. It needs configurations.ts. Both entries count as one change.
+ * Joint consensus (Ongaro, Ousterhout 2014, section 6): the voters change arbitrarily, through a joint configuration in
+ * which elections and commits need majorities of both the old and the new voters. The two configuration entries count
+ * as one change. This module needs configurations.ts.
  */
 import { changed, value } from "dscheck";
 import { Set } from "immutable";
@@ -28,7 +29,7 @@ export const joint = (propose: Propose): AnyFeature =>
         }),
       );
 
-      // Leader i knows C(old,new) to be committed, and appends C(new).
+      // Leader i appends C(new) once it knows that C(old,new) is committed.
       m.action("LeaveJoint", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         if (me.role !== "leader" || !rules.mayAppend(me) || !isSettled(me)) return;

@@ -1,8 +1,10 @@
 /**
- * A leader that sends entries while it writes them (Ongaro's dissertation, section 10.2.1). A write ends later, or fails.
+ * A leader that replicates entries while it writes them to disk (Ongaro's dissertation, section 10.2.1). A write
+ * completes in a later step, or fails.
  *
- * The leader counts itself only for what it has written, and a restart costs it the rest. Writes end in order, so a server
- * that stores a new term has stored its entries. Followers write before they answer, as in the core.
+ * The leader counts itself towards a commit only for entries that it has written, and loses the others in a restart.
+ * Writes complete in order, so a server that persists a new term has also persisted its entries. Followers write before
+ * they respond, as in the core.
  */
 import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
 import { asFollower, isPrefix } from "../server.ts";
@@ -14,7 +16,7 @@ export interface LeaderWrites {
 }
 
 interface OwnRules<Me> {
-  /** Returns a server after a failed write, whose entries it has removed from its log. */
+  /** Returns a server after a failed write. The unwritten entries are already removed from `me.log`. */
   readonly afterFailedWrite: (me: Me) => Me;
 }
 
@@ -34,12 +36,12 @@ export const leaderWrites = (failures: number): AnyFeature =>
     settles: (me, { before, rules }) => {
       if (me.currentTerm !== before.currentTerm) return me.set("unwritten", 0);
       const appended = me.role === "leader" ? Math.max(0, me.log.size - before.log.size) : 0;
-      // A snapshot has the entries that it covers on disk.
+      // Entries that a snapshot covers are on disk.
       return me.set("unwritten", Math.min(me.unwritten + appended, me.log.size - rules.offset(me)));
     },
-    // Terms and votes survive as before, and a server that loses entries never leads their term again.
+    // Terms and votes persist as in the core, and a server that loses entries never leads their term again.
     keeps: restingOn("afterFailedWrite"),
-    // Followers alone may commit an entry, which the leader then loses.
+    // An entry can commit on the followers' disks alone, and the leader can then lose it.
     waives: [
       "PermittedLogChange",
       "NoCommittedTruncation",
@@ -48,13 +50,13 @@ export const leaderWrites = (failures: number): AnyFeature =>
     declare(m, { nodes, server, rules, become }) {
       const writeError = m.faultBudget("writeError", failures);
 
-      // The oldest write of server i ends.
+      // The oldest pending write of server i completes.
       m.action("WriteDone", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         return me.unwritten > 0 && become(s, i, me.set("unwritten", me.unwritten - 1));
       });
 
-      // It fails, and so do the writes behind it.
+      // The oldest pending write of server i fails, and so do all later writes.
       if (failures > 0)
         m.action(
           "WriteFails",

@@ -1,7 +1,9 @@
 /**
- * Learners (Ongaro's dissertation, section 4.2.1): members that get the log, and neither count nor stand. It needs
- * configurations.ts. A learner votes when it is asked, because it may have been promoted without knowing. A promotion does not
- * wait for the learner to catch up, which includes every rule that does.
+ * Learners (Ongaro's dissertation, section 4.2.1): members that receive the log, but do not count towards a quorum or
+ * start elections. This module needs configurations.ts.
+ *
+ * A learner grants votes, because it may have been promoted without knowing. The leader may promote a learner at any
+ * time, so the model covers every policy that waits for the learner to catch up.
  */
 import { changed } from "dscheck";
 import { type AnyFeature, allReductions, feature } from "../feature.ts";
@@ -14,7 +16,7 @@ export const learners = (propose: Propose): AnyFeature =>
     declare(m, cluster) {
       const two = { i: cluster.nodes, j: cluster.nodes };
 
-      // Server j, a voter or no member, becomes a learner.
+      // Leader i makes server j, a voter or a non-member, a learner.
       m.action("MakeLearner", two, (s, { i, j }) =>
         propose(
           s,

@@ -1,9 +1,12 @@
 /**
- * Reads under a lease (Ongaro's dissertation, section 6.4.1): a leader answers at once while a quorum has promised to elect no other.
+ * Lease reads (Ongaro's dissertation, section 6.4.1): a leader answers reads at once while a quorum has promised not to
+ * elect another leader.
  *
- * `Renew` is a heartbeat that extends the lease. The lease lasts one tick from the sending, by the leader's clock. A promise lasts
- * one tick and the `margin` from the arrival, by the follower's clock. It survives a restart, which stands for a server that waits
- * that long when it starts. A leader that has sent TimeoutNow has no lease for the rest of its term: the message may arrive at any time.
+ * `Renew` is a heartbeat that extends the lease. The lease lasts one tick from the time of sending, by the leader's
+ * clock. A follower's promise lasts one tick plus `margin` from the time of arrival, by the follower's clock. The
+ * promise survives a restart; this models a server that waits that long when it starts.
+ *
+ * A leader that has sent TimeoutNow has no lease for the rest of its term, because that message may arrive at any time.
  */
 import type { Clock } from "dscheck";
 import { Map } from "immutable";
@@ -20,9 +23,9 @@ interface Renewal<Type> extends Header {
 
 export interface Leases {
   readonly fields: {
-    /** Until this time the server neither stands nor votes; 0 without a promise. */
+    /** Until this time the server neither campaigns nor votes; 0 if it has made no promise. */
     readonly promisedUntil: number;
-    /** Until when a leader relies on each server, itself included. */
+    /** For each server, the leader included, the time until which the leader relies on that server's promise. */
     readonly grants: Map<Node, number>;
     readonly isLeaseRevoked: boolean;
   };
@@ -54,13 +57,14 @@ export const leases = (
     }),
     settles: (me) => {
       if (me.role !== "leader") return me.merge({ grants: Map(), isLeaseRevoked: false });
-      // The field is there if transfer.ts is on.
+      // The field `hasSentTimeoutNow` exists only if transfer.ts is on.
       return me.get<boolean>("hasSentTimeoutNow", false) ? me.set("isLeaseRevoked", true) : me;
     },
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "RenewResponse" || (type === "Renew" && isSilent)),
-    // `refusals` and `heartbeats` need that a server can learn any term from its RequestVote. It can once its promise has ended.
-    // Until then it neither stands nor votes of its own accord, so a later term would only make it drop more messages.
+    // `refusals` and `heartbeats` require that a server can learn any term from that term's RequestVote. It can, once
+    // its promise has expired. Until then it neither campaigns nor votes on its own, so learning a later term earlier
+    // would only make it drop more messages.
     keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
     declare(m, { nodes, server, net, rules, become, say, fromLeader }) {
       const budget = m.budget("renewals", renewals);
@@ -106,7 +110,7 @@ export const leases = (
         return become(s, i, me.setIn(["grants", from], until), response);
       });
 
-      // The timer of leader i removes the grants that have run out.
+      // The timer of leader i removes the expired grants.
       m.action("EndGrants", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         const grants = me.grants.filter((until) => until > clock.now(s, i));
@@ -122,7 +126,7 @@ export const leases = (
         );
       });
 
-      // A client asks leader i, which looks at its clock and answers. A delay after that look cannot make the answer stale.
+      // Leader i gets a read, checks its lease and answers. A delay after the check cannot make the answer stale.
       m.action("LeaseRead", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         if (me.role !== "leader" || !rules.mayRead(me) || !rules.hasLease(me, clock.now(s, i))) return;

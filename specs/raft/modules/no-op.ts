@@ -1,4 +1,4 @@
-/** The empty entry with which a leader begins its term, to learn what is committed (Ongaro's dissertation, section 6.4). */
+/** A new leader appends an empty entry, to learn which entries are committed (Ongaro's dissertation, section 6.4). */
 import { value } from "dscheck";
 import { allReductions, feature } from "../feature.ts";
 import { withEntry } from "../protocol.ts";
@@ -8,6 +8,6 @@ export const noOp = feature({
   rules: ({ elected }) => ({
     elected: (me) => withEntry(elected(me), value({ term: me.currentTerm, isNoOp: true })),
   }),
-  // It is a client request that comes right after the election.
+  // The empty entry behaves like a client request that arrives right after the election.
   keeps: allReductions(),
 });

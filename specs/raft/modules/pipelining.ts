@@ -1,8 +1,10 @@
 /**
- * Pipelining (Ongaro's dissertation, section 10.2.2): a leader advances nextIndex when it sends, and does not wait for answers.
+ * Pipelining (Ongaro's dissertation, section 10.2.2): a leader advances nextIndex when it sends, and does not wait for
+ * responses.
  *
- * It streams to a follower whose place in the log it knows. After a rejection or a retry it probes, one message at a time, until
- * the follower acknowledges something new. A rejection names the prevIndex that it rejects, so that a stale one is recognized.
+ * The leader streams entries to a follower once it knows where their logs match. After a rejection or a retry it probes
+ * with one message at a time, until the follower acknowledges a new entry. A rejection carries the rejected prevIndex,
+ * so that the leader can recognize stale rejections.
  */
 import { Set } from "immutable";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
@@ -26,7 +28,7 @@ export const pipelining = feature<Pipelining>({
   fields: { streaming: Set() },
   ownRules: () => ({ nextAfterSuccess: (nextIndex, matchIndex) => Math.max(nextIndex, matchIndex + 1) }),
   rules: ({ elected, maySend, sent, retrying }) => ({
-    // Every log agrees with an empty one.
+    // An empty log is a prefix of every log, so a leader without entries can stream at once.
     elected: (me) => elected(me.log.isEmpty() ? me.set("streaming", me.nextIndex.keySeq().toSet()) : me),
     maySend: (me, j) => (me.streaming.has(j) ? me.nextIndex.get(j)! <= me.log.size : maySend(me, j)),
     sent: (me, message) => {
@@ -60,6 +62,6 @@ export const pipelining = feature<Pipelining>({
       awaiting: nextIndex > match + 1 ? me.awaiting.add(j) : me.awaiting,
     });
   },
-  // How many messages are under way depends on when the leader sends.
+  // The number of messages in flight depends on when the leader sends.
   keeps: { ...allReductions(), sending: false },
 });

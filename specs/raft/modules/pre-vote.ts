@@ -1,31 +1,33 @@
 /**
- * Pre-vote (Ongaro's dissertation, section 9.6): at a timeout a server asks whether it could win, and raises its term only then.
+ * Pre-vote (Ongaro's dissertation, section 9.6): after a timeout a server first asks the others whether it could win,
+ * and increments its term only if a quorum agrees.
  *
- * Asking and granting change no term and no vote. A refusal tells the term of the server that refuses; without that, the server
- * with the best log may never learn for which term it must ask. A refusal that tells no later term is not sent.
+ * Requesting or granting a pre-vote changes no term and no vote. A refusal carries the term of the refusing server;
+ * otherwise the server with the most up-to-date log might never learn which term to ask for. A refusal is sent only if
+ * it carries a later term.
  */
 import { Set } from "immutable";
 import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, isUpToDate, lastTerm, type Node, type RequestVote, withTerm } from "../server.ts";
 
-/** `term` is the present term of the sender, which would stand in the next. */
+/** `term` is the sender's current term. The sender would campaign in the next term. */
 type Request = Omit<RequestVote, "type"> & { readonly type: "PreVote" };
 
 interface Response extends Header {
   readonly type: "PreVoteResponse";
-  /** The term of the request that is granted; null in a refusal. */
+  /** The term of the granted request; null in a refusal. */
   readonly grantedFor: number | null;
 }
 
 export interface PreVote {
-  /** The servers that would vote for this one, itself included; empty while it does not ask. */
+  /** The servers that granted this server a pre-vote, itself included; empty while no pre-vote is in progress. */
   readonly fields: { readonly preVotes: Set<Node> };
   readonly messages: { readonly PreVote: Request; readonly PreVoteResponse: Response };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> {
-  /** Returns a server that begins to ask. */
+  /** Returns a server as it starts a round of pre-votes. */
   readonly polling: (me: Me) => Me;
   readonly grantsPreVote: (me: Me, request: Request) => boolean;
   /** Whether a server adopts the later term of a refusal. */
@@ -85,7 +87,7 @@ export const preVote = (count: number): AnyFeature =>
             )
           )
             return true;
-          // A refusal may have told it a later term, in which it asks again.
+          // A refusal may have given the server a later term. The server then asks again in that term.
           return results.some((one) => one.currentTerm > before.currentTerm && passes(one));
         };
         return passes(me);
@@ -96,12 +98,13 @@ export const preVote = (count: number): AnyFeature =>
     ignores: ({ currentTerm }, message) =>
       message.type === "PreVoteResponse" &&
       (message.grantedFor === null ? message.term <= currentTerm : message.grantedFor < currentTerm),
-    // Every term still begins with a RequestVote to all. A heartbeat without news would only end a poll, as lost answers do.
+    // Every term still begins with a RequestVote to all servers. An omitted heartbeat would only end a round of
+    // pre-votes, and lost responses have the same effect.
     keeps: restingOn("polling"),
     declare(m, { nodes, server, net, rules, become, marked, stand }) {
       const polls = m.budget("polls", count);
 
-      // Server i has heard of no leader, and asks whether the others would vote for it in the next term.
+      // Server i has not heard from a leader, and asks whether the others would vote for it in the next term.
       m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
         const before = s.get(server, i);
         if (before.role === "leader" || !rules.mayStand(before, i)) return;
@@ -120,7 +123,7 @@ export const preVote = (count: number): AnyFeature =>
         return answer === null ? s : s.send(net, marked(s.get(server, request.to), answer, request));
       });
 
-      // With the pre-votes of a quorum a server starts an election.
+      // A server counts a pre-vote, and starts an election once it has a quorum.
       m.receive("HandlePreVoteResponse", net, "PreVoteResponse", (s, answer) => {
         const before = s.get(server, answer.to);
         const me = onAnswer(before, answer, rules);

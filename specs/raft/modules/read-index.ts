@@ -1,8 +1,9 @@
 /**
- * ReadIndex (Ongaro's dissertation, section 6.4): a leader notes its commit index, has a quorum confirm that it still leads, and
- * answers. The answer is the state at the noted index, the oldest that the protocol allows.
+ * ReadIndex (Ongaro's dissertation, section 6.4): a leader saves its commit index, confirms its leadership with a
+ * quorum, and answers the read. The answer is the state at the saved index, which is the oldest state that the protocol
+ * allows.
  *
- * `Confirm` is the heartbeat that carries the number of a read. Each read has a round of its own.
+ * `Confirm` is a heartbeat that carries the number of a read. Each read has its own round of heartbeats.
  */
 import { changed, type Unordered, type Value, value } from "dscheck";
 import { Map, Set } from "immutable";
@@ -15,7 +16,7 @@ export interface AboutRead<Type> extends Header {
   readonly read: number;
 }
 
-/** `origin` is the server at which the client waits. */
+/** A read that waits for confirmation. `origin` is the server that the client asked. */
 type Pending = Value<{ readonly index: number; readonly origin: Node; readonly acks: Set<Node> }>;
 
 export interface ReadIndex {
@@ -30,11 +31,11 @@ export interface ReadIndex {
 }
 
 interface OwnRules<Me> extends ReadRules<Me> {
-  /** Whether these servers, the leader among them, are enough to confirm a read. */
+  /** Returns whether these servers, the leader among them, are enough to confirm a read. */
   readonly isConfirmed: (me: Me, acks: Set<Node>) => boolean;
 }
 
-/** Returns the leader with a new read, and the heartbeats that it sends for it. */
+/** Returns the leader with a new pending read, and the heartbeats that it sends to confirm the read. */
 export function confirming<Me extends AnyServer>(
   me: Me,
   read: number,
@@ -58,10 +59,11 @@ export const readIndex = (readers: Readers): AnyFeature =>
     settles: (me) => (me.role === "leader" ? me : me.set("pendingReads", Map())),
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "ConfirmResponse" || (type === "Confirm" && isSilent)),
-    // The heartbeats that a read needs are its own messages, and none of them is left out.
+    // Reads use their own heartbeat message, `Confirm`, which no reduction omits.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
-      // A client asks leader i. A read that would have to wait begins later, which asks more of its answer.
+      // Leader i gets a read from a client. A read that would have to wait starts later in the model, which only makes
+      // the freshness check stricter.
       m.action("Read", { i: nodes }, (s, { i }) => {
         const before = s.get(server, i);
         if (before.role !== "leader" || !rules.mayRead(before)) return;
@@ -98,7 +100,8 @@ export const readIndex = (readers: Readers): AnyFeature =>
         );
       });
 
-      // Leader i answers a confirmed read: to the client, or with the index to the follower that asked.
+      // Leader i answers a confirmed read: it replies to the client, or sends the read index to the follower that
+      // asked.
       m.action(
         "AnswerRead",
         { i: nodes },

@@ -1,7 +1,9 @@
 /**
- * Reads as clients see them, for the modules that serve them. A read must see every write that was committed before it began.
+ * The clients' side of reads, shared by the modules that serve them. A read must see every write that was committed
+ * before the read began.
  *
- * A read returns the state at an index. Empty entries and configurations are no writes: a client cannot tell that it missed one.
+ * A read returns the state at a log index. Empty entries and configurations do not count as writes, because a client
+ * cannot observe them.
  */
 import { type Model, type State, type Value, value } from "dscheck";
 import { Map, Record } from "immutable";
@@ -13,15 +15,15 @@ export interface Reads {
 }
 
 export interface ReadRules<Me> {
-  /** Whether a leader knows all that was committed before its term (dissertation, section 6.4, step 1). */
+  /** Returns whether a leader knows every commit from before its term (dissertation, section 6.4, step 1). */
   readonly mayRead: (me: Me) => boolean;
 }
 
 export interface Readers {
   readonly feature: AnyFeature;
-  /** A client begins a read. Returns the state after that, and the number of the read. */
+  /** Starts a client's read. Returns the next state and the number of the read. */
   readonly begin: (s: State) => readonly [State, number];
-  /** The client gets the state at this index. */
+  /** Completes a read: the client receives the state at this log index. */
   readonly answer: (s: State, read: number, index: number) => State;
 }
 
@@ -31,7 +33,7 @@ type Event = Value<{
   readonly index: number;
 }>;
 
-/** `mustSee`: for each open read, the index of the last write before it. */
+/** `mustSee` maps each open read to the index of the last write that was committed before the read began. */
 const Observed = Record(
   { lastWrite: 0, mustSee: Map<number, number>(), answers: "none" as "none" | "fresh" | "stale" },
   "Observed",

@@ -1,9 +1,11 @@
 /**
- * Client sessions (Ongaro's dissertation, section 6.3): each command has a client and a serial number, and the state machine
- * executes it once, however often it is in the log. The table of sessions is part of the state machine and of its snapshots.
+ * Client sessions (Ongaro's dissertation, section 6.3): each command has a client and a serial number, and the state
+ * machine executes it once, even if the log contains it several times. The session table is part of the state machine
+ * and of its snapshots.
  *
- * Every client has a session from the start, and one open command at a time. A session expires through the log; later commands
- * of it are rejected. A server applies an entry in the step in which it learns of its commit.
+ * Every client has a session from the start, and at most one outstanding command. A log entry expires a session, and
+ * the state machine rejects that session's later commands. A server applies an entry in the step in which it learns of
+ * the commit.
  */
 import { type Model, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record } from "immutable";
@@ -13,7 +15,7 @@ import type { Entry, Node } from "../server.ts";
 
 type Client = ModelValue<"client">;
 type Command = Value<{ readonly client: Client; readonly serial: number }>;
-/** The serial number of the last command that was executed. */
+/** The serial number of the client's last executed command, or "expired". */
 type Session = number | "expired";
 type Content = { readonly command?: Command; readonly expires?: Client };
 
@@ -27,7 +29,7 @@ export interface Sessions {
   readonly fields: { readonly machine: MachineRecord };
   readonly rules: {
     readonly executes: (session: Session, serial: number) => boolean;
-    /** Returns the state machine that a server loads from a snapshot of this one. */
+    /** Returns the state machine that a server loads from a snapshot of `machine`. */
     readonly restored: (machine: MachineRecord) => MachineRecord;
   };
 }
@@ -53,7 +55,7 @@ export function declareSessions(
   counts: { readonly clients: number; readonly resends: number; readonly expiries: number },
 ): AnyFeature {
   const clients = m.scalarset("client", counts.clients);
-  /** The serial numbers of each client's last command, and of its last one that was committed. */
+  /** For each client, the serial number of its last command (`issued`) and its last committed command (`answered`). */
   const issued = m.cell("issued", Map<Client, number>());
   const answered = m.cell("answered", Map<Client, number>());
 
@@ -100,7 +102,7 @@ export function declareSessions(
         return append(next, i, { command: value({ client, serial }) });
       });
 
-      // Leader i gets any earlier command once more: the client had no answer, and its retry may be late.
+      // Leader i receives any earlier command again: the client got no response and retried, and the retry may be late.
       m.action(
         "Resubmit",
         two,

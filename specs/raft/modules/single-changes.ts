@@ -1,4 +1,4 @@
-/** Membership changes of one voter at a time (Ongaro's dissertation, section 4.1). It needs configurations.ts. */
+/** Membership changes of one voter at a time (Ongaro's dissertation, section 4.1). Needs configurations.ts. */
 import { changed } from "dscheck";
 import { type AnyFeature, allReductions, feature } from "../feature.ts";
 import type { Configurations, Propose } from "./configurations.ts";

@@ -1,16 +1,17 @@
 /**
- * Snapshots that are taken and sent, and logs with an offset (Ongaro, Ousterhout 2014, section 7 and figure 13).
+ * Snapshots and log compaction (Ongaro, Ousterhout 2014, section 7 and figure 13).
  *
- * The first `snapshotIndex` entries of `log` stand for the content of the snapshot, so every property of logs also covers
- * snapshots. A server neither sends these entries nor compares them: it knows only the index and term of the last one. (A
- * heartbeat may name an earlier one, which its receiver has acknowledged.) A snapshot is one message, installed in one step.
+ * The first `snapshotIndex` entries of `log` represent the content of the snapshot, so every property of logs also
+ * covers snapshots. A server neither sends nor compares these entries: it knows only the index and term of the last
+ * one. (A heartbeat may refer to an earlier entry that its receiver has acknowledged.) A snapshot travels in one
+ * message, and a follower installs it in one step.
  */
 import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, type Log, lastTerm, termAt } from "../server.ts";
 
 interface InstallSnapshot extends Header {
   readonly type: "InstallSnapshot";
-  /** Its size is lastIncludedIndex, and its last term is lastIncludedTerm. */
+  /** The entries in the snapshot. Their count is lastIncludedIndex, and their last term is lastIncludedTerm. */
   readonly snapshot: Log;
 }
 
@@ -21,11 +22,11 @@ export interface Snapshots {
 }
 
 interface OwnRules<Me> {
-  /** Whether a leader has discarded the entry at this nextIndex. */
+  /** Returns whether a leader has discarded the entry at this nextIndex. */
   readonly needsSnapshot: (me: Me, nextIndex: number) => boolean;
-  /** Whether a snapshot tells a follower something new. */
+  /** Returns whether a follower installs a snapshot, because the snapshot extends beyond its commit index. */
   readonly installs: (me: Me, snapshot: Log) => boolean;
-  /** Steps 6 to 8 of figure 13: a follower keeps the entries behind the snapshot only if it has its last one. */
+  /** Figure 13, steps 6 to 8: a follower keeps its later entries only if its log has the snapshot's last entry. */
   readonly installed: (me: Me, snapshot: Log) => Me;
 }
 
@@ -47,7 +48,7 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
     rules: ({ maySend, restarted }, rules) => ({
       offset: (me) => me.snapshotIndex,
       maySend: (me, j) => maySend(me, j) && !rules.needsSnapshot(me, me.nextIndex.get(j)!),
-      // The entries of the snapshot are committed, so they agree with every leader.
+      // The entries in a snapshot are committed, so they match every leader's log and need no comparison.
       compared: ({ snapshotIndex, log }, slice) => {
         if (slice.prevIndex >= snapshotIndex) return slice;
         const entries = slice.entries.skip(snapshotIndex - slice.prevIndex);
@@ -57,14 +58,15 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
     }),
     ignores: (me, { type, term }, isSilent) =>
       type === "InstallSnapshot" && isSilent && term < me.currentTerm,
-    // A leader that sends later may send a snapshot in place of an entry. A snapshot keeps a part of the commit index
-    // through a restart, so it matters that a server hears of the rest again.
+    // A leader that delays sending may send a snapshot in place of an entry, so `sending` is off. After a restart, a
+    // server keeps its commit index only up to its snapshot. It then matters whether the server hears of the later
+    // commits again, so `heartbeats` is off.
     keeps: {
       ...restingOn("installs", "installed"),
       sending: false,
       ...(restarts ? { heartbeats: false } : {}),
     },
-    // A snapshot brings several entries.
+    // Installing a snapshot adds several entries in one step.
     waives: ["PermittedLogChange"],
     declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
       const budget = m.budget("snapshots", count);
@@ -82,7 +84,7 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
         (s, { i, index }) => become(s.spend(budget), i, s.get(server, i).set("snapshotIndex", index)),
       );
 
-      // Leader i has discarded the entry that server j needs next.
+      // Leader i sends its snapshot, because it has discarded the entry that server j needs next.
       m.action("SendSnapshot", { i: nodes, j: nodes }, (s, { i, j }) => {
         const me = s.get(server, i);
         if (me.role !== "leader" || !rules.others(me, i).has(j) || me.awaiting.has(j)) return;
@@ -93,7 +95,7 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
           .send(net, marked(me, { type: "InstallSnapshot", from: i, to: j, term: me.currentTerm, snapshot }));
       });
 
-      // A follower installs a snapshot, and answers as it would to the entries in it.
+      // A follower installs a snapshot, and responds as if it had received the entries in an AppendEntries.
       m.receive("HandleInstallSnapshot", net, "InstallSnapshot", (s, request) =>
         fromLeader(s, request, (before) => {
           const { from, to: i, snapshot } = request;

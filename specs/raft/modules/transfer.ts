@@ -1,7 +1,8 @@
 /**
- * Leadership transfer (Ongaro's dissertation, section 3.10): a leader stops taking requests, brings its successor up to date,
- * and tells it to stand at once. That election skips the pre-vote, and its requests are marked, so that servers which hear a
- * leader take them (section 4.2.3). It counts against the budget of elections.
+ * Leadership transfer (Ongaro's dissertation, section 3.10): a leader stops accepting requests, brings its successor up
+ * to date, and sends it TimeoutNow to start an election at once. That election skips the pre-vote and counts against
+ * the election budget. Its vote requests are flagged, so that servers handle them even if they have recently heard from
+ * a leader (section 4.2.3).
  */
 import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
 import type { Header, Node } from "../server.ts";
@@ -14,7 +15,7 @@ export interface Transfer {
 }
 
 interface OwnRules<Me> {
-  /** Whether a server stands when its leader tells it to. */
+  /** Returns whether a server starts an election when it receives TimeoutNow. */
   readonly obeysTimeoutNow: (me: Me) => boolean;
 }
 
@@ -32,7 +33,7 @@ export const transfer = (count: number): AnyFeature =>
       type === "RequestVote" ? { isTransfer: cause?.type === "TimeoutNow" } : {},
     settles: (me) => (me.role === "leader" ? me : me.merge(NONE)),
     ignores: (me, { type, term }, isSilent) => type === "TimeoutNow" && isSilent && term < me.currentTerm,
-    // To the core it is a timeout, and a time in which no client asks.
+    // To the core, a transfer looks like a period without client requests, followed by an ordinary timeout.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say, stand, fromLeader }) {
       const transfers = m.budget("transfers", count);
@@ -44,7 +45,7 @@ export const transfer = (count: number): AnyFeature =>
         return become(s.spend(transfers), i, me.set("successor", j));
       });
 
-      // The successor has the whole log.
+      // Leader i sends TimeoutNow once the successor has its whole log.
       m.action("SendTimeoutNow", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         const to = me.successor;
@@ -57,7 +58,7 @@ export const transfer = (count: number): AnyFeature =>
         });
       });
 
-      // The transfer takes too long, and leader i takes requests again. Its TimeoutNow may still arrive.
+      // The transfer times out, and leader i accepts requests again. Its TimeoutNow may still arrive.
       m.action("AbortTransfer", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         return me.successor !== null && become(s, i, me.merge(NONE));

@@ -1,4 +1,4 @@
-/** canonical/raft: a leader whose write fails removes the entry, which it has sent already, and goes on leading. */
+/** canonical/raft: a leader whose write fails removes an entry that it has already sent, and remains the leader. */
 import { defineRaft } from "../define.ts";
 import type { LeaderWrites } from "../modules/leader-writes.ts";
 

@@ -1,4 +1,4 @@
-/** etcd: a server that takes itself for a learner does not vote. */
+/** etcd: a server that believes it is a learner does not vote. */
 import { defineRaft } from "../define.ts";
 import { type Configurations, configurationAt } from "../modules/configurations.ts";
 

@@ -1,4 +1,4 @@
-/** hashicorp/raft: a leader that checks its quorum counts servers without a vote. */
+/** hashicorp/raft: a leader counts non-voters when it checks its quorum. */
 import { defineRaft } from "../define.ts";
 import type { CheckQuorum } from "../modules/check-quorum.ts";
 import { type Configurations, configurationAt } from "../modules/configurations.ts";

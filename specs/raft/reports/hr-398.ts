@@ -1,4 +1,4 @@
-/** hashicorp/raft: a leadership transfer makes a server without a vote stand. */
+/** hashicorp/raft: a leadership transfer makes a non-voter start an election. */
 import { defineRaft } from "../define.ts";
 import type { Transfer } from "../modules/transfer.ts";
 

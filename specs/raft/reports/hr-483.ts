@@ -1,4 +1,4 @@
-/** hashicorp/raft: a server without a vote stands while its latest configuration is not known to be committed. */
+/** hashicorp/raft: a non-voter starts an election while it does not know that its latest configuration is committed. */
 import { defineRaft } from "../define.ts";
 import { type Configurations, isSettled } from "../modules/configurations.ts";
 

@@ -1,4 +1,4 @@
-/** NATS: a leader empties its log when the answer to an AppendEntries has a later term. */
+/** NATS: a leader empties its log when an AppendEntries response has a later term. */
 import { defineRaft } from "../define.ts";
 
 export default defineRaft({

@@ -1,4 +1,4 @@
-/** openraft: a leader that hands over goes on serving reads under its lease. */
+/** openraft: a leader that transfers its leadership continues to serve reads under its lease. */
 import { defineRaft } from "../define.ts";
 import { allReductions } from "../feature.ts";
 import type { Leases } from "../modules/leases.ts";
@@ -10,7 +10,7 @@ export default defineRaft<Leases>({
   startAfter: FIRST_COMMIT,
   change: {
     rules: ({ hasLease }) => ({ hasLease: (me, now) => hasLease(me.set("isLeaseRevoked", false), now) }),
-    // It only answers for longer.
+    // The bug only makes the leader answer reads for longer.
     keeps: allReductions(),
   },
 });

@@ -1,4 +1,4 @@
-/** openraft: the refusal of a pre-vote does not pass on its term. */
+/** openraft: a server does not adopt the later term in the refusal of its pre-vote. */
 import { defineRaft } from "../define.ts";
 import type { PreVote } from "../modules/pre-vote.ts";
 

@@ -1,4 +1,6 @@
-/** openraft: a follower keeps a configuration that a snapshot has replaced, because its index is the higher one. */
+/**
+ * openraft: a follower keeps a configuration that a snapshot has replaced, because the old one has the higher index.
+ */
 import { defineRaft } from "../define.ts";
 import { allReductions } from "../feature.ts";
 import {

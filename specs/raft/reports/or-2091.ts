@@ -1,4 +1,4 @@
-/** openraft: a server that its latest configuration removes never stands, even if that configuration is not committed. */
+/** openraft: a server that its latest configuration removes never campaigns, even if the removal is not committed. */
 import { defineRaft } from "../define.ts";
 import { type Configurations, configurationAt, hasVote } from "../modules/configurations.ts";
 

@@ -11,7 +11,7 @@ export default defineRaft<Snapshots>({
       installed: (me, snapshot) =>
         installed(me, snapshot).set("log", me.log.concat(snapshot.skip(me.log.size))),
     }),
-    // It changes no term and no vote, and makes no new entry.
+    // The bug changes no term and no vote, and creates no new entry.
     keeps: allReductions(),
   },
 });

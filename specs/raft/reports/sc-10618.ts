@@ -1,4 +1,4 @@
-/** ScyllaDB: a candidate without a vote in the new half of a joint configuration does not vote for itself in the old half. */
+/** ScyllaDB: in a joint configuration, a candidate that is not a voter in C(new) does not vote for itself in C(old). */
 import { defineRaft } from "../define.ts";
 import { type Configurations, configurationAt } from "../modules/configurations.ts";
 

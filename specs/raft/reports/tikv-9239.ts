@@ -1,4 +1,6 @@
-/** TiKV: a leader checks its latest commit index, and gives a follower the one in its storage, which lags. */
+/**
+ * TiKV: a leader checks its latest commit index, but sends a follower the commit index from its storage, which lags.
+ */
 
 import { changed } from "dscheck";
 import { defineRaft } from "../define.ts";
@@ -18,7 +20,8 @@ export default defineRaft<ReadIndex & { fields: { storedCommit: number } }>({
           ? one
           : changed(one, { index: me.storedCommit }),
       );
-      // A write is acknowledged once its commit is stored, so only the commit of the empty entry can be seen to lag.
+      // A write is acknowledged only after its commit is stored, so clients can observe the lag only for the empty
+      // entry.
       const last = me.log.get(me.commitIndex - 1);
       const lags = me.role === "leader" && typeof last === "object" && "isNoOp" in last;
       return me.merge({ pendingReads, storedCommit: lags ? me.storedCommit : me.commitIndex });

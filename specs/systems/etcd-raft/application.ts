@@ -1,4 +1,4 @@
-/** etcd-raft: what an application must do around the library. It starts a node, and saves, sends and applies each Ready. */
+/** etcd-raft: the application around the library. It starts a node, and saves, sends and applies each Ready. */
 import type { Model, State } from "dscheck";
 import { Map, Range, Set } from "immutable";
 import { type Node, Server } from "../../raft/server.ts";
@@ -41,7 +41,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
       return nodes.reduce((next, i) => (peers.has(i) ? started(next.set(disk, i, first), i) : next), s);
     });
   else {
-    // A new node is told the founders, and begins its log with them. All must be told the same.
+    // A new node is given the founders, and starts its log with them. Every node must be given the same founders.
     const founders = m.cell<Set<Node> | null>("founders", null);
     m.action("Bootstrap", one, { peers: () => nodes.subsets() }, (s, { i, peers }) => {
       const voters = peers.toSet();
@@ -54,7 +54,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
     });
   }
 
-  // The application takes all that the library wants saved and sent.
+  // The application takes a Ready: everything that the library needs saved and sent.
   m.action("Ready", one, (s, { i }) => {
     if (isBusy(s, i) || !(p.batching || hasOutput(s, i))) return;
     const { currentTerm, votedFor, commitIndex, log } = s.get(server, i);
@@ -73,13 +73,13 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
   });
 
   if (!p.atomicReady) {
-    // It writes hard state, entries and snapshot to its disk, all or nothing.
+    // The application writes the hard state, the entries and the snapshot to disk, atomically.
     m.action("Save", one, (s, { i }) => {
       const written = s.get(unsaved, i);
       return written !== null && saved(s, i, written).set(unsaved, i, null);
     });
 
-    // Only then may the messages leave: they promise what is on disk.
+    // The application sends the messages only after it has saved, because they vouch for the state on disk.
     m.action("Transmit", one, (s, { i }) => {
       if (p.bug !== "send-before-save" && s.get(unsaved, i) !== null) return;
       const messages = s.get(unsent, i);
@@ -88,7 +88,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
   }
 
   if (p.restart > 0) {
-    // A node starts again from its disk. What it had to tell itself was only in memory.
+    // A node restarts from its disk. Its messages to itself existed only in memory, and are lost.
     const restarts = m.faultBudget("restart", p.restart);
     m.action("Restart", one, (s, { i }) => started(s.spend(restarts), i).clear(net, i, i), {
       fault: "restart",
@@ -98,7 +98,8 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
   // The state machine matters to the protocol only through its snapshots.
   if (p.snapshots === 0) return;
 
-  // The state machine applies committed entries up to `index`. The library must have been told the changes among them.
+  // The state machine applies the committed entries up to `index`. The library must already have applied the
+  // configuration changes among them.
   m.action(
     "Apply",
     one,
@@ -111,14 +112,14 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
     },
   );
 
-  // The state machine is replaced by the snapshot of a leader. It never goes back.
+  // The application replaces its state machine by a leader's snapshot, but never by an older state.
   m.action("ApplySnapshot", one, (s, { i }) => {
     const { snapshot } = s.get(disk, i);
     if (snapshot <= s.get(applied, i)) return;
     return s.set(applied, i, snapshot);
   });
 
-  // The application saves its state machine, and drops the entries that are in it.
+  // The application takes a snapshot of its state machine, and discards the entries that the snapshot covers.
   const snapshots = m.budget("snapshots", p.snapshots);
   m.action("Compact", one, (s, { i }) => {
     if (s.get(applied, i) <= s.get(disk, i).snapshot) return;

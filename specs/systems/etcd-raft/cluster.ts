@@ -20,7 +20,7 @@ export interface Parameters {
   readonly bug: "none" | "send-before-save" | "vote-not-saved";
 }
 
-/** An entry that the leader of term `by` was the first to commit. */
+/** A committed entry. `by` is the term of the first leader that committed it. */
 type Chosen = Value<{ readonly entry: Entry; readonly by: number }>;
 
 export type Cluster = ReturnType<typeof declareCluster>;
@@ -31,7 +31,7 @@ export function declareCluster(m: Model, p: Parameters) {
   const server = m.perNode("server", nodes, Server());
   const library = m.perNode("library", nodes, Library());
   const outbox = m.perNode<Node, Outbox>("outbox", nodes, Map());
-  // The application: the two halves of the Ready that it works on, its disk, the last index in its state machine.
+  // The application: the unsaved and unsent parts of its current Ready, its disk, and its last applied index.
   const unsaved = m.perNode<Node, DiskRecord | null>("unsaved", nodes, null);
   const unsent = m.perNode<Node, Outbox | null>("unsent", nodes, null);
   const disk = m.perNode("disk", nodes, Disk());
@@ -54,7 +54,7 @@ export function declareCluster(m: Model, p: Parameters) {
     outbox: s.get(outbox, i),
   });
 
-  /** Returns the state in which a node has this memory. Elections and commits of leaders go into the histories. */
+  /** Returns the state with a node's memory replaced. Records a new leader or a leader's commit in the histories. */
   const withMemory = (s: State, node: Memory): State => {
     const { i, me } = node;
     const before = s.get(server, i);
@@ -65,10 +65,10 @@ export function declareCluster(m: Model, p: Parameters) {
     return next.record(chosen, { log: me.log.take(me.commitIndex), by: me.currentTerm });
   };
 
-  /** Whether the application works on a Ready. */
+  /** Returns whether the application is processing a Ready. */
   const isBusy = (s: StateView, i: Node): boolean => s.get(unsaved, i) !== null || s.get(unsent, i) !== null;
 
-  /** Whether the library has something to save or to send. A change of its log always comes with a message. */
+  /** Returns whether the library has something to save or send. A log change always comes with a message. */
   const hasOutput = (s: StateView, i: Node): boolean =>
     !s.get(outbox, i).isEmpty() ||
     s.get(server, i).currentTerm !== s.get(disk, i).currentTerm ||

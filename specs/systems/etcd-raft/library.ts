@@ -1,4 +1,4 @@
-/** etcd-raft: what the library does in memory, as functions. Names in comments are those of its raft.go. */
+/** etcd-raft: the library's in-memory logic, as pure functions. Comments name the matching functions of its raft.go. */
 import { assert, value } from "dscheck";
 import { List, Set } from "immutable";
 import { candidate, followed, type Rules, withEntry } from "../../raft/protocol.ts";
@@ -39,7 +39,7 @@ export function campaigning(node: Memory): Memory {
   );
 }
 
-/** `appendEntry`: the leader acknowledges the entry to itself, for the same reason. */
+/** `appendEntry`: the leader sends itself an acknowledgement, so that its own copy counts only when it is on disk. */
 export function appending(node: Memory, entry: Entry): Memory {
   const me = withEntry(node.me, entry);
   return sending({ ...node, me }, "MsgAppResp", node.i, { index: me.log.size });
@@ -55,7 +55,7 @@ function committing(node: Memory, rules: Rules): Memory {
     : node;
 }
 
-/** `switchToConfig`: a smaller quorum may commit more. A leader that is removed goes on leading. */
+/** `switchToConfig`: a smaller quorum may commit more entries. A removed leader remains the leader. */
 export function configured(node: Memory, voters: Set<Node>, votersIndex: number, rules: Rules): Memory {
   const me = node.me.update("matchIndex", (all) => all.filter((_, j) => voters.has(j)));
   const next = { ...node, me, library: node.library.merge({ voters, votersIndex }) };
@@ -77,7 +77,7 @@ const onVote: Handler = (node, { from, index, logTerm }, rules) => {
   return sending({ ...node, me: me.set("votedFor", from) }, "MsgVoteResp", from);
 };
 
-/** `poll`: the first answer of each node counts. A candidate that cannot win any more gives up. */
+/** `poll`: only the first response of each node counts. A candidate that can no longer win becomes a follower. */
 const onVoteResponse: Handler = (node, { from, reject }) => {
   const { me, library } = node;
   if (me.role !== "candidate" || me.votesGranted.has(from) || library.votesRefused.has(from)) return node;
@@ -102,7 +102,7 @@ const onAppend: Handler = (node, { from, to, term, index, logTerm, entries, comm
   return sending({ ...node, me }, "MsgAppResp", from, { index: index + entries.size });
 };
 
-/** A refusal changes only what the leader sends next, which the spec leaves open. */
+/** Handles MsgAppResp. A rejection changes only the leader's next message, which the spec leaves open anyway. */
 const onAppendResponse: Handler = (node, { from, index, reject }, rules) => {
   const { me, library } = node;
   if (me.role !== "leader" || reject || !library.voters.has(from) || index < me.matchIndex.get(from, 0))
@@ -133,7 +133,7 @@ const onSnapshot: Handler = (node, message, rules) => {
   return sending(next, "MsgAppResp", message.from, { index: next.me.commitIndex });
 };
 
-/** Returns a handler for a message of the term's leader: a candidate becomes its follower first. */
+/** Wraps a handler for messages from the term's leader, so that a candidate first becomes a follower. */
 function ofLeader(handle: Handler): Handler {
   return (node, message, rules) =>
     node.me.role === "leader" ? node : handle(follower(node, message.term, true), message, rules);

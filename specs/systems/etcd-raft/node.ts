@@ -1,9 +1,9 @@
-/** etcd-raft: what a node has in memory and on disk, its messages, and how its log says who votes. */
+/** etcd-raft: a node's state in memory and on disk, its messages, and how its log determines the voters. */
 import { type Value, value } from "dscheck";
 import { List, type Map, Record, Set } from "immutable";
 import type { Entry, Log, Node, ServerRecord } from "../../raft/server.ts";
 
-/** As in the library, all types have the same fields. A snapshot has the entries that it stands for. */
+/** As in the library, all message types have the same fields. A snapshot contains the entries that it covers. */
 export interface Message {
   readonly type:
     | "MsgVote"
@@ -26,17 +26,17 @@ export interface Message {
 /** Messages that have not left their sender, by receiver. */
 export type Outbox = Map<Node, List<Message>>;
 
-/** What the library keeps in memory beyond the server of the paper. */
+/** The library's in-memory state that the paper's server does not have. */
 export const Library = Record(
   {
     /** The configuration. It changes when an entry is applied, not when it is appended. */
     voters: Set<Node>(),
-    /** The index of the entry or snapshot that gave it. */
+    /** The index of the entry or snapshot that `voters` comes from. */
     votersIndex: 0,
-    /** Whether it knows the leader of its term; it then gives no new vote. */
+    /** Whether the node knows the leader of its term. If so, it grants no new vote. */
     hasLeader: false,
     votesRefused: Set<Node>(),
-    /** The index of a snapshot that it has taken from a leader and not yet handed to the application, or 0. */
+    /** The index of a leader's snapshot that the library has not yet handed to the application; 0 if there is none. */
     newSnapshot: 0,
   },
   "Library",
@@ -49,7 +49,7 @@ export const Disk = Record(
 );
 export type DiskRecord = ReturnType<typeof Disk>;
 
-/** All that the library has in memory at node `i`. */
+/** The library's whole in-memory state at node `i`. */
 export interface Memory {
   readonly i: Node;
   readonly me: ServerRecord;

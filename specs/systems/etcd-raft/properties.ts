@@ -1,4 +1,4 @@
-/** etcd-raft: the guarantees of Raft (Ongaro, Ousterhout 2014, figure 3), and what a model must reach to say something. */
+/** etcd-raft: the guarantees of Raft (Ongaro, Ousterhout 2014, figure 3), and goals that rule out a vacuous pass. */
 import type { Model } from "dscheck";
 import { is } from "immutable";
 import { isPrefix, termAt } from "../../raft/server.ts";

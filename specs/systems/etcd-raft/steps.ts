@@ -12,7 +12,7 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
   const one = { i: nodes };
   const two = { i: nodes, j: nodes };
 
-  /** Whether a new leader has yet to append its empty entry, which it does before all else. */
+  /** Returns whether node i is a new leader that must still append its empty entry, before any other step. */
   const isNewLeader = (s: StateView, i: Node): boolean => {
     const me = s.get(server, i);
     return me.role === "leader" && lastTerm(me.log) < me.currentTerm;
@@ -44,7 +44,7 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
   handle("MsgVote");
   handle("MsgVoteResp");
 
-  // The leader appends its empty entry, or one of a client.
+  // The leader appends its empty entry, or a client's entry.
   const proposals = m.budget("proposals", p.proposals);
   m.action("Propose", one, (s, { i }) => {
     if (!leads(s, i, i) || !(isNewLeader(s, i) || takesInput(s, i))) return;
@@ -52,7 +52,7 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
     return withMemory(isNewLeader(s, i) ? s : s.spend(proposals), appending(node, node.me.currentTerm));
   });
 
-  // The leader sends the entries after `index` up to `last`: any that j has not acknowledged.
+  // The leader sends node j any range of unacknowledged entries: those after `index`, up to `last`.
   const appends = m.budget("appends", p.appends);
   const unacknowledged = (s: StateView, { i, j }: { readonly i: Node; readonly j: Node }) => {
     const { matchIndex, log } = s.get(server, i);
@@ -69,7 +69,7 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
   handle("MsgAppResp");
 
   if (p.heartbeats > 0) {
-    // A heartbeat is not compared with the follower's log, so it commits no more than j has acknowledged.
+    // A follower does not check a heartbeat against its log, so the commit index is capped at j's matchIndex.
     const heartbeats = m.budget("heartbeats", p.heartbeats);
     m.action("SendHeartbeat", two, (s, { i, j }) => {
       if (!sendsTo(s, i, j)) return;
@@ -98,7 +98,8 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
 
   if (p.changes === 0 && p.founders > 0) return;
 
-  // The leader appends a change of one voter, if all earlier changes are applied and all inherited entries committed.
+  // The leader proposes to add or remove one voter. All earlier changes must be applied, and all entries from earlier
+  // terms committed.
   const changes = m.budget("changes", p.changes);
   m.action("ProposeChange", { ...two, change: ["add", "remove"] as const }, (s, { i, j, change }) => {
     if (!leads(s, i, i) || !takesInput(s, i)) return;
@@ -111,14 +112,14 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
     return withMemory(s.spend(changes), appending(node, entry));
   });
 
-  // The application hands the next change that it has saved as committed back to the library.
+  // The application passes the next configuration change that is saved as committed back to the library.
   m.action("ApplyChange", one, (s, { i }) => {
     const node = memoryOf(s, i);
     const { voters, votersIndex } = node.library;
     const next = nextChange(node.me.log, votersIndex, s.get(disk, i).commitIndex);
     if (next === null || !takesInput(s, i)) return;
     const become = (all: Set<Node>) => withMemory(s, configured(node, all, next.index, rules));
-    // Each founding entry adds one founder. Ids have no order here, so it may be any that is missing.
+    // Each founding entry adds one founder. Ids have no order here, so it may add any founder that is still missing.
     const missing = nodes.filter(
       (j) => next.entry.change === "found" && next.entry.nodes.has(j) && !voters.has(j),
     );
