@@ -18,31 +18,34 @@ import { List } from "immutable";
 
 type Name = "P" | "R";
 /** A node's status, as the node announces it or as C believes it to be. */
-type Told = Value<{ readonly master: Name | null; readonly epoch: number; readonly hasSlots: boolean }>;
+type Status = Value<{ readonly master: Name | null; readonly epoch: number; readonly hasSlots: boolean }>;
 
-type View = Readonly<Record<Name, Told>>;
+type Shard = Readonly<Record<Name, Status>>;
 type Repair = "none" | "takeover" | "takeover-and-epoch";
 
 const other = (name: Name): Name => (name === "P" ? "R" : "P");
 
 /** Returns C's picture of the shard after it receives a node's status. */
-function heard(view: View, from: Name, told: Told, repair: Repair): View {
+function heard(shard: Shard, from: Name, status: Status, repair: Repair): Shard {
   const peer = other(from);
-  const [before, theirs] = [view[from], view[peer]];
-  if (repair === "takeover-and-epoch" && told.epoch < before.epoch) return view;
-  const epoch = Math.max(told.epoch, before.epoch);
-  const as = (one: Told, another: Told): View =>
+  const [before, theirs] = [shard[from], shard[peer]];
+  if (repair === "takeover-and-epoch" && status.epoch < before.epoch) return shard;
+  const epoch = Math.max(status.epoch, before.epoch);
+  const as = (one: Status, another: Status): Shard =>
     from === "P" ? { P: one, R: another } : { P: another, R: one };
-  if (told.master === null) {
+  if (status.master === null) {
     // The slots belong to the node that claims them with the highest epoch.
-    const owns = told.epoch > theirs.epoch || !theirs.hasSlots;
+    const owns = status.epoch > theirs.epoch || !theirs.hasSlots;
     return as(
       value({ master: null, epoch, hasSlots: owns }),
       owns ? changed(theirs, { hasSlots: false }) : theirs,
     );
   }
-  if (repair !== "none" && before.master === null && told.epoch >= before.epoch)
-    return as(told, value({ master: null, epoch: told.epoch, hasSlots: before.hasSlots || theirs.hasSlots }));
+  if (repair !== "none" && before.master === null && status.epoch >= before.epoch)
+    return as(
+      status,
+      value({ master: null, epoch: status.epoch, hasSlots: before.hasSlots || theirs.hasSlots }),
+    );
   return as(value({ master: peer, epoch, hasSlots: false }), theirs);
 }
 
@@ -60,12 +63,12 @@ export default defineSpec({
     }),
   },
   model(m, p) {
-    const primary: Told = value({ master: null, epoch: 1, hasSlots: true });
-    const replica: Told = value({ master: "P", epoch: 1, hasSlots: false });
+    const primary: Status = value({ master: null, epoch: 1, hasSlots: true });
+    const replica: Status = value({ master: "P", epoch: 1, hasSlots: false });
     const names: readonly Name[] = ["P", "R"];
     const is = { P: m.cell("P", primary), R: m.cell("R", replica) };
     const seen = { P: m.cell("C sees P", primary), R: m.cell("C sees R", replica) };
-    const toC = { P: m.cell("P to C", List<Told>()), R: m.cell("R to C", List<Told>()) };
+    const toC = { P: m.cell("P to C", List<Status>()), R: m.cell("R to C", List<Status>()) };
     /** The failover message in flight to the old primary, with the new primary's epoch. */
     const news = m.cell<Value<{ to: Name; epoch: number }> | null>("news", null);
     const failovers = m.budget("failovers", p.failovers);
@@ -75,7 +78,7 @@ export default defineSpec({
     m.action("Failover", { name: names }, (s, { name }) => {
       const me = s.get(is[name]);
       if (me.master === null || s.get(news) !== null) return;
-      const now: Told = value({ master: null, epoch: me.epoch + 1, hasSlots: true });
+      const now: Status = value({ master: null, epoch: me.epoch + 1, hasSlots: true });
       return s
         .spend(failovers)
         .set(is[name], now)
@@ -85,13 +88,13 @@ export default defineSpec({
 
     // The old primary learns of the failover, becomes a replica, and notifies C.
     m.action("BecomeReplica", {}, (s) => {
-      const told = s.get(news);
-      if (told === null) return;
-      const now: Told = value({ master: other(told.to), epoch: told.epoch, hasSlots: false });
+      const failover = s.get(news);
+      if (failover === null) return;
+      const now: Status = value({ master: other(failover.to), epoch: failover.epoch, hasSlots: false });
       return s
         .set(news, null)
-        .set(is[told.to], now)
-        .update(toC[told.to], (all) => all.push(now));
+        .set(is[failover.to], now)
+        .update(toC[failover.to], (all) => all.push(now));
     });
 
     m.action("Gossip", { name: names }, (s, { name }) =>
@@ -100,13 +103,13 @@ export default defineSpec({
 
     // C receives a node's next status message.
     m.action("Hear", { name: names }, (s, { name }) => {
-      const told = s.get(toC[name]).first();
-      if (told === undefined) return;
-      const view = heard({ P: s.get(seen.P), R: s.get(seen.R) }, name, told, p.repair);
+      const status = s.get(toC[name]).first();
+      if (status === undefined) return;
+      const shard = heard({ P: s.get(seen.P), R: s.get(seen.R) }, name, status, p.repair);
       return s
         .update(toC[name], (all) => all.shift())
-        .set(seen.P, view.P)
-        .set(seen.R, view.R);
+        .set(seen.P, shard.P)
+        .set(seen.R, shard.R);
     });
 
     m.final("Done", (s) => s.get(news) === null && names.every((name) => s.get(toC[name]).isEmpty()));

@@ -79,7 +79,7 @@ export default defineSpec({
       isBetter(one, other) || (one.zxid === other.zxid && one.leader > other.leader);
     const order = p.comparesEpochs ? isBetter : withoutEpochs;
 
-    const tell = (s: State, i: Node, j: Node): State =>
+    const notify = (s: State, i: Node, j: Node): State =>
       s.send(net, notification(i, j, s.get(voter, i), s.get(leader, i)));
 
     /** Sets server i's vote, and broadcasts it. */
@@ -87,7 +87,7 @@ export default defineSpec({
       const { vote: old, round } = s.get(voter, i);
       const next = s.set(voter, i, me);
       const noted = old === null ? next : next.record(givenUp, value({ by: i, round, vote: old }));
-      return nodes.others(i).reduce((all, j) => tell(all, i, j), noted);
+      return nodes.others(i).reduce((all, j) => notify(all, i, j), noted);
     };
 
     const found = (s: State, i: Node, elected: Node): State =>
@@ -103,7 +103,7 @@ export default defineSpec({
       const me = s.get(voter, i);
       // A server reads no messages before it has begun its election.
       if (me.round === 0) return;
-      if (s.get(leader, i) !== null) return message.type === "VOTE" ? tell(s, i, j) : s;
+      if (s.get(leader, i) !== null) return message.type === "VOTE" ? notify(s, i, j) : s;
       if (message.type === "FOUND") {
         const next = s.set(voter, i, onFOUND(me, message));
         return isFollowed(next.get(voter, i), i, message.leader, isQuorum)

@@ -229,9 +229,9 @@ export default defineSpec({
       (s, message) => {
         const { from: i, to: j, epoch, txns, committed: count } = message;
         const before = s.get(server, j);
-        const told = before.done > 0 ? before : begun(before, message);
-        const deed = version.deeds[told.done]!;
-        const me = deeds[deed](told, epoch).set("done", told.done + 1);
+        const current = before.done > 0 ? before : begun(before, message);
+        const deed = version.deeds[current.done]!;
+        const me = deeds[deed](current, epoch).set("done", current.done + 1);
         if (deed !== "answer") return s.set(server, j, me);
         // The follower acknowledges each uncommitted transaction that it has written here. The log thread acknowledges
         // its own writes.

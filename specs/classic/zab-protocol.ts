@@ -388,9 +388,9 @@ export default defineSpec({
         (txn): Txn => (isLater(txn, zxid) ? txn : value({ ...txn, acks: txn.acks.add(j) })),
       );
       const me = before.set("history", acknowledged);
-      const told = s.set(notes, i, noted.merge({ acklds, ackldsFrom }));
+      const updated = s.set(notes, i, noted.merge({ acklds, ackldsFrom }));
       if (hasCommitted)
-        return unless(me.phase === "BROADCAST", told, "state")
+        return unless(me.phase === "BROADCAST", updated, "state")
           .set(server, i, me)
           .send(net, {
             type: "COMMITLD",
@@ -398,7 +398,7 @@ export default defineSpec({
             to: j,
             zxid: lastZxid(me.history.take(me.lastCommitted)),
           });
-      const checked = unless(me.phase === "SYNCHRONIZATION", told, "state");
+      const checked = unless(me.phase === "SYNCHRONIZATION", updated, "state");
       if (!isQuorum(acklds.size)) return checked.set(server, i, me);
       const next = checked.set(server, i, me.merge({ lastCommitted: me.logged, phase: "BROADCAST" }));
       const last = lastZxid(me.history);

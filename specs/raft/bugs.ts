@@ -39,13 +39,13 @@ const BUGS = {
     appended: (log, prevIndex, entries) => appended(log, prevIndex, entries).take(prevIndex + entries.size),
   }),
   "acknowledge-whole-log": () => ({ stored: (log) => log.size }),
-  "match-index-not-monotone": () => ({ laterMatch: (_, told) => told }),
+  "match-index-not-monotone": () => ({ laterMatch: (_, received) => received }),
   "commit-old-term": () => ({ mayCommit: () => true }),
   "commit-beyond-match": () => ({
     commitFor: (me) => me.commitIndex,
     newCommit: (leaderCommit, _, log) => Math.min(leaderCommit, log.size),
   }),
-  "commit-index-not-monotone": () => ({ laterCommit: (_, told) => told }),
+  "commit-index-not-monotone": () => ({ laterCommit: (_, received) => received }),
 } satisfies { readonly [name: string]: (rules: Rules, nodes: IdSet<Node>) => Partial<Rules> };
 
 export type Bug = keyof typeof BUGS;

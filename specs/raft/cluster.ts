@@ -218,9 +218,9 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const next = isStepwise
       ? s.set(server, i, me).sync(server, i)
       : commit(s, i, me, committable(me, i, rules));
-    const told = sendsAtOnce ? tellAll(next, i) : next;
+    const sent = sendsAtOnce ? sendToAll(next, i) : next;
     const { led } = options;
-    return led === undefined ? told : told.update(server, i, (after) => led(after, i));
+    return led === undefined ? sent : sent.update(server, i, (after) => led(after, i));
   };
 
   const commit = (s: State, i: Node, me: ServerRecord, commitIndex: number): State => {
@@ -269,14 +269,14 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const leads = (me: ServerRecord, i: Node, j: Node): boolean =>
     me.role === "leader" && rules.others(me, i).has(j);
 
-  const tell = (s: State, i: Node, j: Node): State | null => {
+  const sendNext = (s: State, i: Node, j: Node): State | null => {
     const next = nextMessage(s.get(server, i), i, j, entriesMax, rules);
     if (next === null || (next.message.type === "Heartbeat" && !heartbeats)) return null;
     return s.set(server, i, next.me).sync(server, i).send(net, marked(next.me, next.message));
   };
 
   /** Sends every follower its next message in one step. The message for one follower depends on no other follower. */
-  const tellAll = (s: State, i: Node): State => {
+  const sendToAll = (s: State, i: Node): State => {
     const me = s.get(server, i);
     if (me.role !== "leader") return s;
     const others = rules.others(me, i);
@@ -284,16 +284,16 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       const message = nextMessage(me, i, j, entriesMax, rules)?.message;
       return message?.type === "Heartbeat" && !heartbeats ? undefined : message;
     });
-    const told = others.filter((j) => all.get(j) !== undefined);
-    if (told.size === 0) return s;
-    const asked = told.filter((j) => all.get(j)!.type === "AppendEntries").toSet();
+    const receivers = others.filter((j) => all.get(j) !== undefined);
+    if (receivers.size === 0) return s;
+    const asked = receivers.filter((j) => all.get(j)!.type === "AppendEntries").toSet();
     const after = me.merge({
       awaiting: me.awaiting.union(asked),
       commitSent: me.commitSent.map((before, j) => all.get(j)?.leaderCommit ?? before),
     });
     return s.set(server, i, after).send(
       net,
-      told.map((j) => marked(after, all.get(j)!)),
+      receivers.map((j) => marked(after, all.get(j)!)),
     );
   };
 
@@ -314,8 +314,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const before = s.get(server, i);
     if (!rules.takes(before, request)) return s;
     const { me, answer } = onRequestVote(before, request, rules);
-    const isIdle = !answer.granted && request.term <= before.currentTerm;
-    const next = isIdle ? s : s.set(server, i, settled(before, me, request)).sync(server, i);
+    const isUnchanged = !answer.granted && request.term <= before.currentTerm;
+    const next = isUnchanged ? s : s.set(server, i, settled(before, me, request)).sync(server, i);
     return added.seesRefusals || isWorthSending(answer, request, grounds)
       ? next.send(net, marked(next.get(server, i), answer, request))
       : next;
@@ -386,7 +386,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
 
   if (!sendsAtOnce)
     m.action("SendAppendEntries", { i: nodes, j: nodes }, (s, { i, j }) =>
-      leads(s.get(server, i), i, j) ? tell(s, i, j) : null,
+      leads(s.get(server, i), i, j) ? sendNext(s, i, j) : null,
     );
 
   if (sendsHeartbeats)
@@ -431,7 +431,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const me = s.get(server, i);
     if (me.role !== "leader") return isStepwise && me.role === "candidate" && isElected(me, rules);
     if (isStepwise && committable(me, i, rules) !== me.commitIndex) return true;
-    return !sendsAtOnce && rules.others(me, i).some((j) => tell(s, i, j) !== null);
+    return !sendsAtOnce && rules.others(me, i).some((j) => sendNext(s, i, j) !== null);
   };
 
   const steps = { laterActions, hasWork, become, say, stand, campaign, settled, marked, fromLeader };

@@ -38,8 +38,8 @@ export function declareLiveness(
   const isQuiet = (s: State): boolean =>
     nodes.every((i) => {
       const mailbox = s.mailbox(net, i);
-      const isIdle = beats ? mailbox.every((_, { type }) => type === "Heartbeat") : mailbox.isEmpty();
-      return isIdle && hasWork?.(s, i) !== true;
+      const isDrained = beats ? mailbox.every((_, { type }) => type === "Heartbeat") : mailbox.isEmpty();
+      return isDrained && hasWork?.(s, i) !== true;
     });
   /** Returns whether server i is the leader of the latest term. */
   const isInCharge = (s: StateView, i: Node): boolean => {

@@ -57,9 +57,9 @@ export interface StatedRules<Me = ServerRecord> {
   /** "Set commitIndex = min(leaderCommit, index of last new entry)". */
   readonly newCommit: (leaderCommit: number, lastNew: number, log: Log) => number;
   /** "commitIndex: increases monotonically". */
-  readonly laterCommit: (known: number, told: number) => number;
+  readonly laterCommit: (known: number, received: number) => number;
   /** "matchIndex[]: increases monotonically". */
-  readonly laterMatch: (known: number, told: number) => number;
+  readonly laterMatch: (known: number, received: number) => number;
   /** "And log[N].term == currentTerm" (5.4.2): an entry of an older term commits only together with a later entry. */
   readonly mayCommit: (me: Me, index: number) => boolean;
   /** Returns the leaderCommit to send to a follower that has the leader's entries up to `index`. */
@@ -322,8 +322,8 @@ export function followed(
   });
   if (!rules.hasPrevious(me.log, prevIndex, prevTerm)) return null;
   const log = rules.appended(me.log, prevIndex, entries);
-  const told = rules.newCommit(message.leaderCommit, prevIndex + entries.size, log);
-  const commitIndex = rules.laterCommit(me.commitIndex, told);
+  const received = rules.newCommit(message.leaderCommit, prevIndex + entries.size, log);
+  const commitIndex = rules.laterCommit(me.commitIndex, received);
   return rules.following(rules.recognizing(me).merge({ log, commitIndex }));
 }
 

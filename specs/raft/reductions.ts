@@ -239,7 +239,7 @@ export function declareIgnored(
   const ignoresOldAppends = isPapers("isOutdated");
   // A heartbeat with a commit index that the follower already knows has no effect, unless the follower may forget the
   // index in a restart, or a feature or changed rule does more with the heartbeat.
-  const isOldNewsIdle = !restarts && ofFeatures === undefined && isPapers("appended", "laterCommit");
+  const ignoresKnownCommits = !restarts && ofFeatures === undefined && isPapers("appended", "laterCommit");
 
   m.ignore(net, server, (me, message) => {
     if (ofFeatures !== undefined && !isOfCore(message))
@@ -259,7 +259,8 @@ export function declareIgnored(
       case "Heartbeat":
         if (answersRefusals || !ignoresOldAppends) return false;
         return (
-          !isCurrent || (isOldNewsIdle && me.role === "follower" && message.leaderCommit <= me.commitIndex)
+          !isCurrent ||
+          (ignoresKnownCommits && me.role === "follower" && message.leaderCommit <= me.commitIndex)
         );
     }
   });

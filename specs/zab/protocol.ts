@@ -209,8 +209,8 @@ export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">,
   if (me.best === null)
     return me.phase === "discovery" ? { me, surprise: "state" } : { me, says: [initial(me)(j)] };
   if (!counts) return { me };
-  const told: Summary = value({ epoch, history });
-  const best = rules.isMoreRecent(told, me.best) ? told : me.best;
+  const reported: Summary = value({ epoch, history });
+  const best = rules.isMoreRecent(reported, me.best) ? reported : me.best;
   const counted = me.counted.add(j);
   if (!rules.isQuorum(counted.size + 1)) return { me: me.merge({ counted, best }) };
   const leader = me.merge({
@@ -264,10 +264,10 @@ export function onACKLD(before: ServerRecord, message: MessageOf<"ACKLD">, rules
     (last: Zxid) =>
     (to: Node): Message => ({ type: "COMMITLD", from: i, to, zxid: last });
   if (me.phase === "broadcast") {
-    const told = commit(rules.committedFor(me, zxid))(j);
-    if (!rules.commitsAll) return { me, says: [told] };
+    const reply = commit(rules.committedFor(me, zxid))(j);
+    if (!rules.commitsAll) return { me, says: [reply] };
     const next = committed(me, i, rules);
-    return { me: next.me, says: [told, ...next.says] };
+    return { me: next.me, says: [reply, ...next.says] };
   }
   const counted = me.counted.add(j);
   if (!rules.isQuorum(counted.size + 1)) return { me: me.set("counted", counted) };

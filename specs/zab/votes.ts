@@ -31,7 +31,7 @@ import { lastZxid, type Node, type ServerRecord } from "./server.ts";
 /** Delivers notifications, with or without the reduction `notifications`. */
 interface Post {
   /** Sends server i's vote, or the leader that it has found, to server j. */
-  readonly tell: (s: State, i: Node, j: Node) => State;
+  readonly notify: (s: State, i: Node, j: Node) => State;
   /** Called after server j's election state has changed. May drop the notifications that j no longer needs. */
   readonly settle: (s: State, j: Node) => State;
 }
@@ -54,7 +54,7 @@ export function votes(
   };
 
   const everything: Post = {
-    tell: (s, i, j) => s.send(net, newsOf(s, i, j)),
+    notify: (s, i, j) => s.send(net, newsOf(s, i, j)),
     settle: (s) => s,
   };
 
@@ -67,7 +67,7 @@ export function votes(
     return isLooking(s, j) && isNews(s.get(voter, j), message) ? next.send(net, message) : next;
   };
   const news: Post = {
-    tell: (s, i, j) => (isLooking(s, j) ? say(s, i, j) : say(s, j, i)),
+    notify: (s, i, j) => (isLooking(s, j) ? say(s, i, j) : say(s, j, i)),
     settle: (s, j) =>
       nodes.others(j).reduce((next, i) => {
         const message = s.channel(net, i, j).first();
@@ -75,35 +75,35 @@ export function votes(
         return isOpen ? next : next.clear(net, i, j);
       }, s),
   };
-  const { tell, settle } = isOn(reductions, "notifications") ? news : everything;
+  const { notify, settle } = isOn(reductions, "notifications") ? news : everything;
 
   const own = (s: State, leader: Node): Vote => {
     const { currentEpoch, history } = s.get(server, leader);
     return value({ leader, epoch: currentEpoch, zxid: lastZxid(history) });
   };
 
-  const tellAll = (s: State, i: Node): State => nodes.others(i).reduce((next, j) => tell(next, i, j), s);
+  const notifyAll = (s: State, i: Node): State => nodes.others(i).reduce((next, j) => notify(next, i, j), s);
 
   /** Sets server i's vote, and broadcasts it. */
-  const cast = (s: State, i: Node, me: Voter): State => tellAll(settle(s.set(voter, i, me), i), i);
+  const cast = (s: State, i: Node, me: Voter): State => notifyAll(settle(s.set(voter, i, me), i), i);
 
   const lookers = (s: State, j: Node) => nodes.others(j).filter((i) => isLooking(s, i));
 
   const begin = (s: State, j: Node): State => {
     const me = voting(s.get(voter, j), own(s, j));
-    return lookers(s, j).reduce((next, i) => tell(next, i, j), tellAll(s.set(voter, j, me), j));
+    return lookers(s, j).reduce((next, i) => notify(next, i, j), notifyAll(s.set(voter, j, me), j));
   };
 
   m.initial((s) =>
     nodes.reduce(
-      tellAll,
+      notifyAll,
       nodes.reduce((next, i) => next.set(voter, i, voting(Voter(), own(s, i))), s),
     ),
   );
 
   m.receive("Hear", net, (s, message) => {
     const { from: j, to: i } = message;
-    if (!isLooking(s, i)) return message.type === "VOTE" ? tell(s, i, j) : s;
+    if (!isLooking(s, i)) return message.type === "VOTE" ? notify(s, i, j) : s;
     const me = s.get(voter, i);
     if (message.type === "FOUND") return s.set(voter, i, onFOUND(me, message));
     const next = onVOTE(me, own(s, i), message, isBetter);
@@ -130,7 +130,7 @@ export function votes(
     },
     end: (s, i, j) => {
       const me = decided(s.get(voter, i).round);
-      return lookers(s, j).reduce((next, k) => tell(next, j, k), settle(s.set(voter, j, me), j));
+      return lookers(s, j).reduce((next, k) => notify(next, j, k), settle(s.set(voter, j, me), j));
     },
     mayLead: (s, i) => hasFound(s, i, i),
     mayFollow: hasFound,
