@@ -1,4 +1,4 @@
-/** Raft: seeded bugs. Each replaces rules of the protocol; specs/raft.ts has bounds that show it. */
+/** Raft: seeded bugs. Each bug replaces rules of the protocol; specs/raft.ts lists the bounds that show it. */
 import type { IdSet } from "dscheck";
 import type { Rules } from "./protocol.ts";
 import { lastTerm, type Node } from "./server.ts";
@@ -14,7 +14,8 @@ const BUGS = {
   "last-entry-not-persisted": ({ restarted }) => ({
     restarted: (me) => restarted(me).update("log", (log) => log.butLast()),
   }),
-  // RedisRaft: the log file that a compaction writes begins with term 1 and no vote; a crash follows before the next vote.
+  // RedisRaft: compaction writes a log file that starts with term 1 and no vote, and the server crashes before it votes
+  // again.
   "compaction-resets-vote": ({ restarted }) => ({
     restarted: (me) => restarted(me).merge({ currentTerm: Math.min(1, me.currentTerm), votedFor: null }),
   }),
@@ -38,13 +39,13 @@ const BUGS = {
     appended: (log, prevIndex, entries) => appended(log, prevIndex, entries).take(prevIndex + entries.size),
   }),
   "acknowledge-whole-log": () => ({ stored: (log) => log.size }),
-  "match-index-not-monotone": () => ({ laterMatch: (_, told) => told }),
+  "match-index-not-monotone": () => ({ laterMatch: (_, received) => received }),
   "commit-old-term": () => ({ mayCommit: () => true }),
   "commit-beyond-match": () => ({
     commitFor: (me) => me.commitIndex,
     newCommit: (leaderCommit, _, log) => Math.min(leaderCommit, log.size),
   }),
-  "commit-index-not-monotone": () => ({ laterCommit: (_, told) => told }),
+  "commit-index-not-monotone": () => ({ laterCommit: (_, received) => received }),
 } satisfies { readonly [name: string]: (rules: Rules, nodes: IdSet<Node>) => Partial<Rules> };
 
 export type Bug = keyof typeof BUGS;

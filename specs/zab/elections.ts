@@ -1,38 +1,25 @@
 /**
- * Zab: elections. "Leader election" is outside of the paper's protocol: it begins with a server that takes itself for the leader
- * and others that follow it. What decides that is one of these:
+ * Zab: leader elections. The paper's protocol starts once a server considers itself the leader and others follow it.
+ * The model offers four ways to choose that server:
  *
- * oracle  Whom an oracle names. It may name any server at any time; only who follows the one named last finds a leader.
- * free    Nothing: any server that is looking leads, or follows any leader.
- * coarse  In one step, a quorum that is looking follows the one that has the most recent history; others may join it. Of several
- *         such, any may win: server ids decide nothing, and servers are interchangeable.
- * fast    ZooKeeper's fast leader election, by votes: votes.ts.
+ * oracle  An oracle may name any server at any time. Servers can join only the leader that it named last.
+ * free    No restriction: any server that is looking for a leader may lead, or follow any leader.
+ * coarse  In one step, a quorum of looking servers follows its member with the most recent history; others may join
+ *         later. Any server may win a tie, so ids do not matter and the servers are interchangeable.
+ * fast    ZooKeeper's fast leader election, which exchanges votes; see votes.ts.
  */
-import type { IdSet, Model, PerNode, State } from "dscheck";
+import type { IdSet, Model, PerNode } from "dscheck";
+import type { Election } from "./election-interface.ts";
 import type { Reductions, Unreduced } from "./reductions.ts";
 import type { Node, ServerRecord } from "./server.ts";
 import { votes } from "./votes.ts";
 
+export type { Election } from "./election-interface.ts";
+
 export const ELECTIONS = ["oracle", "free", "coarse", "fast"] as const;
 export type ElectionName = (typeof ELECTIONS)[number];
 
-/** What servers know of who leads. */
-export interface Election {
-  /** Server j looks for a leader from now on. */
-  readonly begin: (s: State, j: Node) => State;
-  /** Server j, which is looking after a restart, has forgotten what it heard; null if there is nothing to forget. */
-  readonly forget: ((s: State, j: Node) => State) | null;
-  /** Server j follows leader i from now on, or leads if it is that itself. */
-  readonly end: (s: State, i: Node, j: Node) => State;
-  /** Whether server i, which is looking, may lead. */
-  readonly mayLead: (s: State, i: Node) => boolean;
-  /** Whether server j, which is looking, may follow leader i. */
-  readonly mayFollow: (s: State, i: Node, j: Node) => boolean;
-  /** Whether leader i, which has no quorum, waits for one. */
-  readonly isAwaited: (s: State, i: Node) => boolean;
-}
-
-/** Any server may lead, and any follow it. */
+/** Any server may lead, and any server may follow any leader. */
 const free: Election = {
   begin: (s) => s,
   forget: null,
