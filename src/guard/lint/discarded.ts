@@ -63,10 +63,11 @@ export const discarded: Rule = (module) => {
       if (call.callee.type === "Super" || !module.isOwn(call)) return;
       const [given] = call.arguments;
       const isLoop = propertyName(call.callee) === "forEach";
-      if (isLoop && given?.type === "Identifier") edits.wrap(given, `${RUNTIME}.discarding(`, ")");
       const parent = module.parentOf(call)!;
       const whole = parent.type === "ChainExpression" ? parent : call;
       const fate = fateOf(module, whole);
+      if (given?.type === "Identifier" && dropsResults(module, call))
+        edits.wrap(given, `${RUNTIME}.discarding(`, ")");
       if (fate === "used" || isLoop) return;
       const isLeftOver =
         fate === "overwritten" || (fate === "unread" && DERIVES.has(propertyName(call.callee)));
@@ -121,7 +122,8 @@ function fateOf(module: ParsedModule, node: Node): Fate {
       return parent.expressions.at(-1) === node ? fateOf(module, parent) : "dropped";
     case "VariableDeclarator":
       // The declaration is the only reference.
-      return module.variableOf(parent.id)?.references.length === 1 ? "unread" : "used";
+      if (module.variableOf(parent.id)?.references.length === 1) return "unread";
+      return isOverwritten(module, parent.id, module.parentOf(parent)!) ? "overwritten" : "used";
     case "AssignmentExpression":
       return parent.right === node && fateOf(module, parent) === "dropped"
         ? fateOfStore(module, parent)
@@ -138,11 +140,44 @@ function fateOf(module: ParsedModule, node: Node): Fate {
 /** The fate of what a function returns. */
 function fateOfResult(module: ParsedModule, callback: FunctionNode): Fate {
   const call = module.parentOf(callback)!;
-  if (call.type !== "CallExpression" || call.arguments[0] !== callback) return "used";
+  const isGiven = call.type === "CallExpression" && call.arguments[0] === callback;
+  return isGiven && dropsResults(module, call) ? "dropped" : "used";
+}
+
+function dropsResults(module: ParsedModule, call: Call): boolean {
   const method = propertyName(call.callee);
-  return method === "forEach" || (method === "map" && fateOf(module, call) === "dropped")
-    ? "dropped"
-    : "used";
+  return method === "forEach" || (method === "map" && fateOf(module, call) === "dropped");
+}
+
+/** Whether the next statement assigns the variable before anything reads it. */
+function isOverwritten(module: ParsedModule, name: Node, statement: Node): boolean {
+  const uses = module.variableOf(name)?.references.map(({ identifier }) => identifier as Node) ?? [];
+  const [next, ...later] = uses
+    .filter(({ start }) => start >= statement.end)
+    .sort((a, b) => a.start - b.start);
+  if (next === undefined || uses.some((use) => module.isCaptured(use))) return false;
+  const [assignment, own, block] = ancestorsOf(module, next);
+  if (assignment.type !== "AssignmentExpression" || assignment.operator !== "=" || assignment.left !== next)
+    return false;
+  const isSibling = own.type === "ExpressionStatement" && block === module.parentOf(statement);
+  const isAdjacent = partsOf(block).every(({ start }) => start < statement.end || start >= own.start);
+  return isSibling && isAdjacent && later.every(({ start }) => start >= own.end);
+}
+
+/** Whether a local variable is read only to compute its own next value, as in a loop whose result is forgotten. */
+function isOnlyAccumulated(module: ParsedModule, name: Node): boolean {
+  const variable = module.variableOf(name)!;
+  const feedsItself = (node: Node): boolean =>
+    ancestorsOf(module, node).some(
+      (above) =>
+        above.type === "AssignmentExpression" &&
+        module.variableOf(above.left) === variable &&
+        module.parentOf(above)!.type === "ExpressionStatement",
+    );
+  return (
+    variable.scope.variableScope.type === "function" &&
+    variable.references.every((one) => !one.isRead() || feedsItself(one.identifier as Node))
+  );
 }
 
 /** The fate of a value that is assigned to a variable. To assign a parameter does not change the caller's value. */
@@ -150,8 +185,11 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
   const variable = module.variableOf(assignment.left);
   const around = ancestorsOf(module, assignment);
   const depth = around.findIndex(isFunction);
-  if (variable === null || depth === -1 || around.slice(0, depth).some(({ type }) => LOOPS.includes(type)))
-    return "used";
+  if (variable === null || depth === -1) return "used";
+  if (isOverwritten(module, assignment.left, around[0])) return "overwritten";
+  const isRepeated =
+    module.isCaptured(assignment.left) || around.slice(0, depth).some(({ type }) => LOOPS.includes(type));
+  if (isRepeated) return isOnlyAccumulated(module, assignment.left) ? "overwritten" : "used";
   const mayBeRead = variable.references.some(({ identifier }, at) => {
     const node = identifier as Node;
     return module.isCaptured(node) || (variable.references[at].isRead() && node.start >= assignment.end);
