@@ -48,8 +48,9 @@ export function declareLiveness(
   };
   /** Returns whether a quorum would vote for server i. */
   const canWin = (s: StateView, i: Node): boolean => {
-    const { log } = s.get(server, i);
-    return rules.isQuorum(s.get(server, i), (j) => isUpToDate(lastTerm(log), log.size, s.get(server, j).log));
+    const me = s.get(server, i);
+    const wouldVote = (j: Node): boolean => isUpToDate(lastTerm(me.log), me.log.size, s.get(server, j).log);
+    return rules.mayStand(me, i) && rules.isQuorum(me, wouldVote);
   };
 
   // The actions below test the whole cluster in their parameter ranges, so the test runs once per state and not once
@@ -83,9 +84,10 @@ export function declareLiveness(
   );
 
   // The chosen server times out: it has heard from no leader for longer than any message takes.
-  m.action("CalmTimeout", {}, { i: whoIsCalm }, (s, { i }) =>
-    s.get(server, i).role !== "leader" && isQuiet(s) ? campaign(s, i) : undefined,
-  );
+  m.action("CalmTimeout", {}, { i: whoIsCalm }, (s, { i }) => {
+    const me = s.get(server, i);
+    return me.role !== "leader" && rules.mayStand(me, i) && isQuiet(s) ? campaign(s, i) : undefined;
+  });
 
   // "The leader retries AppendEntries RPCs indefinitely" (section 5.3). It also resends its commit index to a follower
   // that never received it or lost it in a restart.
@@ -93,7 +95,7 @@ export function declareLiveness(
     const me = s.get(server, i);
     const isBehind = !beats && s.get(server, j).commitIndex < me.commitIndex;
     if (me.role !== "leader" || i === j || !(me.awaiting.has(j) || isBehind)) return;
-    const again = me.update("awaiting", (all) => all.delete(j)).setIn(["commitSent", j], 0);
+    const again = (me.awaiting.has(j) ? rules.retrying(me, j) : me).setIn(["commitSent", j], 0);
     return become(s, i, again);
   });
 

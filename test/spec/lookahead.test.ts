@@ -1,7 +1,9 @@
 /** Questions about declarations that come later, and what the packaged Raft and Zab do with the answers. */
 import { expect, test } from "vitest";
 import { declareCluster } from "../../specs/raft/cluster.ts";
-import { paperRules } from "../../specs/raft/protocol.ts";
+import { declareLiveness } from "../../specs/raft/liveness.ts";
+import { paperRules, type Rules } from "../../specs/raft/protocol.ts";
+import type { Node } from "../../specs/raft/server.ts";
 import raft from "../../specs/raft.ts";
 import { declareEnsemble } from "../../specs/zab/ensemble.ts";
 import { PAPER } from "../../specs/zab/protocol.ts";
@@ -128,6 +130,30 @@ test.each(["sending", "steps", "heartbeats"])("Raft makes progress without the r
   });
   expect([violations, stop]).toEqual([[], STOP.none]);
 });
+
+test.each([
+  ["retries", { retrying: (me) => me }, "LogsAgree"],
+  ["stands for election", { mayStand: () => false }, "LeaderStays"],
+] satisfies [string, Partial<Rules>, string][])(
+  "a Raft server that never %s violates liveness",
+  (_, bug, name) => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("node", 2);
+      const calm = m.cell<Node | null>("calm", null);
+      const p = raft.resolve({ nodes: 2, maxElections: 1, requests: 1, loss: 1, calm: true });
+      const rules = { ...paperRules(nodes), ...bug };
+      const cluster = declareCluster(m, nodes, {
+        ...p,
+        rules,
+        faults: p,
+        isCalm: (s) => s.get(calm) !== null,
+      });
+      declareLiveness(m, cluster, calm, true);
+    });
+    const { violations } = explore(model, { audit: false, deadlock: false, properties: [name] });
+    expect(violations.map(({ property }) => property)).toEqual([name]);
+  },
+);
 
 test("removed parameters of Raft stand for values of unreduced", () => {
   expect(
