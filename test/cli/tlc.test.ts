@@ -172,3 +172,48 @@ describe("-simulate", () => {
     expect(withoutTime(again)).toBe(withoutTime(first));
   });
 });
+
+describe("a spec without end", () => {
+  scratch.write(
+    "Up.tla",
+    `---- MODULE Up ----
+EXTENDS Integers
+VARIABLE x
+Spec == x = 0 /\\ [][x' = x + 1]_x
+Falls == <>(x < 0)
+====
+`,
+  );
+  scratch.write("Up.cfg", "SPECIFICATION Spec PROPERTY Falls");
+
+  test("has a liveness counterexample within --max-depth", () => {
+    const { code, stdout } = tlc("Up --max-depth 2");
+    expect([code, stdout.includes("Stuttering")]).toEqual([13, true]);
+  });
+
+  test("does not pass at the time limit while liveness is undecided", () => {
+    expect([13, 152]).toContain(tlc("-Dtlc2.TLC.stopAfter=1 Up").code);
+  });
+});
+
+test("-checkpoint does not keep a spec from the ordered search, and says that it has no effect", () => {
+  const { code, stderr } = tlc("-checkpoint 60 -deadlock Dial", "INIT Init NEXT Next INVARIANT Shallow");
+  expect([code, stderr]).toEqual([0, expect.stringContaining("no effect of -checkpoint")]);
+});
+
+test("operators that only Java computes are refused, also where a file defines them", () => {
+  const module = (name: string, text: string) =>
+    scratch.write(`${name}.tla`, `---- MODULE ${name} ----\n${text}\n====\n`);
+  module("Statistics", "ChiSquare(a, b, c) == TRUE");
+  module("Even", 'EXTENDS Statistics\nASSUME ChiSquare(1, 2, "0.05")');
+  scratch.write("Even.cfg", "");
+  expect(tlc("Even")).toMatchObject({
+    code: 150,
+    stderr: expect.stringContaining("ChiSquare is not supported"),
+  });
+  scratch.write("Even.class", "");
+  expect(tlc("Even")).toMatchObject({
+    code: 150,
+    stderr: expect.stringContaining("Even.class: Java overrides"),
+  });
+});

@@ -65,6 +65,12 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
   const read = (file: string): SourceText | null => {
     sought.add(file);
     if (statOf(file)?.isFile() !== true) return null;
+    const compiled = file.replace(/\.tla$/, ".class");
+    if (compiled !== file && statOf(compiled)?.isFile() === true)
+      throw new UserError(
+        EXIT.spec,
+        `${displayPath(compiled)}: Java overrides are not supported; move this file away to check the definitions of ${basename(file)}`,
+      );
     try {
       return { file, text: decoded(readFileSync(file)) };
     } catch (error) {

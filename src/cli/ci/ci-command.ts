@@ -143,7 +143,8 @@ function exitCodeOf(rows: readonly CiRow[]): number {
 /** Whether the check failed on a wrong option or parameter, which is the configuration's fault and not the spec's. */
 function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
-  return code === EXIT.option || code === EXIT.assumption;
+  // A false POSTCONDITION has the code of an assumption, but it is a verdict.
+  return code === EXIT.option || (code === EXIT.assumption && input?.result.failure?.kind !== "condition");
 }
 
 function warn(message: string): void {

@@ -101,8 +101,10 @@ function exitCodeOf(
   { given }: TlcRun,
 ): number {
   if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
-  // At its time limit TLC evaluates a POSTCONDITION, and dscheck does not.
+  // At its time limit TLC evaluates a POSTCONDITION and checks liveness, and dscheck does not.
   const isTimeUp =
-    stopped?.by === "seconds" && given.has("-dstopafter") && !properties.some(({ role }) => role);
+    stopped?.by === "seconds" &&
+    given.has("-dstopafter") &&
+    !properties.some(({ role, kind }) => role || kind === "temporal");
   return exitCode === EXIT.stopped && (stopped?.by === "sample" || isTimeUp) ? EXIT.ok : exitCode;
 }

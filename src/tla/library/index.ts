@@ -24,17 +24,20 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
     ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils, Randomization },
+    Statistics: { overridden: "*", refused: { "only TLC's Java code computes it": "ChiSquare/000" } },
     SVG: {
+      overridden: "SVGElemToString NodeOfRingNetwork NodesOfDirectedMultiGraph PointOnLine",
       refused: {
         [OUTPUT]: `SVGElem/0000 Line/00000 Circle/0000 Rect/00000 Text/0000 Image/000000 Group/00 Svg/00 SVGDoc/000000
           SVGElemToString/0 NodeOfRingNetwork/00000 NodesOfDirectedMultiGraph/000 PointOnLine/000 SVGSerialize/000`,
       },
     },
     VectorClocks: {
+      overridden: "CausalOrder",
       extended: ["Sequences", "Functions"],
       refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
     },
-    GraphViz: { refused: { [OUTPUT]: "DotDiGraph/011" } },
+    GraphViz: { overridden: "*", refused: { [OUTPUT]: "DotDiGraph/011" } },
     // These have theorems and tactics, which proofs alone use.
     TLAPS: {},
     NaturalsInduction: {

@@ -47,3 +47,16 @@ Next == Up /\ y' = y /\ CSVWrite("%s", <<x'>>, "out.csv")`);
   expect([run("ci").code, run("ci").code]).toEqual([0, 0]);
   expect(readFileSync(out, "utf8")).toBe("x\n1\n2\n0\n".repeat(2));
 });
+
+test("ci reports a false POSTCONDITION as a verdict, not as a wrong option", () => {
+  const unmet = counters(
+    `INSTANCE TLC Longer == TLCGet("diameter") > 99 Next == x < 2 /\\ x' = x + 1 /\\ y' = y`,
+    "POSTCONDITION Longer",
+  );
+  for (const [name, text] of Object.entries(filesOf(unmet))) scratch.write(`specs/${name}`, text);
+  run("init");
+  expect(run("ci")).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("POSTCONDITION Longer is false"),
+  });
+});
