@@ -6,9 +6,9 @@
 import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
+import { PartHashes } from "../../engine/parts/part-hashes.ts";
 import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import { PartHashes } from "../../search/bfs/part-hashes.ts";
 import { reserve } from "../../search/reserve.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import type { Model } from "../../spec/model/model.ts";

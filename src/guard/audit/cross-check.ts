@@ -9,11 +9,12 @@
  * effects, groups or decision trees, skips nothing, and uses its own copy of the spec's module. States are chosen by
  * content, and their number does not depend on time, so each run of a search gives the same second opinion.
  */
+
+import { ContentHashes } from "../../engine/content-hashes.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, CapacityError } from "../../engine/parts/part-store.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
-import { ContentHashes } from "../../search/bfs/content-hashes.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";

@@ -13,11 +13,11 @@
  * too.
  */
 
+import { attempted } from "../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
 import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
-import { attempted } from "../../search/attempted.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 

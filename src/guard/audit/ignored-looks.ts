@@ -9,12 +9,12 @@
  * are runs that take a message out of the network without receiving it, and do something besides.
  */
 
+import { attempted } from "../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
-import { attempted } from "../../search/attempted.ts";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";

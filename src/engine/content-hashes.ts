@@ -4,10 +4,10 @@
  * The hash is a sum over all locations, so it does not depend on the layout. Most states share their words and inner pairs with
  * states near them, so the sums of these are cached.
  */
-import type { Engine } from "../../engine/engine.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
-import type { StateTable } from "../../engine/state-table.ts";
-import { PartHashes } from "./part-hashes.ts";
+import type { Engine } from "./engine.ts";
+import { PartHashes } from "./parts/part-hashes.ts";
+import { avalanche } from "./parts/part-store.ts";
+import type { StateTable } from "./state-table.ts";
 
 const SLOT_BITS = 16;
 

@@ -1,5 +1,5 @@
 /** Hashes of parts by content, each computed once. They are the same in every process, whatever ids the parts have there. */
-import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { PartStore } from "./part-store.ts";
 
 export class PartHashes {
   readonly #parts: PartStore;
