@@ -8,7 +8,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
+import { ALL_NAMES, environmentReads } from "../guard/patches/environment-reads.ts";
 import { readPrinted } from "../guard/printed.ts";
 import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
 import { filesRead, pathOfRead } from "./load/data-files.ts";

@@ -2,7 +2,7 @@
  * Prepares the first worker of a check: loads the spec, and checks the options against it. All that can be checked
  * without the spec's functions has been checked before.
  */
-import { watchEnvironment } from "../guard/environment-reads.ts";
+import { watchEnvironment } from "../guard/patches/environment-reads.ts";
 import type { Prepared } from "../search/worker-thread.ts";
 import { errorData } from "./error-data.ts";
 import { type BundleFile, openBundle } from "./load/bundle.ts";

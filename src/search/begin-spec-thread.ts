@@ -1,8 +1,8 @@
 /** What holds in every thread that runs functions of a spec, whatever it runs them for. */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
+import { refuseMisuse } from "../guard/patches/collections.ts";
 import { specConsole } from "../guard/patches/spec-console.ts";
-import { refuseMisuse } from "../spec/collections.ts";
 import { SpecError } from "../spec/errors.ts";
 import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
 

@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ALL_NAMES, environmentReads, watchEnvironment } from "../../src/guard/environment-reads.ts";
+import { ALL_NAMES, environmentReads, watchEnvironment } from "../../src/guard/patches/environment-reads.ts";
 
 test("a clone of the environment counts as a read of all variables", () => {
   const directory = mkdtempSync(join(tmpdir(), "dscheck-"));

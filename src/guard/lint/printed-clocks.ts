@@ -1,5 +1,5 @@
 /**
- * Finds the calls of clocks and random numbers whose value is only printed, and lets them pass guard/runtime/clocks.ts. The
+ * Finds the calls of clocks and random numbers whose value is only printed, and lets them pass guard/patches/clocks.ts. The
  * analysis follows a value through arithmetic, formatting, variables and parameters. Any other use may affect a result.
  */
 import { RUNTIME } from "./identity.ts";

@@ -1,8 +1,8 @@
-/** Loads a spec so that its own files cannot ask clocks or for random numbers (see guard/runtime/clocks.ts). */
+/** Loads a spec so that its own files cannot ask clocks or for random numbers (see guard/patches/clocks.ts). */
 
 import type { Bundle } from "../../check/load/bundle.ts";
 import { specErrorWhileLoading } from "../../engine/evaluation/evaluate-spec.ts";
-import { beginLoading } from "../runtime/clocks.ts";
+import { beginLoading } from "./clocks.ts";
 
 /** Calls `load`, which loads a part of a spec. Throws a RuleError if the spec breaks a rule meanwhile. */
 export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promise<T>): Promise<T> {

@@ -10,11 +10,11 @@ import { RuleError } from "../../spec/errors.ts";
 import { uneditWith } from "../../spec/source-facts.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
+import { isLoading, watchClocks } from "../patches/clocks.ts";
 import { unedited } from "../printed.ts";
-import { isLoading, watchClocks } from "./clocks.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
-export { printed } from "./clocks.ts";
+export { printed } from "../patches/clocks.ts";
 export { box, discarding, dropped, droppedChange, kept, put, unread, unreadChange } from "./discarded.ts";
 export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";

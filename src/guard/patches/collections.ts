@@ -4,7 +4,7 @@
  * that run specs, and nowhere else: the library is not ours.
  */
 import { Collection, Map as ImmutableMap, Set as ImmutableSet, isCollection, List, Record } from "immutable";
-import { RuleError } from "./errors.ts";
+import { RuleError } from "../../spec/errors.ts";
 
 export function refuseMisuse(): void {
   refuseLiterals();
