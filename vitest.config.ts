@@ -24,6 +24,7 @@ export default defineConfig({
     maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
     // Otherwise each use of a name from immutable goes through a Proxy.
     deps: { interopDefault: false },
+    setupFiles: ["test/support/patches.ts"],
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // What belongs to neither list of files is quick: a new file runs with `npm test` until it is found to be slow.

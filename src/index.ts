@@ -1,4 +1,6 @@
 /** The package: what a spec imports; `check` and `replay` for tests. */
+import "./guard/patches/index.ts";
+
 export { type CheckOptions, type CheckReport, check } from "./check.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";

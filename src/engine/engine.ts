@@ -5,6 +5,7 @@
  */
 
 import type { Model } from "../spec/model/model.ts";
+import { requirePatches } from "../spec/patch-hooks.ts";
 import { DecisionTree } from "./evaluation/decision-tree.ts";
 import { EvaluationTree } from "./evaluation/evaluation-tree.ts";
 import { instancesOf } from "./evaluation/instances.ts";
@@ -69,6 +70,7 @@ export class Engine {
   }
 
   constructor(model: Model, memory: SharedMemory, options: EngineOptions, worker: number) {
+    requirePatches();
     this.model = model;
     this.memory = memory;
     this.#selected = options.properties;

@@ -1,9 +1,9 @@
 /** What holds in every thread that runs functions of a spec, whatever it runs them for. */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
+import "../guard/patches/index.ts";
 import { refuseMisuse } from "../guard/patches/collections.ts";
-import { specConsole } from "../guard/patches/spec-console.ts";
-import { SpecError } from "../spec/errors.ts";
+import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
 import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
 
 /** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
@@ -21,17 +21,8 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
   });
   watchOuterChanges();
   refuseMisuse();
-  // What a spec prints must not get between the lines of a report.
-  globalThis.console = specConsole();
-  // It would end this thread alone, and others would wait for it. Node.js calls it too, once it has told of an exit:
-  // an error that nobody catches must end the thread.
-  const exit = process.exit;
-  process.exit = () => {
-    throw new SpecError("calls process.exit(), which would end the check without a verdict; remove it");
-  };
-  process.once("exit", () => {
-    process.exit = exit;
-  });
+  replaceConsole();
+  refuseExit();
 }
 
 const wordsByKind = new Map<FunctionKind, Map<string, string>>();

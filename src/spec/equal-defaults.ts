@@ -3,7 +3,7 @@
  * `otherwise`, and adds it if `change` returns an equal one. The engine gives a spec views, which make a new object where the
  * library would return the old one. So it has the second case refused wherever a view may have caused it.
  */
-import { Map as ImmutableMap, is, isCollection, isImmutable, isList, List, Record } from "immutable";
+import { is, isCollection, isImmutable, isList } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 
@@ -19,12 +19,7 @@ export function watchEqualDefaults(listener: () => void): void {
 
 /** Refuses, in this thread and from now on, results that equal the default and that `isInDoubt` holds for. */
 export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
-  if (doubts.push(isInDoubt) > 1) return;
-  for (const { prototype } of [ImmutableMap, List, Record])
-    for (const name of ["update", "updateIn"]) {
-      const value = watchingDefault(name, Reflect.get(prototype, name), 1);
-      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
-    }
+  doubts.push(isInDoubt);
 }
 
 /** Wraps `update` or `updateIn`, as a method or as a function. `at`: the position of the default among the arguments. */

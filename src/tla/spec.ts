@@ -1,5 +1,6 @@
 /** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
 
+import "../guard/patches/index.ts";
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import { SEED } from "../spec/model/front-end.ts";

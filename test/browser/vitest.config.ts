@@ -6,6 +6,7 @@ export default defineConfig({
   resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
   test: {
     include: ["test/browser/**/*.test.ts"],
+    setupFiles: ["test/support/patches.ts"],
     testTimeout: 60_000,
     hookTimeout: 60_000,
     fileParallelism: false,

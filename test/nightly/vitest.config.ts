@@ -6,6 +6,7 @@ export default defineConfig({
   resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
   test: {
     include: ["test/nightly/**/*.test.ts"],
+    setupFiles: ["test/support/patches.ts"],
     testTimeout: 1_800_000,
     hookTimeout: 1_800_000,
     fileParallelism: false,

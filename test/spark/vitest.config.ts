@@ -6,6 +6,7 @@ export default defineConfig({
   resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
   test: {
     include: ["test/spark/**/*.test.ts"],
+    setupFiles: ["test/support/patches.ts"],
     testTimeout: 900_000,
     hookTimeout: 300_000,
     fileParallelism: false,

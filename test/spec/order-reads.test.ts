@@ -1,6 +1,7 @@
 import { Map as ImmutableMap, Set as ImmutableSet, is, OrderedMap, OrderedSet } from "immutable";
 import { describe, expect, test } from "vitest";
-import { takeOrderRead, watchOrderReads } from "../../src/spec/values/order-reads.ts";
+import { watchOrderReads } from "../../src/guard/patches/order-reads.ts";
+import { takeOrderRead } from "../../src/spec/values/order-reads.ts";
 
 watchOrderReads();
 

@@ -6,6 +6,7 @@ export default defineConfig({
   resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
   test: {
     include: ["test/systems/**/*.test.ts"],
+    setupFiles: ["test/support/patches.ts"],
     testTimeout: 900_000,
     hookTimeout: 600_000,
     fileParallelism: false,

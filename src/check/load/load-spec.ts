@@ -1,5 +1,6 @@
 /** From a spec file to its Spec and Model: bundles, imports and checks it. Errors say in one line what is wrong. */
 
+import "../../guard/patches/index.ts";
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { whileTold } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";

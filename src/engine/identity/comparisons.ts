@@ -9,10 +9,11 @@
  * Otherwise its result is dropped, and further attempts use copies (copies.ts), one attempt for each sequence of answers. So
  * nothing depends on which objects a worker shares. Outside of evaluations, `===` is JavaScript's.
  */
-import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List, OrderedMap, Record } from "immutable";
+import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
 import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
+import { requirePatches } from "../../spec/patch-hooks.ts";
 import { viewOf } from "../evaluation/record-view.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
@@ -142,7 +143,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   if (first.cause === null) return shared;
   drop(shared);
   if (!canCopy) throw refusal("depends on the identity of two equal values; use same(a, b)", first.cause);
-  watchUpdates();
+  requirePatches().watchUpdates();
   let last = new Attempt(new Copies(), []);
   const result = run(last);
   if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
@@ -161,25 +162,4 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
 /** Returns the `refusal` of a function. `name`: how messages name it. */
 export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
   return new RuleError(`${name} ${message}`, culprit, callSite(stack));
-}
-
-let isWatching = false;
-
-/** The library's other updates, such as `merge` and `setIn`, are made of these. */
-const UPDATES = ["set", "add", "remove", "delete", "withMutations"];
-
-/** Lets copies know which value was made from which. Most specs never need this. */
-function watchUpdates(): void {
-  if (isWatching) return;
-  isWatching = true;
-  for (const { prototype } of [ImmutableMap, OrderedMap, ImmutableSet, List, Record])
-    for (const name of UPDATES.filter((one) => one in prototype)) {
-      const original = Reflect.get(prototype, name) as (...given: unknown[]) => object;
-      function value(this: object, ...given: unknown[]): object {
-        const result = original.apply(this, given);
-        current?.copies?.noteUpdate(result, this);
-        return result;
-      }
-      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
-    }
 }

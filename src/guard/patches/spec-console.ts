@@ -1,6 +1,10 @@
 /** The console of threads that run a spec: what it prints goes to standard error, with ids by their names. */
 import { Console } from "node:console";
-import { printImmutable, printing } from "../../spec/values/printing.ts";
+import { Collection, isKeyed, isList, isRecord, isSet, isStack, Record } from "immutable";
+import { SpecError } from "../../spec/errors.ts";
+import { INSPECT, printing } from "../../spec/values/printing.ts";
+
+type Inspect = (value: unknown, options: unknown) => string;
 
 let isMuted = false;
 
@@ -9,14 +13,45 @@ export function mute(on: boolean): void {
   isMuted = on;
 }
 
-export function specConsole(): Console {
+/** Sends the output of a spec to standard error, so that it cannot get between the lines of a report. */
+export function replaceConsole(): void {
   printImmutable();
-  return new Proxy(new Console(process.stderr), {
+  globalThis.console = new Proxy(new Console(process.stderr), {
     get(target, name) {
       const member: unknown = Reflect.get(target, name, target);
       if (typeof member !== "function") return member;
       return (...given: readonly unknown[]) =>
         isMuted ? undefined : printing(() => Reflect.apply(member, target, given));
     },
+  });
+}
+
+/** Has the collections and records of Immutable.js printed by what is in them, not by how they are built. */
+function printImmutable(): void {
+  const asContents = function (this: unknown, _depth: number, options: unknown, inspect: Inspect): string {
+    const [name, contents] = contentsOf(this);
+    return `${name} ${inspect(contents, options)}`;
+  };
+  for (const of of [Collection, Record] as const)
+    Object.defineProperty(of.prototype, INSPECT, { value: asContents, configurable: true });
+}
+
+function contentsOf(value: unknown): [name: string, contents: unknown] {
+  if (isRecord(value)) return [Record.getDescriptiveName(value), value.toObject()];
+  const collection = value as Collection<unknown, unknown>;
+  if (isKeyed(collection)) return ["immutable", new Map(collection.entries())];
+  if (isSet(collection)) return ["immutable", new Set(collection.values())];
+  return [isList(collection) ? "List" : isStack(collection) ? "Stack" : "Seq", [...collection.values()]];
+}
+
+/** Refuses `process.exit()`, which would end only this thread, while the other threads wait for it. */
+export function refuseExit(): void {
+  const exit = process.exit;
+  process.exit = () => {
+    throw new SpecError("calls process.exit(), which would end the check without a verdict; remove it");
+  };
+  // After an uncaught error, Node.js emits "exit" and then calls process.exit(). That call must end the thread.
+  process.once("exit", () => {
+    process.exit = exit;
   });
 }

@@ -4,13 +4,13 @@
  */
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
-import { refuseMistakenKeys } from "../../engine/identity/mistaken-keys.ts";
 import { haveSameContent, isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { uneditWith } from "../../spec/source-facts.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { isLoading, watchClocks } from "../patches/clocks.ts";
+import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
 import { unedited } from "../printed.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 

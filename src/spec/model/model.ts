@@ -19,6 +19,7 @@ import {
 } from "../faults/index.ts";
 import { FAULT_KINDS, type FaultKind } from "../faults/kinds.ts";
 import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "../networks/index.ts";
+import { requirePatches } from "../patch-hooks.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
 import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
@@ -43,7 +44,7 @@ import {
   OrderedIdSet,
   type OrderedIds,
 } from "../values/ids.ts";
-import { takeOrderRead, watchOrderReads } from "../values/order-reads.ts";
+import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring, Unordered } from "../values/unordered.ts";
 import { type Clock, type ClockOptions, declareClocks } from "./clock.ts";
 import { checkDeclaration, checkOptions } from "./declared.ts";
@@ -248,7 +249,7 @@ export class Model {
 
   /** @internal */
   constructor() {
-    watchOrderReads();
+    requirePatches().watchOrderReads();
     takeOrderRead();
     noteDeclaring(true);
   }

@@ -5,50 +5,16 @@
  * interchangeable ids. Most such functions do not (they sum up, or build another Set), and nothing in the result tells
  * the two kinds apart. So the order is noted where it is read, and the audit runs each of these functions again with the
  * ids in other orders (guard/audit/audit-plan.ts).
- *
- * Specs are given the Sets and Maps of Immutable.js that the engine decodes from a state, so the methods themselves note it:
- * they are wrapped on the library's prototypes, once a thread, when a model is made. They do what they did before. Methods
- * that give the same for every order are left as they are; any other method notes, also one that the library gets later.
- * OrderedSet and OrderedMap have an order, and note nothing.
+ * The patched methods of Immutable.js (guard/patches/order-reads.ts) and the arrays of unordered.ts note the reads.
  */
-import {
-  Collection,
-  Map as ImmutableMap,
-  Set as ImmutableSet,
-  isCollection,
-  isKeyed,
-  isOrdered,
-  isSeq,
-  List,
-  Record,
-  Seq,
-  Stack,
-} from "immutable";
 import type { OrderSite } from "../errors.ts";
 
-let wasRead = false;
-let isWatching = false;
-
-/**
- * Methods of Set and Map whose result is the same for every order. Functions that they are given are called in some order;
- * one that remembers what it was called with is impure.
- */
-const FREE_OF_ORDER =
-  "constructor toString toSource inspect equals hashCode get getIn has hasIn includes contains isEmpty isSubset every some " +
-  "filter filterNot add set setIn remove delete removeIn deleteIn removeAll deleteAll clear update updateIn " +
-  "withMutations asMutable asImmutable wasAltered";
-
-/** The same of methods that are made of others, which are not. */
-const FREE_AS_WHOLE =
-  "isSuperset count countBy groupBy partition map flatten flatMap chain union intersect subtract merge " +
-  "mergeWith mergeIn mergeDeep mergeDeepWith mergeDeepIn concat toSet toMap";
-
-/** The same of Sets alone: in a Map several entries may come to have one key, and the last one stays. */
-const FREE_IN_SETS = ["flatten", "flatMap"];
+/** The state of this thread. Only this file and guard/patches/order-reads.ts touch it. */
+export const orderReads = { wasRead: false, traversalCount: 0 };
 
 /** Notes that the order of a collection without one was read. */
 export function noteOrderRead(site?: OrderSite): void {
-  wasRead = true;
+  orderReads.wasRead = true;
   if (site !== undefined) sites?.add(site);
 }
 
@@ -67,116 +33,12 @@ export function collectingOrderSites<T>(into: Set<OrderSite>, run: () => T): T {
 
 /** Whether an order was read since this was asked last. */
 export function takeOrderRead(): boolean {
-  const was = wasRead;
-  wasRead = false;
-  return was;
+  const { wasRead } = orderReads;
+  orderReads.wasRead = false;
+  return wasRead;
 }
-
-let traversalCount = 0;
 
 /** How often this thread has gone through a Set or Map with several members, by any method, such as `every`. */
 export function traversals(): number {
-  return traversalCount;
-}
-
-/** Has the Sets and Maps of this thread note it from now on. */
-export function watchOrderReads(): void {
-  if (isWatching) return;
-  isWatching = true;
-  const free = new Set(FREE_OF_ORDER.split(" "));
-  const freeAsWhole = new Set(FREE_AS_WHOLE.split(" "));
-  const isFreeAsWhole = (prototype: object, name: string | symbol): boolean =>
-    freeAsWhole.has(String(name)) &&
-    (prototype === ImmutableSet.prototype || !FREE_IN_SETS.includes(String(name)));
-  for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
-    for (const name of methodsOf(prototype))
-      if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
-  // Every traversal ends in one of these two, also that of a Set.
-  for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
-  // `toJS` makes arrays and objects of inner collections by a private method.
-  for (const { prototype } of [List, Stack, Record]) wrap(prototype, "toJS", notingTraversals);
-  // These go through inner collections by a private method, and the result has their order.
-  for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
-    wrap(prototype, "flatten", notingInner);
-}
-
-function notingTraversals(original: Method): Method {
-  return function () {
-    const before = traversalCount;
-    const result = original.call(this);
-    wasRead ||= traversalCount !== before;
-    return result;
-  };
-}
-
-function counting(original: Method): Method {
-  return function (first, second) {
-    if (this.size > 1) traversalCount++;
-    return original.call(this, first, second);
-  };
-}
-
-/** Wraps a method that reads the order of the collections inside a collection. */
-function notingInner(original: Method): Method {
-  const holdsUnordered = (item: unknown): boolean =>
-    isCollection(item) && ((!isOrdered(item as unknown) && item.count() > 1) || item.some(holdsUnordered));
-  return function (...given) {
-    // Looking into a lazy sequence would evaluate it twice.
-    wasRead ||= isSeq(this) || holdsUnordered(this);
-    return original.apply(this, given);
-  };
-}
-
-type Method = (this: ImmutableSet<unknown>, ...given: unknown[]) => unknown;
-
-/** Names of all methods that an object has, its own and inherited ones, without those that the library keeps to itself. */
-function methodsOf(object: object): Set<string | symbol> {
-  const found = new Set<string | symbol>();
-  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at) as object)
-    for (const name of Reflect.ownKeys(at)) {
-      if (typeof name === "string" && /^(__|@@)/.test(name)) continue;
-      if (typeof Reflect.getOwnPropertyDescriptor(at, name)?.value === "function") found.add(name);
-    }
-  return found;
-}
-
-function wrap(prototype: object, name: string | symbol, wrapper: (original: Method) => Method): void {
-  const original = Reflect.get(prototype, name) as Method;
-  const value = wrapper(original);
-  Object.defineProperty(value, "name", { value: original.name });
-  Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
-}
-
-/** A method that notes that it was called. */
-function noting(original: Method): Method {
-  return function (...given) {
-    if (!wasRead && this.size > 1 && !isOrdered(this)) wasRead = true;
-    return original.apply(this, given);
-  };
-}
-
-/**
- * A method that notes only what the functions do that it is given. What has an order takes over the order of what it is given,
- * and a Map that of entries which are no Map: there all is noted.
- */
-function ignoring(original: Method): Method {
-  return function (...given) {
-    const keepsOrder =
-      isOrdered(this) || (isKeyed(this) && given.some((one) => isCollection(one) && !isKeyed(one)));
-    if (wasRead || keepsOrder) return original.apply(this, given);
-    let isNoted = false;
-    const heard = given.map((one) =>
-      typeof one !== "function"
-        ? one
-        : function (this: unknown, ...all: unknown[]): unknown {
-            wasRead = false;
-            const result = Reflect.apply(one, this, all) as unknown;
-            isNoted ||= wasRead;
-            return result;
-          },
-    );
-    const result = original.apply(this, heard);
-    wasRead = isNoted;
-    return result;
-  };
+  return orderReads.traversalCount;
 }

@@ -1,0 +1,69 @@
+/**
+ * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with equal fields
+ * for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report a member that it
+ * does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
+ */
+import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
+import { areMistakenKeysAllowed } from "../../engine/identity/mistaken-keys.ts";
+import { RuleError } from "../../spec/errors.ts";
+import { recordTypeOf } from "../../spec/values/record-types.ts";
+
+type Method = (this: object, first: unknown, second?: unknown) => unknown;
+
+let isLookingUp = false;
+let isWatching = false;
+
+function replace(prototype: object, name: string, wrap: (original: Method) => Method): void {
+  const value = wrap(Reflect.get(prototype, name) as Method);
+  Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+}
+
+function typeOf(value: unknown): object | string | null {
+  if (isRecord(value)) return recordTypeOf(value as never);
+  return isList(value) ? "List" : isStack(value) ? "Stack" : null;
+}
+
+const nameOf = (type: object | string): string =>
+  typeof type === "string" ? type : Reflect.get(type, "name");
+
+/** Starts to refuse such look-ups in this thread. `isInSpec`: whether code of a spec is running. */
+export function refuseMistakenKeys(isInSpec: () => boolean): void {
+  if (isWatching) return;
+  isWatching = true;
+  // Sets, OrderedSets and OrderedMaps keep their keys in a Map.
+  for (const [prototype, name] of [
+    ...["get", "set", "remove", "delete"].map((name) => [ImmutableMap.prototype, name] as const),
+    ...["includes", "contains", "keyOf", "lastKeyOf"].map((name) => [List.prototype, name] as const),
+  ])
+    replace(
+      prototype,
+      name,
+      (original) =>
+        function (key, other) {
+          if (typeof key !== "object" || isLookingUp) return original.call(this, key, other);
+          isLookingUp = true;
+          try {
+            return original.call(this, key, other);
+          } finally {
+            isLookingUp = false;
+          }
+        },
+    );
+  for (const { prototype } of [Record, List, Stack])
+    replace(
+      prototype,
+      "equals",
+      (original) =>
+        function (other) {
+          const isEqual = original.call(this, other);
+          if (isEqual !== true || !isLookingUp) return isEqual;
+          const [ours, theirs] = [typeOf(this), typeOf(other)];
+          if (ours === theirs || ours === null || theirs === null || areMistakenKeysAllowed() || !isInSpec())
+            return true;
+          const [a, b] = [ours, theirs].map(nameOf).sort();
+          throw new RuleError(
+            `adds or looks for a value in a collection that has an equal one of another type (${a} and ${b}), and Immutable.js takes one for the other; give them a field that tells them apart`,
+          );
+        },
+    );
+}

@@ -1,0 +1,141 @@
+/**
+ * Makes Set and Map note when a spec reads their iteration order (spec/values/order-reads.ts). Their results do not change.
+ *
+ * A spec gets the library's own Sets and Maps, so the patch is on the prototypes. Every method notes a read unless it is
+ * listed here as independent of order; this covers methods of later versions. OrderedSet and OrderedMap note nothing.
+ */
+import {
+  Collection,
+  Map as ImmutableMap,
+  Set as ImmutableSet,
+  isCollection,
+  isKeyed,
+  isOrdered,
+  isSeq,
+  List,
+  Record,
+  Seq,
+  Stack,
+} from "immutable";
+import { orderReads } from "../../spec/values/order-reads.ts";
+
+let isWatching = false;
+
+/**
+ * Methods of Set and Map whose result is the same for every order. Functions that they are given are called in some order;
+ * one that remembers what it was called with is impure.
+ */
+const FREE_OF_ORDER =
+  "constructor toString toSource inspect equals hashCode get getIn has hasIn includes contains isEmpty isSubset every some " +
+  "filter filterNot add set setIn remove delete removeIn deleteIn removeAll deleteAll clear update updateIn " +
+  "withMutations asMutable asImmutable wasAltered";
+
+/** The same of methods that are made of others, which are not. */
+const FREE_AS_WHOLE =
+  "isSuperset count countBy groupBy partition map flatten flatMap chain union intersect subtract merge " +
+  "mergeWith mergeIn mergeDeep mergeDeepWith mergeDeepIn concat toSet toMap";
+
+/** The same of Sets alone: in a Map several entries may come to have one key, and the last one stays. */
+const FREE_IN_SETS = ["flatten", "flatMap"];
+
+/** Has the Sets and Maps of this thread note it from now on. */
+export function watchOrderReads(): void {
+  if (isWatching) return;
+  isWatching = true;
+  const free = new Set(FREE_OF_ORDER.split(" "));
+  const freeAsWhole = new Set(FREE_AS_WHOLE.split(" "));
+  const isFreeAsWhole = (prototype: object, name: string | symbol): boolean =>
+    freeAsWhole.has(String(name)) &&
+    (prototype === ImmutableSet.prototype || !FREE_IN_SETS.includes(String(name)));
+  for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
+    for (const name of methodsOf(prototype))
+      if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
+  // Every traversal ends in one of these two, also that of a Set.
+  for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
+  // `toJS` makes arrays and objects of inner collections by a private method.
+  for (const { prototype } of [List, Stack, Record]) wrap(prototype, "toJS", notingTraversals);
+  // These go through inner collections by a private method, and the result has their order.
+  for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
+    wrap(prototype, "flatten", notingInner);
+}
+
+function notingTraversals(original: Method): Method {
+  return function () {
+    const before = orderReads.traversalCount;
+    const result = original.call(this);
+    orderReads.wasRead ||= orderReads.traversalCount !== before;
+    return result;
+  };
+}
+
+function counting(original: Method): Method {
+  return function (first, second) {
+    if (this.size > 1) orderReads.traversalCount++;
+    return original.call(this, first, second);
+  };
+}
+
+/** Wraps a method that reads the order of the collections inside a collection. */
+function notingInner(original: Method): Method {
+  const holdsUnordered = (item: unknown): boolean =>
+    isCollection(item) && ((!isOrdered(item as unknown) && item.count() > 1) || item.some(holdsUnordered));
+  return function (...given) {
+    // Looking into a lazy sequence would evaluate it twice.
+    orderReads.wasRead ||= isSeq(this) || holdsUnordered(this);
+    return original.apply(this, given);
+  };
+}
+
+type Method = (this: ImmutableSet<unknown>, ...given: unknown[]) => unknown;
+
+/** Names of all methods that an object has, its own and inherited ones, without those that the library keeps to itself. */
+function methodsOf(object: object): Set<string | symbol> {
+  const found = new Set<string | symbol>();
+  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at) as object)
+    for (const name of Reflect.ownKeys(at)) {
+      if (typeof name === "string" && /^(__|@@)/.test(name)) continue;
+      if (typeof Reflect.getOwnPropertyDescriptor(at, name)?.value === "function") found.add(name);
+    }
+  return found;
+}
+
+function wrap(prototype: object, name: string | symbol, wrapper: (original: Method) => Method): void {
+  const original = Reflect.get(prototype, name) as Method;
+  const value = wrapper(original);
+  Object.defineProperty(value, "name", { value: original.name });
+  Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+}
+
+/** A method that notes that it was called. */
+function noting(original: Method): Method {
+  return function (...given) {
+    if (!orderReads.wasRead && this.size > 1 && !isOrdered(this)) orderReads.wasRead = true;
+    return original.apply(this, given);
+  };
+}
+
+/**
+ * A method that notes only what the functions do that it is given. What has an order takes over the order of what it is given,
+ * and a Map that of entries which are no Map: there all is noted.
+ */
+function ignoring(original: Method): Method {
+  return function (...given) {
+    const keepsOrder =
+      isOrdered(this) || (isKeyed(this) && given.some((one) => isCollection(one) && !isKeyed(one)));
+    if (orderReads.wasRead || keepsOrder) return original.apply(this, given);
+    let isNoted = false;
+    const heard = given.map((one) =>
+      typeof one !== "function"
+        ? one
+        : function (this: unknown, ...all: unknown[]): unknown {
+            orderReads.wasRead = false;
+            const result = Reflect.apply(one, this, all) as unknown;
+            isNoted ||= orderReads.wasRead;
+            return result;
+          },
+    );
+    const result = original.apply(this, heard);
+    orderReads.wasRead = isNoted;
+    return result;
+  };
+}

@@ -1,0 +1,34 @@
+/** Patches the methods of Immutable.js that make an updated value. */
+import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedMap, Record } from "immutable";
+import { currentAttempt } from "../../engine/identity/comparisons.ts";
+import { watchingDefault } from "../../spec/equal-defaults.ts";
+
+/** Makes `update` and `updateIn` detect a result that equals the default (spec/equal-defaults.ts). */
+export function watchDefaults(): void {
+  for (const { prototype } of [ImmutableMap, List, Record])
+    for (const name of ["update", "updateIn"]) {
+      const value = watchingDefault(name, Reflect.get(prototype, name), 1);
+      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    }
+}
+
+let isWatching = false;
+
+/** The library's other updates, such as `merge` and `setIn`, are made of these. */
+const UPDATES = ["set", "add", "remove", "delete", "withMutations"];
+
+/** Reports to the copies of an evaluation which value was made from which. Most specs never need this patch. */
+export function watchUpdates(): void {
+  if (isWatching) return;
+  isWatching = true;
+  for (const { prototype } of [ImmutableMap, OrderedMap, ImmutableSet, List, Record])
+    for (const name of UPDATES.filter((one) => one in prototype)) {
+      const original = Reflect.get(prototype, name) as (...given: unknown[]) => object;
+      function value(this: object, ...given: unknown[]): object {
+        const result = original.apply(this, given);
+        currentAttempt()?.copies?.noteUpdate(result, this);
+        return result;
+      }
+      Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+    }
+}

@@ -1,0 +1,19 @@
+/** The patches of Immutable.js that this layer and the engine need. guard/patches/index.ts provides them. */
+
+/** Each function patches the current thread. Further calls do nothing. */
+interface Patches {
+  readonly watchOrderReads: () => void;
+  readonly watchUpdates: () => void;
+}
+
+let provided: Patches | null = null;
+
+export function providePatches(patches: Patches): void {
+  provided = patches;
+}
+
+/** Returns the patches. Throws if the thread has none, because a check without them could give a wrong verdict. */
+export function requirePatches(): Patches {
+  if (provided === null) throw new Error("this thread has not imported guard/patches/index.ts");
+  return provided;
+}
