@@ -46,7 +46,7 @@ export interface FaultContext {
 export type Link = Value<{ readonly from: Id; readonly to: Id }>;
 
 export class Environment {
-  /** Known when all is declared. */
+  /** Set when the model is sealed. @internal */
   context!: FaultContext;
   /** Adds the loss or duplication of messages on a network. */
   readonly transport: (does: "loss" | "duplication", network: StateVariable, budget: Budget) => void;
@@ -69,8 +69,13 @@ export class Environment {
     this.transport = transport;
   }
 
+  /** @deprecated It belongs to the engine. */
+  get surroundings(): FaultContext {
+    return this.context;
+  }
+
   /** Whether anything can keep an action from happening. */
-  get disablers(): boolean {
+  get hinders(): boolean {
     return this.stops || this.cuts;
   }
 

@@ -17,7 +17,7 @@ import { declareDisconnect } from "./disconnect.ts";
 import type { Environment, FaultContext } from "./environment.ts";
 import { declareIsolation, declareOneWayPartition, declarePartition } from "./partition.ts";
 import { declarePause } from "./pause.ts";
-import { declareAmnesia, declarePowerLoss, declareRestart } from "./restart.ts";
+import { declareAmnesia, declarePowerLoss, declareRestart, declaresPersistence } from "./restart.ts";
 
 export interface StandardFault {
   /** One line, for `dscheck describe`. */
@@ -135,9 +135,7 @@ function withoutSteps(context: FaultContext): string | null {
 }
 
 function withoutDisk({ nodes, variables }: FaultContext): string | null {
-  return variables.some(
-    ({ kind }) => kind.persistent.length > 0 || kind.survives !== null || kind.afterCrash !== null,
-  )
+  return variables.some(({ kind }) => declaresPersistence(kind))
     ? null
     : `it does not say what of a ${nodes.name} survives a crash; see the option persistent of m.perNode`;
 }

@@ -64,6 +64,11 @@ export interface Crashed {
   readonly s: State;
 }
 
+/** Returns whether the spec gives the option `persistent` for a variable. */
+export function declaresPersistence({ persistent, survives, afterCrash }: StateVariable): boolean {
+  return persistent.length > 0 || survives !== null || afterCrash !== null;
+}
+
 export function whatPersists({ kind, before, start }: Crashed): unknown {
   return persistentPart(kind, before, start);
 }

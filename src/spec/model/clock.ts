@@ -7,12 +7,13 @@
 
 import { SpecError } from "../errors.ts";
 import { holdsTimeUp } from "../faults/busy.ts";
-import type { Declares } from "../faults/declares.ts";
-import type { Clocks, Environment } from "../faults/environment.ts";
-import type { StateView } from "../state/state.ts";
-import type { Bound } from "../state/variables.ts";
+import type { Clocks } from "../faults/environment.ts";
+import type { Outcome, State, StateView } from "../state/state.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
-import { checkOptions } from "./declared.ts";
+import type { Declarations } from "./declarations.ts";
+import { addAction } from "./declare-actions.ts";
+import { addAboutEach, addBound, addCell } from "./declare-variables.ts";
+import { checkIds, checkOptions } from "./declared.ts";
 
 export interface ClockOptions<Owner extends Id> {
   /** The bound on time: how many ticks can pass. */
@@ -32,19 +33,17 @@ export interface Clock<Owner extends Id> {
   time(state: StateView): number;
 }
 
-/** What clocks need of a model. */
-export interface DeclaresClocks extends Pick<Declares, "cell" | "perNode"> {
-  action(...given: Parameters<Declares["action"]>): void;
-  bound(name: string, limit: number): Bound;
-  /** The faults of the model, which are known when all is declared. */
-  environment(): Environment | null;
-}
-
-export function declareClocks<Owner extends Id>(
-  m: DeclaresClocks,
+export function addClocks<Owner extends Id>(
+  model: Declarations,
   owners: IdSet<Owner>,
   options: ClockOptions<Owner>,
 ): Clocks & Clock<Owner> {
+  const { building } = model;
+  checkIds("m.clock()", owners);
+  if (building.clocks !== null)
+    throw new SpecError(
+      `m.clock() is called for ${building.clocks.owners.name} already; put all nodes that have a clock into one id set`,
+    );
   checkOptions("m.clock()", options, ["ticks", "skew", "jump", "busy"]);
   const ticks = wholeNumber("ticks", options?.ticks, 1);
   const skew = wholeNumber("skew", options.skew ?? 0, 0);
@@ -53,51 +52,34 @@ export function declareClocks<Owner extends Id>(
   if (busy !== undefined && typeof busy !== "function")
     throw new SpecError(`m.clock(): busy is ${String(busy)}; give a function of the state and a node`);
 
-  const time = m.cell("time", 0);
-  const shown = m.perNode("clock", owners, 0);
-  const lead = skew === 0 ? null : m.perNode("clock lead", owners, 0);
-  const end = m.bound("ticks", ticks);
+  const time = addCell(model, "time", 0);
+  const shown = addAboutEach(model, "clock", owners, 0);
+  const lead = skew === 0 ? null : addAboutEach(model, "clock lead", owners, 0);
+  const end = addBound(model, "ticks", ticks);
 
-  m.action(
-    "Tick",
-    {},
-    (s) => {
-      // All nodes are asked, so that a refusal does not depend on their order.
-      if (
-        busy !== undefined &&
-        owners.count((i) => holdsTimeUp(s, i, (state) => busy(state, i), m.environment())) > 0
-      )
-        return;
-      if (!s.within(end, s.get(time) + 1)) return;
-      // A clock that is ahead has made this tick already.
-      return membersOf(owners).reduce(
-        (next, i) =>
-          lead !== null && s.get(lead, i) > 0
-            ? next.update(lead, i, (n) => n - 1)
-            : next.update(shown, i, (n) => n + 1),
-        s.update(time, (n) => n + 1),
-      );
-    },
-    { meaning: "time passes" },
-  );
-  if (lead !== null)
-    m.action(
-      "Drift",
-      { i: owners },
-      (s, bound) => {
-        const i = bound.i as Owner;
-        return s.get(lead, i) < skew && s.update(lead, i, (n) => n + 1).update(shown, i, (n) => n + 1);
-      },
-      { meaning: "its clock ticks early" },
+  const tick = (s: State): Outcome => {
+    const environment = building.faults?.environment ?? null;
+    // `count` asks every node, so that a spec error does not depend on the order of the nodes.
+    if (busy !== undefined && owners.count((i) => holdsTimeUp(s, i, (at) => busy(at, i), environment)) > 0)
+      return;
+    if (!s.within(end, s.get(time) + 1)) return;
+    // A clock that is ahead has made this tick already.
+    return membersOf(owners).reduce(
+      (next, i) =>
+        lead !== null && s.get(lead, i) > 0
+          ? next.update(lead, i, (n) => n - 1)
+          : next.update(shown, i, (n) => n + 1),
+      s.update(time, (n) => n + 1),
     );
-  return {
-    owners,
-    shown,
-    jump,
-    hasBusy: busy !== undefined,
-    now: (s, i) => s.get(shown, i),
-    time: (s) => s.get(time),
   };
+  addAction(model, "Tick", [tick, { meaning: "time passes", by: null }]);
+  if (lead !== null) {
+    const drift = (s: State, { i }: { readonly i: Owner }): Outcome =>
+      s.get(lead, i) < skew && s.update(lead, i, (n) => n + 1).update(shown, i, (n) => n + 1);
+    addAction(model, "Drift", [{ i: owners }, drift, { meaning: "its clock ticks early", by: null }]);
+  }
+  building.clocks = { owners, shown, jump, hasBusy: busy !== undefined };
+  return { ...building.clocks, now: (s, i) => s.get(shown, i), time: (s) => s.get(time) };
 }
 
 function wholeNumber(option: string, given: number, least: number): number {

@@ -1,6 +1,7 @@
 /** Checks of what a spec declares: types are stripped when it is loaded, and what would be ignored is an error. */
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
+import { IdSet } from "../values/ids.ts";
 
 /** The declaration `m.method(name, ..., run, options)`. */
 interface Declaration {
@@ -26,4 +27,15 @@ export function checkOptions(where: string, options: object | undefined, known: 
   for (const option of Object.keys(options))
     if (!known.includes(option))
       throw new SpecError(`${where} has no option ${option}${didYouMean(option, known)}`);
+}
+
+export function checkIds(name: unknown, ids: unknown): void {
+  checkName(name);
+  if (!(ids instanceof IdSet))
+    throw new SpecError(`${name} needs an id set; make one with m.scalarset() or m.orderedIds()`);
+}
+
+export function checkName(name: unknown): void {
+  if (typeof name !== "string" || name === "")
+    throw new SpecError('what is declared needs a name first, such as m.cell("leader", null)');
 }

@@ -1,28 +1,17 @@
 /**
- * The model: what a spec declares for given parameter values. A spec's `model` function receives one and
- * calls its methods in the order in which a reader wants to meet things: ids, state variables, actions,
- * properties. Features and fault modules are plain functions that take the model and some variables.
+ * The language of specs. A spec's `model` function receives a Model, and calls its methods to declare ids, state
+ * variables, actions and properties. Features and fault modules are plain functions that take the model and some variables.
  */
-import { Map as ImmutableMap, type Record as ImmutableRecord, isRecord, List } from "immutable";
 import { callSite } from "../call-site.ts";
-import { didYouMean } from "../did-you-mean.ts";
-import { ParameterError, RuleError, SpecError } from "../errors.ts";
-import type { AppliedFault } from "../faults/applied.ts";
-import type { Declares } from "../faults/declares.ts";
-import { unlessDisabled } from "../faults/disable.ts";
-import { type Clocks, Environment, type FaultContext, type OwnVariable } from "../faults/environment.ts";
-import {
-  FAULT_ACTIONS,
-  STANDARD_FAULT_NAMES,
-  STANDARD_FAULTS,
-  type StandardFaultName,
-} from "../faults/index.ts";
-import { FAULT_KINDS, type FaultKind } from "../faults/kinds.ts";
-import { NETWORK_KINDS, NETWORK_RULES, type NetworkKind } from "../networks/index.ts";
+import { RuleError, SpecError } from "../errors.ts";
+import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
+import type { Environment } from "../faults/environment.ts";
+import type { StandardFaultName } from "../faults/index.ts";
+import { addTransport } from "../faults/transport.ts";
 import { requirePatches } from "../patch-hooks.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
-import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
+import type { StateVariable } from "../state/state-variable.ts";
 import type {
   Addressed,
   Bound,
@@ -30,11 +19,13 @@ import type {
   Cell,
   Change,
   History,
+  MessageOf,
   Network,
   PerNode,
   PerPair,
+  TypeOf,
 } from "../state/variables.ts";
-import { AnyOf, startsOf } from "../values/any-of.ts";
+import type { AnyOf } from "../values/any-of.ts";
 import {
   type Id,
   IdSet,
@@ -45,302 +36,84 @@ import {
   type OrderedIds,
 } from "../values/ids.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
-import { noteDeclaring, Unordered } from "../values/unordered.ts";
-import { type Clock, type ClockOptions, declareClocks } from "./clock.ts";
-import { checkDeclaration, checkOptions } from "./declared.ts";
+import { noteDeclaring } from "../values/unordered.ts";
+import { addClocks, type Clock, type ClockOptions } from "./clock.ts";
+import { Declarations, expectDeclaring } from "./declarations.ts";
+import { addAction, addFairness, addIgnore, addReceive, switchIgnoreOff } from "./declare-actions.ts";
 import {
-  type ActionDefinition,
-  type Binding,
-  type ComputedBinding,
-  FAIRNESS_GRAINS,
-  type FairnessDefinition,
-  type IgnoreDefinition,
-  isTemporal,
-  type PredicateDefinition,
-  type PropertyDefinition,
-  type ReductionDefinition,
-  type Strength,
-  type TemporalKind,
-  type Transport,
-} from "./definitions.ts";
-import type { FrontEnd } from "./front-end.ts";
-import type { Answers, Question } from "./lookahead.ts";
-import {
-  type CellRanges,
-  type ElementOf,
-  fixedAndCells,
-  isCell,
-  type OneOfEach,
-  type OneOfEachCell,
-  type Range,
-  type Ranges,
+  addInvariant,
+  addProperty,
+  addReduction,
+  addStepProperty,
+  addTemporal,
+} from "./declare-properties.ts";
+import * as variables from "./declare-variables.ts";
+import { checkDeclaration } from "./declared.ts";
+import type { PropertyDefinition, Strength } from "./definitions.ts";
+import type { Question } from "./lookahead.ts";
+import type {
+  ActionOptions,
+  FairnessOptions,
+  InvariantOptions,
+  NetworkOptions,
+  PerNodeOptions,
+  PremiseOptions,
+  ReachableOptions,
+  ReceiveOptions,
+  StepOptions,
+} from "./options.ts";
+import type {
+  CellRanges,
+  ComputedRanges,
+  OneOfEach,
+  OneOfEachCell,
+  OneOfEachComputed,
+  Ranges,
 } from "./ranges.ts";
+import { seal } from "./seal.ts";
 
-export type { OneOfEach, Range, Ranges };
-
-export type ComputedRanges<R extends Ranges> = Readonly<
-  Record<string, (state: State, fixed: OneOfEach<R>) => Range<unknown>>
->;
-export type OneOfEachComputed<C> = {
-  readonly [K in keyof C]: C[K] extends (...given: never[]) => infer R ? ElementOf<R> : never;
-};
-
-type Fields<T> = T extends ImmutableRecord<infer F extends object> ? keyof F & string : keyof T & string;
-/** Members of a union that are of this type; one that may be of several types is narrowed. */
-type MessageOf<M, Type> = M extends { readonly type: infer Types }
-  ? Type extends Types
-    ? [Types] extends [Type]
-      ? M
-      : M & { readonly type: Type }
-    : never
-  : never;
-type TypeOf<M> = M extends { readonly type: infer Type extends string } ? Type : never;
-
-export interface ActionOptions {
-  /** One line: what happens. A counterexample says it where the action decided. */
-  readonly meaning?: string;
-  /** Steps of this action are faults, of a kind if that is said: the printed trace has as few as possible. */
-  readonly fault?: boolean | FaultKind;
-  /**
-   * The parameter whose node takes the step, and cannot while it is down; several if they take it together; null if none
-   * does, as for an operator. Unless it is given, it is the first argument that is a node, and `to` of a message.
-   */
-  readonly by?: string | readonly string[] | null;
-}
-
-export interface ReceiveOptions extends ActionOptions {
-  /** Leave the message in the network; the action takes it with `discard` if it wants. */
-  readonly keep?: boolean;
-  /** On a sent-bag network: also offer messages that have been delivered. */
-  readonly delivered?: boolean;
-}
-
-export interface NetworkOptions<Sender extends Id = Id> {
-  readonly kind: NetworkKind;
-  /** Who sends, if that is not the nodes that receive: clients that ask servers. */
-  readonly from?: IdSet<Sender>;
-  /** Adds the action `Lose`: a message in flight disappears. */
-  readonly loss?: Budget;
-  /** Adds the action `Duplicate`: one more copy of a message in flight. */
-  readonly duplication?: Budget;
-}
-
-export interface PerNodeOptions<T> {
-  /**
-   * What survives a crash of the node: fields of a record; whether all of it does; or a function that gives what a restart makes
-   * of the value before the crash. Nothing, if it is not said.
-   */
-  readonly persistent?: readonly Fields<T>[] | boolean | ((before: T) => T);
-  /** Whether a power loss leaves of that only what `sync` wrote last. */
-  readonly synced?: boolean;
-}
-
-export interface InvariantOptions {
-  /** One line: what the invariant means. */
-  readonly meaning?: string;
-}
-
-export interface StepOptions extends InvariantOptions {
-  /** Names of actions whose steps the property does not speak about. */
-  readonly except?: readonly string[];
-  /** Names of the actions whose steps alone it speaks about. */
-  readonly only?: readonly string[];
-}
-
-export interface ReachableOptions extends InvariantOptions {
-  /** Whether these parameters are large enough for it; when not, it is listed as not checked. */
-  readonly expected?: boolean;
-}
-
-export interface FairnessOptions {
-  /**
-   * What is fair by itself: each action with each of its arguments, and each message that is delivered (`instance`, unless
-   * given); each action, whatever its arguments (`action`); or all these actions together (`group`).
-   */
-  readonly per?: "instance" | "action" | "group";
-}
-
-/** The members of an id set in one order out of all. */
+/** Returns the members of an id set in one order, which stands for all orders. */
 export type Arrange = <Member extends Id>(ids: IdSet<Member>) => readonly Member[];
 
-/** Faults after which a node is not what it was. */
-const FORGETTING: readonly StandardFaultName[] = ["restart", "amnesia", "powerLoss"];
-
-/** Each bound or budget is a bit of a word, and the ordinal of an action has 16 bits, while searching. */
-const BOUNDS_MAX = 31;
-const ACTIONS_MAX = 65_536;
-
-/** What is marked internal is for the engine: the package's types do not have it, so that an editor offers what is meant. */
-export class Model {
-  /** @internal */
-  readonly idSets: IdSet[] = [];
-  /** @internal */
-  readonly variables: StateVariable[] = [];
-  /** @internal */
-  readonly bounds: Bound[] = [];
-  /** @internal */
-  readonly actions: ActionDefinition[] = [];
-  /** @internal */
-  readonly properties: PropertyDefinition[] = [];
-  /** @internal */
-  readonly reductions: ReductionDefinition[] = [];
-  /** See assume. @internal */
-  readonly assumed: string[] = [];
-  /** @internal */
-  readonly constraints: PredicateDefinition[] = [];
-  /** @internal */
-  readonly finals: PredicateDefinition[] = [];
-  /** @internal */
-  readonly fairness: FairnessDefinition[] = [];
-  /** @internal */
-  readonly initializers: ((state: State) => Outcome)[] = [];
-  /** @internal */
-  readonly ignores: IgnoreDefinition[] = [];
-  /** See switchIgnoreOff. @internal */
-  readonly ignoreOff: IgnoreOff[] = [];
-  /** See startAfter. @internal */
-  readonly givenSteps: string[] = [];
-  /** The sets that initial states have arranged, once those are made. @internal */
-  readonly arrangedSets = new Set<IdSet>();
-  /** Null unless the spec is written in TLA+. @internal */
-  frontEnd: FrontEnd | null = null;
-  #slotCount = 0;
-  #picksByOrder = false;
-  /** Set when the spec's model function has returned. */
-  #sealed = false;
-  /** Whether a fault can make a node forget why it ignores a message. */
-  #forgets = false;
-  /** Set when all is declared, also what faults add. */
-  #isOver = false;
-  /** The feature that is being declared. */
-  #feature: string | null = null;
-  /** Variables that nodes have, each for itself or for others. */
-  readonly #owned: OwnVariable[] = [];
-  readonly #applied: AppliedFault[] = [];
-  #clocks: Clocks | null = null;
-  #environment: {
-    readonly nodes: IdSet;
-    readonly limits: Map<StandardFaultName, number>;
-    readonly told: Environment;
-  } | null = null;
-
-  /** @internal */
-  get slotCount(): number {
-    return this.#slotCount;
-  }
-
-  /** `slotCount` under the name that released types expose. @internal */
-  get locationCount(): number {
-    return this.#slotCount;
-  }
-
-  /** `variables` under the name that released types expose. @internal */
-  get kinds(): StateVariable[] {
-    return this.variables;
-  }
-
-  /**
-   * Whether the spec went through ids in an order while it declared the model: any of its functions may know one of several
-   * interchangeable ids then, and nothing that it reads shows it. @internal
-   */
-  get picksByOrder(): boolean {
-    return this.#picksByOrder;
-  }
-
+export class Model extends Declarations {
   /** @internal */
   constructor() {
+    super();
     requirePatches().watchOrderReads();
     takeOrderRead();
     noteDeclaring(true);
   }
 
-  // --- ids ---------------------------------------------------------------------------------------
-
-  /** Interchangeable model values, named by the set's first letter and a number: n1, n2, ... */
+  /** Declares interchangeable model values. Their names are the set's first letter and a number: n1, n2, ... */
   scalarset<const Name extends string>(name: Name, size: number): IdSet<ModelValue<Name>> {
-    const members = names(name, size).map((member, index) => new ModelValue<Name>(name, index, member));
-    const set = new IdSet<ModelValue<Name>>(name, this.idSets.length, members);
-    this.#addIds(set);
-    return set;
+    const members = variables.memberNames(name, size).map((member, at) => new ModelValue(name, at, member));
+    return variables.addIds(this, new IdSet<ModelValue<Name>>(name, this.idSets.length, members));
   }
 
-  /** Ids with an order (ties broken by server id, ring positions): no symmetry among them. */
+  /** Declares ids with an order, for example to break ties by server id. Symmetry reduction does not apply to them. */
   orderedIds<const Name extends string>(name: Name, size: number): OrderedIds<OrderedId<Name>> {
-    const members = names(name, size).map((member, index) => new OrderedId<Name>(name, index + 1, member));
-    const set = new OrderedIdSet<OrderedId<Name>>(name, this.idSets.length, members);
-    this.#addIds(set);
-    return set;
+    const ids = variables.memberNames(name, size).map((member, at) => new OrderedId(name, at + 1, member));
+    return variables.addIds(this, new OrderedIdSet<OrderedId<Name>>(name, this.idSets.length, ids));
   }
 
-  /** Ids whose names are given, as those of model values in TLA+. @internal */
-  namedIds(name: string, members: readonly string[], isOrdered: boolean): IdSet {
-    const ids = members.map((member, at) =>
-      isOrdered ? new OrderedId(name, at + 1, member) : new ModelValue(name, at, member),
-    );
-    const set = new IdSet<Id>(name, this.idSets.length, ids, isOrdered);
-    this.#addIds(set);
-    return set;
-  }
-
-  // --- state variables ---------------------------------------------------------------------------
-
-  /** A variable with one value in the whole system, which any action may read. */
+  /** Declares a variable with one value in the whole system. Any action may read it. */
   cell<T>(name: string, initial: T | AnyOf<T>): Cell<T> {
-    const starts = startsOf(() => initial, null) as readonly T[];
-    const kind = this.#addKind({
-      name,
-      role: "cell",
-      owners: [],
-      initial: () => starts[0],
-      starts: () => starts,
-    });
-    const cell: Cell<T> = { kind, initialValue: starts[0]! };
-    if (starts.length > 1) this.initial((state) => starts.map((start) => state.set(cell, start)));
-    return cell;
+    return variables.addCell(this, name, initial);
   }
 
-  /** A variable with one value for each member of an id set; `initial` may be a function of the member. */
+  /** Declares a variable with one value for each member of an id set. `initial` may be a function of the member. */
   perNode<Owner extends Id, T>(
     name: string,
     owners: IdSet<Owner>,
     initial: T | AnyOf<T> | ((owner: Owner) => T | AnyOf<T>),
     options: PerNodeOptions<T> = {},
   ): PerNode<Owner, T> {
-    checkIds(name, owners);
-    const kind = this.#addKind({
-      name,
-      role: "perNode",
-      owners: [owners],
-      initial: ([owner]) => startsOf(initial, owner)[0],
-      starts: ([owner]) => startsOf(initial, owner),
-      persistent: options.persistent as StateVariableOptions["persistent"],
-      synced: options.synced,
-    });
-    const initialOf = (owner?: Id): T => {
-      if (typeof initial === "function" && owner === undefined)
-        throw new RuleError(
-          `${name} starts differently at each member of ${owners.name}; say of which one: restarted(${name}, record, node)`,
-        );
-      const starts = startsOf(initial, owner) as readonly T[];
-      if (starts.length > 1)
-        throw new RuleError(`${name} starts as any of ${starts.length} values; restarted() needs one`);
-      return starts[0]!;
-    };
-    const variable: PerNode<Owner, T> = { kind, owner: owners.name, initialOf };
-    this.#owned.push({ kind, startsOf: ([owner]) => startsOf(initial, owner) });
-    if (initial instanceof AnyOf || typeof initial === "function")
-      for (const owner of membersOf(owners))
-        this.initial((state) => {
-          const starts = startsOf(initial, owner) as readonly T[];
-          return starts.length === 1 ? state : starts.map((start) => state.set(variable, owner, start));
-        });
-    return variable;
+    return variables.addPerNode(this, name, owners, initial, options);
   }
 
   /**
-   * A variable with one value for each pair of members of two id sets, which may be the same; `initial` may be a function
-   * of both. The value is the first member's: what it knows of the second. It is lost when the first crashes, but for what
-   * is persistent.
+   * Declares a variable with one value for each pair of members of two id sets, which may be the same set. `initial` may be
+   * a function of both. The value belongs to the first member, and is lost when that member crashes, unless it is persistent.
    */
   perPair<First extends Id, Second extends Id, T>(
     name: string,
@@ -348,25 +121,12 @@ export class Model {
     initial: T | ((first: First, second: Second) => T),
     options: PerNodeOptions<T> = {},
   ): PerPair<First, Second, T> {
-    for (const set of owners) checkIds(name, set);
-    checkOptions(`${name}: m.perPair()`, options, ["persistent", "synced"]);
-    const make = initial as (first: Id, second: Id) => T;
-    const kind = this.#addKind({
-      name,
-      role: "perNode",
-      owners,
-      initial: ([first, second]) => (typeof initial === "function" ? make(first, second) : initial),
-      persistent: options.persistent as StateVariableOptions["persistent"],
-      synced: options.synced,
-    });
-    this.#owned.push({ kind, startsOf: (pair) => [kind.initial(pair)] });
-    return { kind, owners: [owners[0].name, owners[1].name] };
+    return variables.addPerPair(this, name, owners, initial, options);
   }
 
   /**
-   * A change of a variable that an action makes without reading it: `s.apply(change, given)`, or
-   * `s.apply(change, node, given)`. What an action does not read cannot make it a different one: a counter or a log that
-   * only grows costs an action nothing.
+   * Declares a change that an action can make without reading the variable: `s.apply(change, given)`, or
+   * `s.apply(change, node, given)`. The action's memoized results then do not depend on a counter or a log that only grows.
    */
   change<T, Given>(variable: Cell<T>, make: (value: T, given: Given) => NoInfer<T>): Change<[], Given>;
   change<Owner extends Id, T, Given>(
@@ -380,44 +140,28 @@ export class Model {
     return { kind, ordinal: kind.addChange(make as (value: unknown, given: unknown) => unknown, callSite()) };
   }
 
-  /** How often something may happen in one behaviour; part of the state, so states that differ in it differ. */
+  /** Declares how often something may happen in one behaviour. The amount that is left is part of the state. */
   budget(name: string, limit: number): Budget {
-    checkBudget(name, limit);
-    const kind = this.#addKind({ name, role: "budget", owners: [], initial: () => limit, limit });
-    return { kind, limit };
+    return variables.addBudget(this, name, limit, false);
   }
 
-  /** A budget of faults: `m.faultBudget("loss", p.loss)`. */
+  /** Declares a budget of faults: `m.faultBudget("loss", p.loss)`. */
   faultBudget(name: string, limit: number): Budget {
-    checkBudget(name, limit);
-    const kind = this.#addKind({
-      name,
-      role: "budget",
-      owners: [],
-      initial: () => limit,
-      limit,
-      fault: true,
-    });
-    return { kind, limit };
+    return variables.addBudget(this, name, limit, true);
   }
 
-  /** A limit on something the state itself tells; ask with `state.within(bound, amount)`. */
+  /** Declares a limit on a quantity in the state, such as a term. Actions test it with `state.within(bound, amount)`. */
   bound(name: string, limit: number): Bound {
-    this.#expectDeclaring(`the bound ${name}`);
-    if (!Number.isFinite(limit)) throw new SpecError(`the bound ${name} has limit ${limit}; give a number`);
-    this.#claimBoundName(name);
-    const bound = { name, ordinal: this.bounds.length, limit };
-    this.bounds.push(bound);
-    return bound;
+    return variables.addBound(this, name, limit);
   }
 
-  /** What happened so far, for properties only. `append` makes the next history from an event. */
+  /** Declares a history variable, which only properties can read. `append` computes the next history from an event. */
   history<T, Event>(
     name: string,
     initial: T,
     append: (history: NoInfer<T>, event: Event) => NoInfer<T>,
   ): History<T, Event> {
-    const kind = this.#addKind({
+    const kind = variables.addVariable(this, {
       name,
       role: "history",
       owners: [],
@@ -427,259 +171,107 @@ export class Model {
     return { kind, initialValue: initial, append };
   }
 
-  /** A network among the members of an id set. `M` is the union of its message types. */
+  /** Declares a network among the members of an id set. `M` is the union of its message types. */
   network<M extends Addressed>(
     name: string,
     nodes: IdSet<M["to"]>,
     options: NetworkOptions<NonNullable<M["from"]>>,
   ): Network<M> {
-    checkIds(name, nodes);
-    checkOptions(`the network ${name}`, options, ["kind", "from", "loss", "duplication"]);
-    if (options.from !== undefined) checkIds(name, options.from);
-    if (!NETWORK_KINDS.includes(options.kind))
-      throw new SpecError(
-        `the network ${name}: there is no kind ${String(options.kind)}${didYouMean(String(options.kind), NETWORK_KINDS)}`,
-      );
-    const fifo = NETWORK_RULES[options.kind].order === "fifo";
-    const kind = this.#addKind({
-      name,
-      role: fifo ? "channel" : "mailbox",
-      owners: [(options.from as IdSet | undefined) ?? nodes, nodes],
-      initial: () => (fifo ? List() : ImmutableMap()),
-      network: options.kind,
-    });
-    const network: Network<M> = { kind };
-    if (options.loss !== undefined) this.#addLoss(network, options.loss);
-    if (options.duplication !== undefined) this.#addDuplication(network, options.duplication);
-    for (const budget of [options.loss, options.duplication])
-      if (budget !== undefined && budget.limit > 0)
-        this.#applied.push({ name: budget.kind.name, limit: budget.limit, networks: [name] });
-    return network;
+    const kind = variables.addNetwork(this, name, nodes, options);
+    for (const does of ["loss", "duplication"] as const) {
+      const budget = options[does];
+      if (budget === undefined) continue;
+      addTransport(this, does, kind, budget);
+      if (budget.limit > 0)
+        this.appliedFaults.push({ name: budget.kind.name, limit: budget.limit, networks: [name] });
+    }
+    return { kind };
   }
 
-  /**
-   * Gives each of these nodes a clock, and declares the action `Tick`, by which time passes. The fault `clockJump` happens
-   * to these clocks.
-   */
+  /** Gives each node a clock, and declares the action `Tick`, which advances time. The fault `clockJump` needs clocks. */
   clock<Owner extends Id>(nodes: IdSet<Owner>, options: ClockOptions<Owner>): Clock<Owner> {
-    checkIds("m.clock()", nodes);
-    if (this.#clocks !== null)
-      throw new SpecError(
-        `m.clock() is called for ${this.#clocks.owners.name} already; put all nodes that have a clock into one id set`,
-      );
-    const clocks = declareClocks(
-      {
-        cell: (name, initial) => this.cell(name, initial),
-        perNode: (name, owners, initial) => this.#aboutEach(name, owners, initial),
-        bound: (name, limit) => this.bound(name, limit),
-        action: (name, ranges, run, said) => this.action(name, ranges, run, { ...said, by: null }),
-        environment: () => this.#environment?.told ?? null,
-      },
-      nodes,
-      options,
-    );
-    this.#clocks = clocks;
-    return clocks;
+    return addClocks(this, nodes, options);
   }
 
   /**
-   * Faults of these nodes and of the networks among them, each as often as its budget says; 0 is none. Gives what tells
-   * whether a node is down or a link is cut. Whoever checks a model can add others: `--faults partition=1`.
+   * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. The result says whether
+   * a node is down or a link is cut. A check can add other faults: `--faults partition=1`.
    */
   faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, number>>> = {}): Environment {
-    this.#expectDeclaring("faults");
-    checkIds("m.faults()", nodes);
-    checkOptions("m.faults()", budgets, Object.keys(STANDARD_FAULTS));
-    if (this.#environment !== null && this.#environment.nodes !== nodes)
-      throw new SpecError(
-        `m.faults() is called for ${this.#environment.nodes.name} already; faults have one set of nodes`,
-      );
-    this.#environment ??= {
-      nodes,
-      limits: new Map(),
-      told: new Environment((does, variable, budget) => this.#addTransport(does, variable, budget)),
-    };
-    for (const [name, limit] of Object.entries(budgets))
-      this.#environment.limits.set(name as StandardFaultName, limit);
-    return this.#environment.told;
+    return setFaults(this, nodes, budgets);
   }
 
-  /** What whoever checks the model adds to its faults, when all else is declared. Throws a ParameterError. @internal */
-  addFaults(spec: string, budgets: Readonly<Partial<Record<StandardFaultName, number>>>): void {
-    if (this.frontEnd !== null)
-      throw new ParameterError(
-        `${spec} cannot have the fault ${Object.keys(budgets)[0]}: a spec in TLA+ has its faults as actions; write one, and bound it with a constant`,
-      );
-    const nodes = this.#nodes();
-    for (const name of Object.keys(budgets) as StandardFaultName[]) {
-      const lack =
-        nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(this.#faultContext(nodes));
-      if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
-    }
-    // What the spec says of ignored messages is said of a node that forgets nothing by these faults.
-    if (FORGETTING.some((name) => (budgets[name] ?? 0) > 0)) this.#forgets = true;
-    this.faults(nodes!, budgets);
-  }
-
-  /** The faults that can be added to the model. @internal */
-  possibleFaults(): StandardFaultName[] {
-    const nodes = this.#nodes();
-    if (nodes === null || this.frontEnd !== null) return [];
-    const context = this.#faultContext(nodes);
-    return STANDARD_FAULT_NAMES.filter((name) => STANDARD_FAULTS[name].lacks(context) === null);
-  }
-
-  /** What each fault was applied to. @internal */
-  get appliedFaults(): readonly AppliedFault[] {
-    return this.#applied;
-  }
-
-  /**
-   * The ids that faults happen to, where the spec does not say it with m.faults(): those that send messages to each other,
-   * else those at the end of a network of which something survives a crash, else those that have clocks, else those that
-   * receive messages, else the first that have a variable.
-   */
-  #nodes(): IdSet | null {
-    const networks = this.variables.filter(({ rules }) => rules !== null);
-    const ends = networks.flatMap(({ owners }) => owners);
-    const isSaid = ({ persistent, survives, afterCrash }: StateVariable): boolean =>
-      persistent.length > 0 || survives !== null || afterCrash !== null;
-    return (
-      this.#environment?.nodes ??
-      networks.find(({ owners }) => owners[0] === owners[1])?.owners[1] ??
-      ends.find((set) => this.#owned.some(({ kind }) => kind.owners[0] === set && isSaid(kind))) ??
-      this.#clocks?.owners ??
-      networks[0]?.owners[1] ??
-      this.#owned[0]?.kind.owners[0] ??
-      null
-    );
-  }
-
-  #faultContext(nodes: IdSet): FaultContext {
-    return {
-      nodes,
-      areNodesNamed: this.#environment !== null,
-      storedElsewhere: this.#owned
-        .map(({ kind }) => kind)
-        .filter(
-          (variable) =>
-            variable.owners[0] !== nodes &&
-            (variable.survives === true || variable.afterCrash !== null || variable.persistent.length > 0),
-        ),
-      givenSteps: this.givenSteps,
-      variables: this.#owned.filter(({ kind }) => kind.owners[0] === nodes),
-      networks: this.variables.filter(({ rules }) => rules !== null),
-      actions: [...this.actions],
-      clocks: this.#clocks,
-    };
-  }
-
-  /** Declares what a feature adds, so that `dscheck describe` shows it together. */
+  /** Groups the declarations that `declare` makes, so that `dscheck describe` shows them together. */
   feature<T>(name: string, declare: () => T): T {
-    const outer = this.#feature;
-    this.#feature = name;
+    const outer = this.building.feature;
+    this.building.feature = name;
     try {
       return declare();
     } finally {
-      this.#feature = outer;
+      this.building.feature = outer;
     }
   }
 
   /**
-   * Says which messages their receiver ignores, now and for ever: delivered, they would change nothing, and nothing that
-   * can happen to the receiver will change that. They leave the network as soon as this is so of the receiver's value of
-   * `variable`, when they are sent or when the receiver changes; so states that differ in them alone are one. Both
-   * halves of the claim are checked while the model is searched. A check whose verdict could depend on these messages
-   * keeps them, and says so.
+   * Declares which messages a receiver ignores now and for ever: their delivery would change nothing, whatever happens to
+   * the receiver later. A message leaves the network as soon as `test` holds for it and the receiver's value of `variable`,
+   * so states that differ only in such messages are merged. The search verifies both halves of the claim. If a verdict
+   * could depend on these messages, the check keeps them and says so.
    */
   ignore<M extends Addressed, Owner extends Id, T>(
     network: Network<M>,
     variable: PerNode<Owner, T>,
     test: (receiver: NoInfer<T>, message: NoInfer<M>) => boolean,
   ): void {
-    this.#expectDeclaring("what is ignored");
     const { kind } = network;
-    if (kind?.rules === undefined || kind.rules === null)
-      throw new SpecError("m.ignore() needs a network first, made with m.network()");
-    const by = variable?.kind;
-    if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
-      throw new SpecError(`m.ignore(${kind.name}) needs a variable of the nodes that receive its messages`);
-    if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) needs a function`);
-    if (kind.rules.order === "none" && kind.rules.memoizes)
-      throw new SpecError(
-        `${kind.name}: a ${kind.network} remembers what was sent; nothing on it can be ignored`,
-      );
-    const other = this.ignores.find((definition) => definition.network === kind && definition.by !== by);
-    if (other !== undefined)
-      throw new SpecError(
-        `${kind.name}: what is ignored is decided by ${other.by.name} already, and cannot be by ${by.name} too`,
-      );
-    this.ignores.push({
-      network: kind,
-      by,
-      test: test as IgnoreDefinition["test"],
-      location: callSite(),
-    });
-  }
-
-  /** Keeps the ignored messages of some networks. Call it on a sealed model, before a search or a walk. @internal */
-  switchIgnoreOff(networks: readonly IgnoreOff[] = []): this {
-    for (const off of networks) {
-      const ignoring = this.variables.find(({ name }) => name === off.network)?.ignoring;
-      if (ignoring == null) continue;
-      ignoring.isApplied = false;
-      this.ignoreOff.push(off);
-      const left = this.ignores.filter(({ network }) => network.name !== off.network);
-      this.ignores.splice(0, this.ignores.length, ...left);
-    }
-    return this;
+    addIgnore(this, kind, variable?.kind, test);
   }
 
   /**
-   * Replaces the initial state by the states that a function makes of it. For a structure among interchangeable ids,
-   * such as a ring, `arrange` gives them in one order. That order stands for all: another would lead to the same states
-   * under other names, of which one is explored.
+   * Replaces each initial state by the states that `make` returns for it. To build a structure such as a ring from
+   * interchangeable ids, get them in one order from `arrange`. Every other order would give symmetric states.
    */
   initial(make: (state: State, arrange: Arrange) => Outcome): void {
-    this.#expectDeclaring("initial states");
+    expectDeclaring(this, "initial states");
     const arrange: Arrange = (ids) => {
       this.arrangedSets.add(ids);
-      return arranged(ids);
+      // Ordered ids have no symmetry, so the states of the other orders would be missed.
+      if (!ids.ordered) return membersOf(ids);
+      throw new RuleError(
+        `arranges ${ids.name}, whose members have an order; return a state for each of ${ids.name}.permutations()`,
+      );
     };
     this.initializers.push((state) => make(state, arrange));
   }
 
   /**
-   * Begins the search after these steps, each as a trace names it: `Timeout(n1)`, `Vote(n2->n1)`. They are taken from the
-   * initial states in which they are possible, so that what follows can happen. What happens otherwise is not looked at,
-   * and a trace is a shortest one from there.
+   * Starts the search after these steps, named as in a trace: `Timeout(n1)`, `Vote(n2->n1)`. They are taken from each
+   * initial state in which they are possible. Other behaviours are not explored, and traces are shortest from there on.
    */
   startAfter(steps: readonly string[]): void {
-    this.#expectDeclaring("given steps");
+    expectDeclaring(this, "given steps");
     if (!Array.isArray(steps) || steps.some((step) => typeof step !== "string"))
       throw new SpecError('m.startAfter() takes a list of steps, such as ["Timeout(n1)"]');
     this.givenSteps.push(...steps);
   }
 
-  // --- actions -----------------------------------------------------------------------------------
-
-  /** An action: from a state to the states that it leads to. */
+  /** Declares an action: a function from a state to its successors. */
   action(name: string, run: (state: State) => Outcome, options?: ActionOptions): void;
-  /** An action, once for each combination of values of its parameters: `{ i: nodes, v: values }`. */
+  /** Declares an action with one instance for each combination of its parameters: `{ i: nodes, v: values }`. */
   action<R extends Ranges>(
     name: string,
     ranges: R,
     run: (state: State, bound: OneOfEach<R>) => Outcome,
     options?: ActionOptions,
   ): void;
-  /** The same, where a range is a cell: `{ message: messages }` has each member of a Set, or each key of a Map. */
+  /** Declares an action that ranges over a cell: `{ message: messages }` gives each member of a Set or key of a Map. */
   action<R extends CellRanges>(
     name: string,
     ranges: R,
     run: (state: State, bound: OneOfEachCell<R>) => Outcome,
     options?: ActionOptions,
   ): void;
-  /** The same, with further parameters that range over sets computed from the state. */
+  /** Declares an action with further parameters, whose ranges are computed from the state. */
   action<R extends Ranges, C extends ComputedRanges<R>>(
     name: string,
     ranges: R,
@@ -688,45 +280,10 @@ export class Model {
     options?: ActionOptions,
   ): void;
   action(name: string, ...given: readonly unknown[]): void {
-    // The function stands behind two, one or no objects with ranges.
-    const at = given.findIndex((one) => typeof one === "function");
-    const [ranges = {}, computed = {}] = given.slice(0, Math.max(at, 0)) as [
-      Ranges?,
-      ComputedRanges<Ranges>?,
-    ];
-    const [run, options] = given.slice(at) as [
-      (state: State, argument: unknown) => Outcome,
-      ActionOptions | undefined,
-    ];
-    checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
-    const [fixed, cells] = fixedAndCells(name, ranges);
-    for (const [parameter, values] of Object.entries(computed))
-      if (isCell(values))
-        throw new SpecError(
-          `${name}: ${parameter} ranges over a cell; put it into the first object of ranges`,
-        );
-    this.#addAction({
-      name,
-      bindings: bindingsOf(name, fixed),
-      computed: [
-        ...cells,
-        ...Object.entries(computed).map(
-          ([parameter, values]): ComputedBinding => ({
-            name: parameter,
-            values: values as ComputedBinding["values"],
-          }),
-        ),
-      ],
-      receive: null,
-      fault: faultKind(name, options?.fault),
-      meaning: options?.meaning ?? "",
-      ...takenBy(name, options, [...Object.keys(ranges), ...Object.keys(computed)]),
-      run,
-      location: callSite(),
-    });
+    addAction(this, name, given);
   }
 
-  /** The delivery of a message of one type; it leaves the network unless `keep` is set. */
+  /** Declares the delivery of a message of one type. The message leaves the network unless `keep` is set. */
   receive<M extends Addressed, const Type extends TypeOf<M>>(
     name: string,
     network: Network<M>,
@@ -734,7 +291,7 @@ export class Model {
     run: (state: State, message: MessageOf<M, Type>) => Outcome,
     options?: ReceiveOptions,
   ): void;
-  /** The delivery of any message. */
+  /** Declares the delivery of a message of any type. */
   receive<M extends Addressed>(
     name: string,
     network: Network<M>,
@@ -742,48 +299,10 @@ export class Model {
     options?: ReceiveOptions,
   ): void;
   receive(name: string, network: Network<Addressed>, ...rest: readonly unknown[]): void {
-    const type = typeof rest[0] === "string" ? rest[0] : null;
-    const [run, options] = (type === null ? rest : rest.slice(1)) as [
-      (state: State, argument: unknown) => Outcome,
-      ReceiveOptions | undefined,
-    ];
-    checkDeclaration({
-      method: "receive",
-      name,
-      run,
-      options,
-      known: ["meaning", "fault", "by", "keep", "delivered"],
-    });
-    if (network?.kind?.network === undefined || network.kind.network === null)
-      throw new SpecError(`${name}: m.receive needs a network, made with m.network()`);
-    if (options?.delivered === true && network.kind.network !== "sent-bag")
-      throw new SpecError(
-        `${name}: "delivered" has no effect on ${network.kind.name}; only a sent-bag remembers`,
-      );
-    this.#addAction({
-      name,
-      bindings: network.kind.owners.map((set, at) => ({
-        name: at === 0 ? "from" : "to",
-        values: membersOf(set),
-      })),
-      computed: [],
-      receive: {
-        network: network.kind,
-        type,
-        keep: options?.keep ?? false,
-        delivered: options?.delivered ?? false,
-      },
-      fault: faultKind(name, options?.fault),
-      meaning: options?.meaning ?? "",
-      ...takenBy(name, options, ["from", "to"]),
-      run,
-      location: callSite(),
-    });
+    addReceive(this, name, network?.kind, rest);
   }
 
-  // --- properties --------------------------------------------------------------------------------
-
-  /** Must hold in every reachable state. With ranges: for every combination of their values. */
+  /** Declares a test that must hold in every reachable state, and for every combination of the ranges, if any are given. */
   invariant(name: string, test: (state: StateView) => boolean, options?: PremiseOptions<Ranges>): void;
   invariant<R extends Ranges>(
     name: string,
@@ -792,20 +311,10 @@ export class Model {
     options?: PremiseOptions<R>,
   ): void;
   invariant(name: string, ...rest: readonly unknown[]): void {
-    const [ranges, test, options] = withRanges<PremiseOptions<Ranges>>(rest);
-    checkDeclaration({ method: "invariant", name, run: test, options, known: ["premise", "meaning"] });
-    this.#addProperty({
-      name,
-      kind: "invariant",
-      bindings: bindingsOf(name, ranges),
-      test: test as PropertyDefinition["test"],
-      premise: (options?.premise as PropertyDefinition["premise"] | undefined) ?? null,
-      meaning: options?.meaning ?? "",
-      location: callSite(),
-    });
+    addInvariant(this, name, rest);
   }
 
-  /** Must hold on every step that changes the state, whatever it changes. */
+  /** Declares a test that must hold on every step that changes any part of the state. */
   stepProperty(
     name: string,
     test: (before: StateView, after: StateView) => boolean,
@@ -818,46 +327,17 @@ export class Model {
     options?: StepOptions,
   ): void;
   stepProperty(name: string, ...rest: readonly unknown[]): void {
-    const [ranges, test, options] = withRanges<StepOptions>(rest);
-    checkDeclaration({
-      method: "stepProperty",
-      name,
-      run: test,
-      options,
-      known: ["except", "only", "meaning"],
-    });
-    if (options?.except !== undefined && options.only !== undefined)
-      throw new SpecError(`${name}: except and only say the same thing in two ways; keep one`);
-    this.#addProperty({
-      name,
-      kind: "step",
-      bindings: bindingsOf(name, ranges),
-      step: test as PropertyDefinition["step"],
-      except: options?.except ?? [],
-      only: options?.only ?? null,
-      meaning: options?.meaning ?? "",
-      location: callSite(),
-    });
+    addStepProperty(this, name, rest);
   }
 
-  /** Must hold in at least one reachable state. */
+  /** Declares a test that must hold in at least one reachable state. */
   reachable(name: string, test: (state: StateView) => boolean, options?: ReachableOptions): void {
     checkDeclaration({ method: "reachable", name, run: test, options, known: ["expected", "meaning"] });
-    this.#addProperty({
-      name,
-      kind: "reachable",
-      bindings: [],
-      test,
-      expected: options?.expected ?? true,
-      meaning: options?.meaning ?? "",
-      location: callSite(),
-    });
+    const expected = options?.expected ?? true;
+    addProperty(this, { name, kind: "reachable", test, expected }, {}, options);
   }
 
-  /**
-   * Happens in every run sooner or later, if the run is fair: see `fair`. With ranges: for every combination of their
-   * values.
-   */
+  /** Declares that `test` becomes true in every fair behaviour (see `fair`), for every combination of the ranges, if any. */
   eventually(name: string, test: (state: StateView) => boolean, options?: InvariantOptions): void;
   eventually<R extends Ranges>(
     name: string,
@@ -866,10 +346,10 @@ export class Model {
     options?: InvariantOptions,
   ): void;
   eventually(name: string, ...rest: readonly unknown[]): void {
-    this.#addTemporal("eventually", name, rest);
+    addTemporal(this, "eventually", name, rest);
   }
 
-  /** Whenever the first is true, the second is true then or later, in every fair run. */
+  /** Declares that in every fair behaviour, whenever `trigger` is true, `goal` is true then or later. */
   leadsTo(
     name: string,
     trigger: (state: StateView) => boolean,
@@ -884,10 +364,10 @@ export class Model {
     options?: InvariantOptions,
   ): void;
   leadsTo(name: string, ...rest: readonly unknown[]): void {
-    this.#addTemporal("leadsTo", name, rest);
+    addTemporal(this, "leadsTo", name, rest);
   }
 
-  /** Is true again and again in every fair run, however long it has gone on. */
+  /** Declares that `test` is true infinitely often in every fair behaviour. */
   infinitelyOften(name: string, test: (state: StateView) => boolean, options?: InvariantOptions): void;
   infinitelyOften<R extends Ranges>(
     name: string,
@@ -896,10 +376,10 @@ export class Model {
     options?: InvariantOptions,
   ): void;
   infinitelyOften(name: string, ...rest: readonly unknown[]): void {
-    this.#addTemporal("infinitelyOften", name, rest);
+    addTemporal(this, "infinitelyOften", name, rest);
   }
 
-  /** From some point on is true for ever, in every fair run. */
+  /** Declares that in every fair behaviour, `test` stays true from some point on. */
   eventuallyAlways(name: string, test: (state: StateView) => boolean, options?: InvariantOptions): void;
   eventuallyAlways<R extends Ranges>(
     name: string,
@@ -908,63 +388,30 @@ export class Model {
     options?: InvariantOptions,
   ): void;
   eventuallyAlways(name: string, ...rest: readonly unknown[]): void {
-    this.#addTemporal("eventuallyAlways", name, rest);
+    addTemporal(this, "eventuallyAlways", name, rest);
   }
 
   /**
-   * Says on which invariants and step properties the argument for a reduction of the spec rests: something that the spec
-   * leaves out or merges to have fewer states. They are checked in every run, also where others are selected, because
-   * another property may seem to hold where one of them is violated.
+   * Names the invariants and step properties that justify a reduction: a detail that the spec omits or merges to save
+   * states. They are checked even if a run selects other properties, which may wrongly hold when one of these is violated.
    */
   restsOn(reduction: string, properties: readonly string[]): void {
-    this.#expectDeclaring(`what the reduction ${reduction} rests on`);
-    if (typeof reduction !== "string" || reduction === "")
-      throw new SpecError(
-        'm.restsOn() needs the name of a reduction first: m.restsOn("entries", ["OneLeader"])',
-      );
-    if (!Array.isArray(properties) || properties.some((name) => typeof name !== "string"))
-      throw new SpecError(`m.restsOn("${reduction}") takes a list of names of properties`);
-    if (properties.length === 0)
-      throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
-    const isKnown = this.reductions.some(
-      ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
-    );
-    if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
+    addReduction(this, reduction, properties);
   }
 
-  /** Whether the spec declares an invariant or a step property of this name, before or after this call. */
+  /** Returns whether the spec declares an invariant or a step property of this name, before or after this call. */
   hasProperty(name: string): boolean {
     return this.#ask("hasProperty", name);
   }
 
-  /** Whether the fault of this name has a budget above 0: in `m.faults` or `m.faultBudget`, before or after this call, or in `--faults`. */
+  /** Returns whether this fault has a budget above 0 in `m.faults`, `m.faultBudget` (even a later call) or `--faults`. */
   hasFault(name: string): boolean {
     return this.#ask("hasFault", name);
   }
 
-  #ask(question: Question, name: string): boolean {
-    if (this.#sealed)
-      throw new SpecError(`m.${question}() is called during the search; call it while the model is declared`);
-    if (typeof name !== "string") throw new SpecError(`m.${question}() takes a name, not ${String(name)}`);
-    return this.lookahead(question, name);
-  }
-
-  /** Answers from the declarations so far. @internal */
-  readonly declared: Answers = (question, name) =>
-    question === "hasProperty"
-      ? this.properties.some((one) => one.name === name && (one.kind === "invariant" || one.kind === "step"))
-      : (this.#environment?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
-        this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0);
-
-  /** Answers for the finished model; see lookahead.ts. @internal */
-  lookahead: Answers = this.declared;
-
-  /**
-   * States a claim on which the model rests and which no property checks, such as "merging votes hides no violation". A
-   * verdict that says that properties hold repeats it.
-   */
+  /** States a claim that the model relies on and that no property checks. A verdict that properties hold repeats it. */
   assume(claim: string): void {
-    this.#expectDeclaring("an assumption");
+    expectDeclaring(this, "an assumption");
     if (typeof claim !== "string" || claim === "")
       throw new SpecError(
         'm.assume() takes a sentence, such as m.assume("merging votes hides no violation")',
@@ -973,9 +420,70 @@ export class Model {
   }
 
   /**
-   * The properties that are checked where these are selected, null for all of them: also those on which a reduction
-   * rests. @internal
+   * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is taken.
+   * Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts neither as
+   * enabled nor as taken. A step that only a bound or a budget blocks counts as enabled.
    */
+  fair(strength: Strength, actions: string | readonly string[], options?: FairnessOptions): void {
+    addFairness(this, strength, actions, options);
+  }
+
+  /** Bounds the search. A successor that fails `test` is generated and checked, but neither stored nor expanded. */
+  constraint(name: string, test: (state: StateView) => boolean): void {
+    expectDeclaring(this, `the constraint ${name}`);
+    checkDeclaration({ method: "constraint", name, run: test });
+    this.constraints.push({ name, test, location: callSite() });
+  }
+
+  /** Declares final states. A state without successors is no deadlock if it satisfies `test`. */
+  final(name: string, test: (state: StateView) => boolean): void {
+    expectDeclaring(this, `the final states ${name}`);
+    checkDeclaration({ method: "final", name, run: test });
+    this.finals.push({ name, test, location: callSite() });
+  }
+
+  #ask(question: Question, name: string): boolean {
+    if (this.building.isSealed)
+      throw new SpecError(`m.${question}() is called during the search; call it while the model is declared`);
+    if (typeof name !== "string") throw new SpecError(`m.${question}() takes a name, not ${String(name)}`);
+    return this.lookahead(question, name);
+  }
+
+  /** @internal */
+  addFaults(spec: string, budgets: FaultBudgets): void {
+    addFaults(this, spec, budgets);
+  }
+
+  /** @internal */
+  possibleFaults(): StandardFaultName[] {
+    return possibleFaults(this);
+  }
+
+  /** @internal */
+  seal(): this {
+    if (!this.building.isSealed) seal(this);
+    return this;
+  }
+
+  /** `slotCount` under the name that released types expose. @internal */
+  get locationCount(): number {
+    return this.slotCount;
+  }
+
+  /** `variables` under the name that released types expose. @internal */
+  get kinds(): StateVariable[] {
+    return this.variables;
+  }
+
+  /** Declares ids with given names, such as the model values of TLA+. @internal */
+  namedIds(name: string, members: readonly string[], isOrdered: boolean): IdSet {
+    const ids = members.map((member, at) =>
+      isOrdered ? new OrderedId(name, at + 1, member) : new ModelValue(name, at, member),
+    );
+    return variables.addIds(this, new IdSet<Id>(name, this.idSets.length, ids, isOrdered));
+  }
+
+  /** Returns the selected properties and those that a reduction rests on. Null selects all. @internal */
   checkedProperties(selected: readonly string[] | null): readonly PropertyDefinition[] {
     if (selected === null) return this.properties;
     return this.properties.filter(
@@ -983,452 +491,9 @@ export class Model {
     );
   }
 
-  /**
-   * Says which actions go on happening, so that something must happen at all: without it a run may stop anywhere. Weak: an
-   * action that stays possible is taken. Strong: one that is possible again and again is taken. Faults are never fair. A
-   * step that changes nothing counts neither as possible nor as taken; one that a bound or a budget refuses counts as
-   * possible.
-   */
-  fair(strength: Strength, actions: string | readonly string[], options?: FairnessOptions): void {
-    this.#expectDeclaring("fairness");
-    const names = typeof actions === "string" ? [actions] : actions;
-    if (strength !== "weak" && strength !== "strong")
-      throw new SpecError(`m.fair() takes "weak" or "strong" first, not ${String(strength)}`);
-    if (!Array.isArray(names) || names.length === 0 || names.some((name) => typeof name !== "string"))
-      throw new SpecError('m.fair() takes names of actions, such as m.fair("weak", ["Vote", "Answer"])');
-    checkOptions("m.fair()", options, ["per"]);
-    const per = options?.per ?? "instance";
-    if (!FAIRNESS_GRAINS.includes(per))
-      throw new SpecError(`m.fair() has no grain ${String(per)}${didYouMean(String(per), FAIRNESS_GRAINS)}`);
-    this.fairness.push({ strength, actions: names, per, location: callSite() });
-  }
-
-  /** Bounds the search: a successor outside is generated and checked, neither stored nor expanded. */
-  constraint(name: string, test: (state: StateView) => boolean): void {
-    this.#expectDeclaring(`the constraint ${name}`);
-    checkDeclaration({ method: "constraint", name, run: test });
-    this.constraints.push({ name, test, location: callSite() });
-  }
-
-  /** States without a successor that satisfy this are ends, not deadlocks. */
-  final(name: string, test: (state: StateView) => boolean): void {
-    this.#expectDeclaring(`the final states ${name}`);
-    checkDeclaration({ method: "final", name, run: test });
-    this.finals.push({ name, test, location: callSite() });
-  }
-
-  /** Checks what can only be checked when all is declared. @internal */
-  seal(): this {
-    if (this.#sealed) return this;
-    this.#sealed = true;
-    this.#picksByOrder = takeOrderRead();
-    noteDeclaring(false);
-    this.#declareFaults();
-    for (const { network, by, test } of this.ignores)
-      network.ignoring = { by, tests: [...(network.ignoring?.tests ?? []), test], isApplied: !this.#forgets };
-    // The messages then stay in the network, and `unignored` filters them.
-    if (this.#forgets) this.ignores.length = 0;
-    if (this.actions.length > ACTIONS_MAX)
-      throw new SpecError(
-        `${this.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
-      );
-    for (const variable of this.variables) checkPersistent(variable);
-    for (const property of this.properties)
-      for (const name of [...property.except, ...(property.only ?? [])])
-        if (!this.actions.some((action) => action.name === name) && !this.#isLeftOut(name))
-          throw new SpecError(
-            `${property.name}: ${property.only === null ? "except" : "only"} names the action ${name}, which does not exist`,
-          );
-    for (const [at, property] of this.properties.entries())
-      if (property.only !== null)
-        this.properties[at] = {
-          ...property,
-          except: this.actions.map(({ name }) => name).filter((name) => !property.only!.includes(name)),
-        };
-    this.#checkReductions();
-    this.#checkFairness();
-    this.#isOver = true;
+  /** Keeps the ignored messages of these networks. Call it on a sealed model, before a search or a walk. @internal */
+  switchIgnoreOff(networks: readonly IgnoreOff[] = []): this {
+    for (const off of networks) switchIgnoreOff(this, off);
     return this;
   }
-
-  // --- internals ---------------------------------------------------------------------------------
-
-  #checkReductions(): void {
-    for (const { name: reduction, restsOn } of this.reductions)
-      for (const name of restsOn) {
-        const property = this.properties.find((one) => one.name === name);
-        if (property === undefined)
-          throw new SpecError(
-            `m.restsOn("${reduction}") names the property ${name}, which does not exist${didYouMean(
-              name,
-              this.properties.map((one) => one.name),
-            )}`,
-          );
-        if (property.kind !== "invariant" && property.kind !== "step")
-          throw new SpecError(
-            `m.restsOn("${reduction}") names ${name}, which is neither an invariant nor a step property; name one that is`,
-          );
-      }
-  }
-
-  #checkFairness(): void {
-    const fair = new Set<string>();
-    for (const name of this.fairness.flatMap(({ actions }) => actions)) {
-      const action = this.actions.find((one) => one.name === name);
-      if (action === undefined)
-        throw new SpecError(
-          `m.fair() names the action ${name}, which does not exist${didYouMean(
-            name,
-            this.actions.map((one) => one.name),
-          )}`,
-        );
-      if (action.fault !== null)
-        throw new SpecError(`m.fair() names ${name}, which is a fault; nothing can rely on faults`);
-      if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
-      fair.add(name);
-    }
-    const temporal = this.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
-    if (temporal !== undefined && fair.size === 0)
-      throw new SpecError(
-        `${temporal.name} says what happens in the end, but nothing has to happen; say with m.fair() which actions go on`,
-      );
-  }
-
-  #addTemporal(kind: TemporalKind, name: string, rest: readonly unknown[]): void {
-    const [ranges, first, ...others] = typeof rest[0] === "function" ? [{}, ...rest] : rest;
-    const [test, options] = (kind === "leadsTo" ? others : [first, ...others]) as [
-      unknown,
-      InvariantOptions | undefined,
-    ];
-    for (const run of [first, test])
-      checkDeclaration({ method: kind, name, run, options, known: ["meaning"] });
-    this.#addProperty({
-      name,
-      kind,
-      bindings: bindingsOf(name, ranges as Ranges),
-      test: test as PropertyDefinition["test"],
-      premise: kind === "leadsTo" ? (first as NonNullable<PropertyDefinition["premise"]>) : null,
-      meaning: options?.meaning ?? "",
-      location: callSite(),
-    });
-  }
-
-  /** A function of the spec that declares something when it runs would do so again and again, or only sometimes. */
-  #expectDeclaring(what: string): void {
-    if (this.#isOver)
-      throw new RuleError(`declares ${what} while it runs; declare everything in model(m, p), outside`);
-  }
-
-  #addIds(set: IdSet): void {
-    this.#expectDeclaring(`the id set ${set.name}`);
-    if (set.size === 0) throw new SpecError(`the id set ${set.name} is empty`);
-    if (this.idSets.some((other) => other.name === set.name))
-      throw new SpecError(`two id sets are named ${set.name}`);
-    this.idSets.push(set);
-  }
-
-  /** Bounds and budgets are told apart by name when they are reported, and by a bit each while searching. */
-  #claimBoundName(name: string): void {
-    const names = [...this.bounds, ...this.variables.filter((variable) => variable.role === "budget")].map(
-      (bound) => bound.name,
-    );
-    if (names.includes(name)) throw new SpecError(`two bounds or budgets are named ${name}`);
-    if (names.length === BOUNDS_MAX)
-      throw new SpecError(`more than ${BOUNDS_MAX} bounds and budgets; ${name} is one too many`);
-  }
-
-  /** When all is declared that they happen to. */
-  #declareFaults(): void {
-    if (this.#environment === null) return;
-    const { nodes, limits, told } = this.#environment;
-    const context = this.#faultContext(nodes);
-    told.context = context;
-    // A node that loses stored data forgets why it ignores a message.
-    if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) this.#forgets = true;
-    const own = this.actions.length;
-    for (const [name, limit] of limits) {
-      if (limit === 0) continue;
-      const lack = STANDARD_FAULTS[name].lacks(context);
-      if (lack !== null) throw new SpecError(`the fault ${name} has no effect on the model: ${lack}`);
-      STANDARD_FAULTS[name].declare(this.#declares(), told, this.faultBudget(this.#freeName(name), limit));
-    }
-    this.#applied.push(...told.applied);
-    if (!told.disablers) return;
-    for (const [at, action] of this.actions.entries())
-      if (at < own) this.actions[at] = unlessDisabled(action, told);
-  }
-
-  /** Whether an action is one of a fault that has no budget, so that neither it nor another of the fault is there. */
-  #isLeftOut(action: string): boolean {
-    const names = [...this.variables, ...this.idSets].map(({ name }) => name);
-    return FAULT_ACTIONS.some((base) => {
-      const isOfBase = (name: string): boolean => name === base || name.startsWith(`${base} `);
-      const rest = action.slice(base.length).split(/ and | from | to | /);
-      return (
-        isOfBase(action) &&
-        rest.every((word) => word === "" || names.includes(word)) &&
-        !this.actions.some(({ name }) => isOfBase(name))
-      );
-    });
-  }
-
-  #declares(): Declares {
-    return {
-      cell: (name, initial) => this.cell(this.#freeName(name), initial),
-      perNode: (name, owners, initial) => this.#aboutEach(this.#freeName(name), owners, initial),
-      copyOf: ({ owners, initial }, name) =>
-        this.#addKind({ name: this.#freeName(name), role: "perNode", owners, initial }),
-      action: (name, ranges, run, options) => {
-        this.action(this.#freeName(name), ranges, run, options);
-        this.actions.push({ ...this.actions.pop()!, isStandardFault: true });
-        return this.actions.at(-1)!.name;
-      },
-      fair: (action) => {
-        if (this.fairness.length > 0 && !this.fairness.some(({ actions }) => actions.includes(action)))
-          this.fair("weak", action);
-      },
-      initial: (make) => this.initial(make),
-    };
-  }
-
-  /** A variable about each node that is not the node's own: no restart changes it. */
-  #aboutEach<T>(name: string, owners: IdSet, initial: T): PerNode<Id, T> {
-    const kind = this.#addKind({ name, role: "perNode", owners: [owners], initial: () => initial });
-    return { kind, owner: owners.name, initialOf: () => initial };
-  }
-
-  /** A name for what a fault declares, which the spec may have taken. */
-  #freeName(name: string): string {
-    const isTaken = [...this.variables, ...this.bounds, ...this.actions].some((one) => one.name === name);
-    return isTaken ? this.#freeName(`${name} fault`) : name;
-  }
-
-  #addKind(options: Omit<StateVariableOptions, "place" | "feature">): StateVariable {
-    this.#expectDeclaring(`the variable ${options.name}`);
-    checkName(options.name);
-    if (options.role === "budget") this.#claimBoundName(options.name);
-    if (this.variables.some((variable) => variable.name === options.name))
-      throw new SpecError(`two state variables are named ${options.name}`);
-    const variable = new StateVariable(this.variables.length, this.#slotCount, {
-      ...options,
-      feature: this.#feature,
-      place: callSite(),
-    });
-    this.variables.push(variable);
-    this.#slotCount += variable.slotCount;
-    return variable;
-  }
-
-  #addAction(definition: Omit<ActionDefinition, "ordinal" | "transport" | "feature">): void {
-    this.#expectDeclaring(`the action ${definition.name}`);
-    if (this.actions.some((action) => action.name === definition.name))
-      throw new SpecError(`two actions are named ${definition.name}`);
-    this.actions.push({
-      ...definition,
-      feature: this.#feature,
-      transport: null,
-      ordinal: this.actions.length,
-    });
-  }
-
-  /** Says of the action declared last that the network does it. */
-  #isTransport(transport: Transport): void {
-    this.actions.push({ ...this.actions.pop()!, transport });
-  }
-
-  #addProperty(
-    definition: Pick<PropertyDefinition, "name" | "kind" | "bindings" | "meaning" | "location"> &
-      Partial<PropertyDefinition>,
-  ): void {
-    this.#expectDeclaring(`the property ${definition.name}`);
-    if (this.properties.some((property) => property.name === definition.name))
-      throw new SpecError(`two properties are named ${definition.name}`);
-    this.properties.push({
-      test: () => true,
-      step: () => true,
-      premise: null,
-      except: [],
-      only: null,
-      expected: true,
-      feature: this.#feature,
-      ...definition,
-      ordinal: this.properties.length,
-    });
-  }
-
-  #addTransport(does: "loss" | "duplication", kind: StateVariable, budget: Budget): void {
-    if (does === "loss") this.#addLoss({ kind }, budget);
-    else this.#addDuplication({ kind }, budget);
-  }
-
-  /** The first one needs no name of its network. A network may have a budget of its own beside that of all. */
-  #transportName(does: "Lose" | "Duplicate", { name }: StateVariable): string {
-    return this.actions.some((action) => action.name === does) ? this.#freeName(`${does} ${name}`) : does;
-  }
-
-  #addLoss<M extends Addressed>(network: Network<M>, budget: Budget): void {
-    const { kind } = network;
-    const [senders, receivers] = kind.owners as unknown as [IdSet<NonNullable<M["from"]>>, IdSet<M["to"]>];
-    if (kind.rules!.lossless !== null)
-      throw new SpecError(`${kind.name}: loss has no effect on a ${kind.network}; ${kind.rules!.lossless}`);
-    if (budget.limit === 0) return;
-    kind.faultBudgets.push(budget.kind);
-    const name = this.#transportName("Lose", kind);
-    if (kind.role === "mailbox") {
-      const lose = (state: State): State => state.spend(budget);
-      this.receive(name, network, lose, { fault: "loss" });
-    } else {
-      this.action(
-        name,
-        { from: senders, to: receivers },
-        { position: positionsIn(network) },
-        (state, { from, to, position }) =>
-          changeChannel(state.spend(budget), network, from, to, (queue) => queue.delete(position)),
-        { fault: "loss" },
-      );
-    }
-    this.#isTransport({ does: "loss", network: kind });
-  }
-
-  #addDuplication<M extends Addressed>(network: Network<M>, budget: Budget): void {
-    const { kind } = network;
-    const [senders, receivers] = kind.owners as unknown as [IdSet<NonNullable<M["from"]>>, IdSet<M["to"]>];
-    if (kind.rules!.unrepeating !== null)
-      throw new SpecError(
-        `${kind.name}: duplication has no effect on a ${kind.network}; ${kind.rules!.unrepeating}`,
-      );
-    if (budget.limit === 0) return;
-    kind.faultBudgets.push(budget.kind);
-    const name = this.#transportName("Duplicate", kind);
-    if (kind.role === "mailbox") {
-      const duplicate = (state: State, message: M): State => state.spend(budget).send(network, message);
-      this.receive(name, network, duplicate, { fault: "duplication", keep: true });
-    } else {
-      this.action(
-        name,
-        { from: senders, to: receivers },
-        { position: positionsIn(network) },
-        (state, { from, to, position }) =>
-          changeChannel(state.spend(budget), network, from, to, (queue) =>
-            queue.insert(position + 1, queue.get(position)!),
-          ),
-        { fault: "duplication" },
-      );
-    }
-    this.#isTransport({ does: "duplication", network: kind });
-  }
-}
-
-export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
-  /** When the invariant says something; if it is never true, the invariant is reported as vacuous. */
-  readonly premise?: (state: StateView, bound: OneOfEach<R>) => boolean;
-}
-
-/** Of interchangeable ids one order stands for all. Of others it does not, and what other orders lead to would be missing. */
-const arranged: Arrange = (ids) => {
-  if (!ids.ordered) return membersOf(ids);
-  throw new RuleError(
-    `arranges ${ids.name}, whose members have an order; return a state for each of ${ids.name}.permutations()`,
-  );
-};
-
-function positionsIn<M extends Addressed>(network: Network<M>) {
-  return (
-    state: State,
-    { from, to }: { readonly from: NonNullable<M["from"]>; readonly to: M["to"] },
-  ): Iterable<number> => state.channel(network, from, to).keys();
-}
-
-function changeChannel<M extends Addressed>(
-  state: State,
-  network: Network<M>,
-  from: NonNullable<M["from"]>,
-  to: M["to"],
-  change: (queue: List<M>) => List<M>,
-): State {
-  let next = state.clear(network, from, to);
-  const queue = change(state.channel(network, from, to));
-  // "send" on a fifo-no-repeat queue is the identity for repeats, which cannot occur in a queue of that kind.
-  for (const message of queue) next = next.send(network, message);
-  return next;
-}
-
-function faultKind(action: string, fault: boolean | FaultKind | undefined): FaultKind | null {
-  if (typeof fault !== "string") return fault === true ? "other" : null;
-  if (!FAULT_KINDS.includes(fault))
-    throw new SpecError(`${action}: there is no kind of fault ${fault}${didYouMean(fault, FAULT_KINDS)}`);
-  return fault;
-}
-
-/** Who takes the steps of an action, as its option says, which has to name parameters. */
-function takenBy(
-  action: string,
-  { by }: ActionOptions = {},
-  parameters: readonly string[],
-): Pick<ActionDefinition, "by"> {
-  if (by === undefined) return {};
-  const names: readonly string[] = by === null ? [] : typeof by === "string" ? [by] : by;
-  const unknown = names.find((name) => !parameters.includes(name));
-  if (unknown === undefined) return { by: names };
-  throw new SpecError(
-    `${action}: by names the parameter ${String(unknown)}, which it does not have${didYouMean(String(unknown), parameters)}`,
-  );
-}
-
-function checkBudget(name: string, limit: number): void {
-  if (!Number.isSafeInteger(limit) || limit < 0)
-    throw new SpecError(`the budget ${name} has limit ${limit}; give a whole number from 0`);
-}
-
-/** A field that no record has would be forgotten without a sign. */
-function checkPersistent(variable: StateVariable): void {
-  if (variable.persistent.length === 0) return;
-  const record = variable.initial(variable.ownerIds(variable.firstSlot));
-  if (!isRecord(record))
-    throw new SpecError(`${variable.name} has persistent fields, but its values are no records`);
-  for (const field of variable.persistent)
-    if (!record.has(field))
-      throw new SpecError(
-        `${variable.name} has no field ${field}, which is named persistent${didYouMean(field, Object.keys(record.toObject()))}`,
-      );
-}
-
-function checkIds(name: unknown, ids: unknown): void {
-  checkName(name);
-  if (!(ids instanceof IdSet))
-    throw new SpecError(`${name} needs an id set; make one with m.scalarset() or m.orderedIds()`);
-}
-
-function checkName(name: unknown): void {
-  if (typeof name !== "string" || name === "")
-    throw new SpecError('what is declared needs a name first, such as m.cell("leader", null)');
-}
-
-function names(set: string, size: number): string[] {
-  checkName(set);
-  if (!Number.isSafeInteger(size) || size < 0) throw new SpecError(`the id set ${set} has size ${size}`);
-  return Array.from({ length: size }, (_, index) => `${set[0] ?? "x"}${index + 1}`);
-}
-
-function bindingsOf(declared: string, ranges: Ranges): Binding[] {
-  return Object.entries(ranges).map(([name, values]) => {
-    if (
-      !(values instanceof Unordered) &&
-      (values as { readonly kind?: unknown })?.kind instanceof StateVariable
-    )
-      throw new SpecError(
-        `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
-      );
-    if (!(values instanceof Unordered) && typeof values?.[Symbol.iterator] !== "function")
-      throw new SpecError(
-        `${declared}: ${name} ranges over ${String(values)}; give a set of ids, an array or a collection`,
-      );
-    return { name, values: Unordered.itemsOf(values) };
-  });
-}
-
-function withRanges<Options>(rest: readonly unknown[]): [Ranges, unknown, Options | undefined] {
-  return typeof rest[0] === "function"
-    ? [{}, rest[0], rest[1] as Options | undefined]
-    : [rest[0] as Ranges, rest[1], rest[2] as Options | undefined];
 }

@@ -1,16 +1,25 @@
 /** What parameters of actions and properties range over. */
 import { type Map as ImmutableMap, isMap } from "immutable";
 import { SpecError } from "../errors.ts";
+import type { State } from "../state/state.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
-import type { ComputedBinding } from "./definitions.ts";
+import { Unordered } from "../values/unordered.ts";
+import type { Binding, ComputedBinding } from "./definitions.ts";
 
 /** Values a parameter of an action or property ranges over. */
 export type Range<T> = Iterable<T>;
 export type Ranges = Readonly<Record<string, Range<unknown>>>;
-export type ElementOf<R> = R extends Iterable<infer T> ? T : never;
+type ElementOf<R> = R extends Iterable<infer T> ? T : never;
 /** One value for each range, by name. */
 export type OneOfEach<R extends Ranges> = { readonly [K in keyof R]: ElementOf<R[K]> };
+
+export type ComputedRanges<R extends Ranges> = Readonly<
+  Record<string, (state: State, fixed: OneOfEach<R>) => Range<unknown>>
+>;
+export type OneOfEachComputed<C> = {
+  readonly [K in keyof C]: C[K] extends (...given: never[]) => infer R ? ElementOf<R> : never;
+};
 
 /** Ranges of an action, of which some are cells that hold a collection. */
 export type CellRanges = Readonly<Record<string, Range<unknown> | Cell<Range<unknown>>>>;
@@ -42,4 +51,19 @@ export function isCell(range: unknown): range is Cell<Range<unknown>> {
 
 function membersIn(collection: Range<unknown>): Range<unknown> {
   return isMap(collection) ? collection.keySeq() : collection;
+}
+
+export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
+  return Object.entries(ranges).map(([name, values]) => {
+    if (values instanceof Unordered) return { name, values: Unordered.itemsOf(values) };
+    if ((values as { readonly kind?: unknown })?.kind instanceof StateVariable)
+      throw new SpecError(
+        `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
+      );
+    if (typeof values?.[Symbol.iterator] !== "function")
+      throw new SpecError(
+        `${declared}: ${name} ranges over ${String(values)}; give a set of ids, an array or a collection`,
+      );
+    return { name, values: [...values] };
+  });
 }

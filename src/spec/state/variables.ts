@@ -66,6 +66,16 @@ export interface Addressed {
   readonly from?: Id;
 }
 
+/** Narrows a union of messages to those that can have this `type`. */
+export type MessageOf<M, Type> = M extends { readonly type: infer Types }
+  ? Type extends Types
+    ? [Types] extends [Type]
+      ? M
+      : M & { readonly type: Type }
+    : never
+  : never;
+export type TypeOf<M> = M extends { readonly type: infer Type extends string } ? Type : never;
+
 export interface Network<M extends Addressed> {
   readonly kind: StateVariable;
   /** Never set: carries the message type. */

@@ -1,0 +1,59 @@
+/** The loss and the duplication of a message in flight. */
+import type { List } from "immutable";
+import { SpecError } from "../errors.ts";
+import { type Declarations, freeName } from "../model/declarations.ts";
+import { addAction, addReceive } from "../model/declare-actions.ts";
+import type { Transport } from "../model/definitions.ts";
+import type { State } from "../state/state.ts";
+import type { StateVariable } from "../state/state-variable.ts";
+import type { Addressed, Budget, Network } from "../state/variables.ts";
+
+type Position = Required<Addressed> & { readonly position: number };
+
+/** Adds the action `Lose` or `Duplicate` for a network, unless the budget is 0. */
+export function addTransport(
+  model: Declarations,
+  does: Transport["does"],
+  kind: StateVariable,
+  budget: Budget,
+): void {
+  const isLoss = does === "loss";
+  const refusal = isLoss ? kind.rules!.lossless : kind.rules!.unrepeating;
+  if (refusal !== null)
+    throw new SpecError(`${kind.name}: ${does} has no effect on a ${kind.network}; ${refusal}`);
+  if (budget.limit === 0) return;
+  kind.faultBudgets.push(budget.kind);
+  // Later actions of this fault add the network's name. A network can have two: for its own budget and for the model's.
+  const verb = isLoss ? "Lose" : "Duplicate";
+  const name = model.actions.some(({ name }) => name === verb)
+    ? freeName(model, `${verb} ${kind.name}`)
+    : verb;
+  const network: Network<Addressed> = { kind };
+  if (kind.role === "mailbox") {
+    const lose = (state: State): State => state.spend(budget);
+    const duplicate = (state: State, message: Addressed): State => state.spend(budget).send(network, message);
+    addReceive(model, name, kind, [isLoss ? lose : duplicate, { fault: does, keep: !isLoss }]);
+  } else {
+    const position = (state: State, { from, to }: Position) => state.channel(network, from, to).keys();
+    const change = (state: State, at: Position): State =>
+      changeChannel(state.spend(budget), network, at, (queue) =>
+        isLoss ? queue.delete(at.position) : queue.insert(at.position + 1, queue.get(at.position)!),
+      );
+    const [from, to] = kind.owners;
+    addAction(model, name, [{ from, to }, { position }, change, { fault: does }]);
+  }
+  model.actions.push({ ...model.actions.pop()!, transport: { does, network: kind } });
+}
+
+function changeChannel(
+  state: State,
+  network: Network<Addressed>,
+  { from, to }: Position,
+  change: (queue: List<Addressed>) => List<Addressed>,
+): State {
+  let next = state.clear(network, from, to);
+  const queue = change(state.channel(network, from, to));
+  // `send` drops repeats on a fifo-no-repeat queue, but such a queue holds none, so no message is lost here.
+  for (const message of queue) next = next.send(network, message);
+  return next;
+}

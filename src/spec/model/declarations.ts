@@ -1,0 +1,104 @@
+/** The data of a Model. Its members are marked internal, so the package's types and a user's editor omit them. */
+import { RuleError } from "../errors.ts";
+import type { AppliedFault } from "../faults/applied.ts";
+import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
+import type { StandardFaultName } from "../faults/index.ts";
+import type { IgnoreOff } from "../state/ignoring.ts";
+import type { Outcome, State } from "../state/state.ts";
+import type { StateVariable } from "../state/state-variable.ts";
+import type { Bound } from "../state/variables.ts";
+import type { IdSet } from "../values/ids.ts";
+import type {
+  ActionDefinition,
+  FairnessDefinition,
+  IgnoreDefinition,
+  PredicateDefinition,
+  PropertyDefinition,
+  ReductionDefinition,
+} from "./definitions.ts";
+import type { FrontEnd } from "./front-end.ts";
+import type { Answers } from "./lookahead.ts";
+
+/** Bookkeeping that is needed only while a model is declared. */
+class Building {
+  /** Set when the spec's model function has returned. */
+  isSealed = false;
+  /** Set when the faults, which come last, are declared too. */
+  isOver = false;
+  /** Whether a fault can make a node forget why it ignores a message. */
+  forgets = false;
+  /** The feature that is being declared, or null. */
+  feature: string | null = null;
+  readonly owned: OwnVariable[] = [];
+  clocks: Clocks | null = null;
+  /** The arguments and the result of `m.faults()`; null until it is called. */
+  faults: { nodes: IdSet; limits: Map<StandardFaultName, number>; environment: Environment } | null = null;
+}
+
+export class Declarations {
+  /** @internal */
+  readonly idSets: IdSet[] = [];
+  /** @internal */
+  readonly variables: StateVariable[] = [];
+  /** @internal */
+  readonly bounds: Bound[] = [];
+  /** @internal */
+  readonly actions: ActionDefinition[] = [];
+  /** @internal */
+  readonly properties: PropertyDefinition[] = [];
+  /** @internal */
+  readonly reductions: ReductionDefinition[] = [];
+  /** The claims of `m.assume()`. @internal */
+  readonly assumed: string[] = [];
+  /** @internal */
+  readonly constraints: PredicateDefinition[] = [];
+  /** @internal */
+  readonly finals: PredicateDefinition[] = [];
+  /** @internal */
+  readonly fairness: FairnessDefinition[] = [];
+  /** @internal */
+  readonly initializers: ((state: State) => Outcome)[] = [];
+  /** @internal */
+  readonly ignores: IgnoreDefinition[] = [];
+  /** The networks on which this check disables `m.ignore()`. @internal */
+  readonly ignoreOff: IgnoreOff[] = [];
+  /** The steps of `m.startAfter()`. @internal */
+  readonly givenSteps: string[] = [];
+  /** The id sets given to `arrange` of `m.initial()`. Filled when the initial states are computed. @internal */
+  readonly arrangedSets = new Set<IdSet>();
+  /** Null unless the spec is written in TLA+. @internal */
+  frontEnd: FrontEnd | null = null;
+  /** @internal */
+  readonly appliedFaults: AppliedFault[] = [];
+  /** @internal */
+  slotCount = 0;
+  /**
+   * Whether the spec read the order of interchangeable ids while it declared the model. Any of its functions may then
+   * single out an id, and the function's reads do not show that. @internal
+   */
+  picksByOrder = false;
+  /** @internal */
+  readonly building = new Building();
+
+  /** Answers `m.hasProperty()` and `m.hasFault()` from the declarations so far. @internal */
+  readonly declared: Answers = (question, name) =>
+    question === "hasProperty"
+      ? this.properties.some((one) => one.name === name && (one.kind === "invariant" || one.kind === "step"))
+      : (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+        this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0);
+
+  /** Answers those questions for the finished model (lookahead.ts). @internal */
+  lookahead: Answers = this.declared;
+}
+
+/** Refuses a declaration during an evaluation, which would happen repeatedly or only sometimes. */
+export function expectDeclaring(model: Declarations, what: string): void {
+  if (model.building.isOver)
+    throw new RuleError(`declares ${what} while it runs; declare everything in model(m, p), outside`);
+}
+
+/** Returns a name for a declaration of a fault: `name`, with a suffix if the spec uses that name. */
+export function freeName(model: Declarations, name: string): string {
+  const isTaken = [...model.variables, ...model.bounds, ...model.actions].some((one) => one.name === name);
+  return isTaken ? freeName(model, `${name} fault`) : name;
+}

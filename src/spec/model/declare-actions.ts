@@ -1,0 +1,141 @@
+/** Validates and adds the actions of a model, their fairness, and the rules of `m.ignore()`. */
+import { callSite } from "../call-site.ts";
+import { didYouMean } from "../did-you-mean.ts";
+import { SpecError } from "../errors.ts";
+import { FAULT_KINDS } from "../faults/kinds.ts";
+import type { IgnoreOff } from "../state/ignoring.ts";
+import type { StateVariable } from "../state/state-variable.ts";
+import { membersOf } from "../values/ids.ts";
+import { type Declarations, expectDeclaring } from "./declarations.ts";
+import { checkDeclaration, checkOptions } from "./declared.ts";
+import {
+  type ActionDefinition,
+  FAIRNESS_GRAINS,
+  type IgnoreDefinition,
+  type Strength,
+} from "./definitions.ts";
+import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
+import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
+
+type Body = ActionDefinition["run"];
+
+/** Implements `m.action(name, ...given)`. */
+export function addAction(model: Declarations, name: string, given: readonly unknown[]): void {
+  // Up to two objects of ranges come before the function.
+  const at = given.findIndex((one) => typeof one === "function");
+  const [ranges = {}, computed = {}] = given.slice(0, Math.max(at, 0)) as [Ranges?, ComputedRanges<Ranges>?];
+  const [run, options] = given.slice(at) as [Body, ActionOptions?];
+  checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
+  const [fixed, cells] = fixedAndCells(name, ranges);
+  for (const [parameter, values] of Object.entries(computed))
+    if (isCell(values))
+      throw new SpecError(`${name}: ${parameter} ranges over a cell; put it into the first object of ranges`);
+  add(model, options, [...Object.keys(ranges), ...Object.keys(computed)], {
+    name,
+    bindings: bindingsOf(name, fixed),
+    computed: [...cells, ...Object.entries(computed).map(([name, values]) => ({ name, values }))],
+    receive: null,
+    run,
+  });
+}
+
+/** Implements `m.receive(name, network, ...rest)`. */
+export function addReceive(
+  model: Declarations,
+  name: string,
+  network: StateVariable | undefined,
+  rest: readonly unknown[],
+): void {
+  const type = typeof rest[0] === "string" ? rest[0] : null;
+  const [run, options] = (type === null ? rest : rest.slice(1)) as [Body, ReceiveOptions?];
+  const known = ["meaning", "fault", "by", "keep", "delivered"];
+  checkDeclaration({ method: "receive", name, run, options, known });
+  if (network?.network === undefined || network.network === null)
+    throw new SpecError(`${name}: m.receive needs a network, made with m.network()`);
+  if (options?.delivered === true && network.network !== "sent-bag")
+    throw new SpecError(`${name}: "delivered" has no effect on ${network.name}; only a sent-bag remembers`);
+  add(model, options, ["from", "to"], {
+    name,
+    bindings: network.owners.map((set, at) => ({ name: at === 0 ? "from" : "to", values: membersOf(set) })),
+    computed: [],
+    receive: { network, type, keep: options?.keep ?? false, delivered: options?.delivered ?? false },
+    run,
+  });
+}
+
+function add(
+  model: Declarations,
+  { fault, meaning, by }: ActionOptions = {},
+  parameters: readonly string[],
+  action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run">,
+): void {
+  const { name } = action;
+  if (typeof fault === "string" && !FAULT_KINDS.includes(fault))
+    throw new SpecError(`${name}: there is no kind of fault ${fault}${didYouMean(fault, FAULT_KINDS)}`);
+  const actors: readonly string[] = typeof by === "string" ? [by] : (by ?? []);
+  const unknown = actors.find((actor) => !parameters.includes(actor));
+  if (unknown !== undefined)
+    throw new SpecError(
+      `${name}: by names the parameter ${String(unknown)}, which it does not have${didYouMean(String(unknown), parameters)}`,
+    );
+  expectDeclaring(model, `the action ${name}`);
+  if (model.actions.some((other) => other.name === name))
+    throw new SpecError(`two actions are named ${name}`);
+  model.actions.push({
+    ...action,
+    fault: typeof fault === "string" ? fault : fault === true ? "other" : null,
+    meaning: meaning ?? "",
+    ...(by === undefined ? {} : { by: actors }),
+    location: callSite(),
+    feature: model.building.feature,
+    transport: null,
+    ordinal: model.actions.length,
+  });
+}
+
+export function addFairness(
+  model: Declarations,
+  strength: Strength,
+  actions: string | readonly string[],
+  options?: FairnessOptions,
+): void {
+  expectDeclaring(model, "fairness");
+  const names = typeof actions === "string" ? [actions] : actions;
+  if (strength !== "weak" && strength !== "strong")
+    throw new SpecError(`m.fair() takes "weak" or "strong" first, not ${String(strength)}`);
+  if (!Array.isArray(names) || names.length === 0 || names.some((name) => typeof name !== "string"))
+    throw new SpecError('m.fair() takes names of actions, such as m.fair("weak", ["Vote", "Answer"])');
+  checkOptions("m.fair()", options, ["per"]);
+  const per = options?.per ?? "instance";
+  if (!FAIRNESS_GRAINS.includes(per))
+    throw new SpecError(`m.fair() has no grain ${String(per)}${didYouMean(String(per), FAIRNESS_GRAINS)}`);
+  model.fairness.push({ strength, actions: names, per, location: callSite() });
+}
+
+export function addIgnore(model: Declarations, kind: StateVariable, by: StateVariable, test: unknown): void {
+  expectDeclaring(model, "what is ignored");
+  if (kind?.rules === undefined || kind.rules === null)
+    throw new SpecError("m.ignore() needs a network first, made with m.network()");
+  if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
+    throw new SpecError(`m.ignore(${kind.name}) needs a variable of the nodes that receive its messages`);
+  if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) needs a function`);
+  if (kind.rules.order === "none" && kind.rules.memoizes)
+    throw new SpecError(
+      `${kind.name}: a ${kind.network} remembers what was sent; nothing on it can be ignored`,
+    );
+  const other = model.ignores.find((definition) => definition.network === kind && definition.by !== by);
+  if (other !== undefined)
+    throw new SpecError(
+      `${kind.name}: what is ignored is decided by ${other.by.name} already, and cannot be by ${by.name} too`,
+    );
+  model.ignores.push({ network: kind, by, test: test as IgnoreDefinition["test"], location: callSite() });
+}
+
+export function switchIgnoreOff(model: Declarations, off: IgnoreOff): void {
+  const ignoring = model.variables.find(({ name }) => name === off.network)?.ignoring;
+  if (ignoring == null) return;
+  ignoring.isApplied = false;
+  model.ignoreOff.push(off);
+  const left = model.ignores.filter(({ network }) => network.name !== off.network);
+  model.ignores.splice(0, model.ignores.length, ...left);
+}

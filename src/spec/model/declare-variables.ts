@@ -1,0 +1,183 @@
+/** Validates and adds the id sets, state variables and bounds of a model. */
+import { Map as ImmutableMap, List } from "immutable";
+import { callSite } from "../call-site.ts";
+import { didYouMean } from "../did-you-mean.ts";
+import { RuleError, SpecError } from "../errors.ts";
+import { NETWORK_KINDS, NETWORK_RULES } from "../networks/index.ts";
+import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
+import type { Bound, Budget, Cell, PerNode, PerPair } from "../state/variables.ts";
+import { AnyOf, startsOf } from "../values/any-of.ts";
+import { type Id, type IdSet, membersOf } from "../values/ids.ts";
+import { type Declarations, expectDeclaring } from "./declarations.ts";
+import { checkIds, checkName, checkOptions } from "./declared.ts";
+import type { NetworkOptions, PerNodeOptions } from "./options.ts";
+
+/** The search has one bit of a word for each bound or budget. */
+const BOUNDS_MAX = 31;
+
+export function memberNames(set: string, size: number): string[] {
+  checkName(set);
+  if (!Number.isSafeInteger(size) || size < 0) throw new SpecError(`the id set ${set} has size ${size}`);
+  return Array.from({ length: size }, (_, index) => `${set[0] ?? "x"}${index + 1}`);
+}
+
+export function addIds<S extends IdSet>(model: Declarations, set: S): S {
+  expectDeclaring(model, `the id set ${set.name}`);
+  if (set.size === 0) throw new SpecError(`the id set ${set.name} is empty`);
+  if (model.idSets.some((other) => other.name === set.name))
+    throw new SpecError(`two id sets are named ${set.name}`);
+  model.idSets.push(set);
+  return set;
+}
+
+export function addVariable(
+  model: Declarations,
+  options: Omit<StateVariableOptions, "place" | "feature">,
+): StateVariable {
+  expectDeclaring(model, `the variable ${options.name}`);
+  checkName(options.name);
+  if (options.role === "budget") claimBoundName(model, options.name);
+  if (model.variables.some((variable) => variable.name === options.name))
+    throw new SpecError(`two state variables are named ${options.name}`);
+  const variable = new StateVariable(model.variables.length, model.slotCount, {
+    ...options,
+    feature: model.building.feature,
+    place: callSite(),
+  });
+  model.variables.push(variable);
+  model.slotCount += variable.slotCount;
+  return variable;
+}
+
+export function addCell<T>(model: Declarations, name: string, initial: T | AnyOf<T>): Cell<T> {
+  const starts = startsOf(() => initial, null) as readonly T[];
+  const kind = addVariable(model, {
+    name,
+    role: "cell",
+    owners: [],
+    initial: () => starts[0],
+    starts: () => starts,
+  });
+  const cell: Cell<T> = { kind, initialValue: starts[0]! };
+  if (starts.length > 1) model.initializers.push((state) => starts.map((start) => state.set(cell, start)));
+  return cell;
+}
+
+export function addPerNode<Owner extends Id, T>(
+  model: Declarations,
+  name: string,
+  owners: IdSet<Owner>,
+  initial: unknown,
+  options: PerNodeOptions<T>,
+): PerNode<Owner, T> {
+  checkIds(name, owners);
+  const kind = addVariable(model, {
+    name,
+    role: "perNode",
+    owners: [owners],
+    initial: ([owner]) => startsOf(initial, owner)[0],
+    starts: ([owner]) => startsOf(initial, owner),
+    persistent: options.persistent as StateVariableOptions["persistent"],
+    synced: options.synced,
+  });
+  const initialOf = (owner?: Id): T => {
+    if (typeof initial === "function" && owner === undefined)
+      throw new RuleError(
+        `${name} starts differently at each member of ${owners.name}; say of which one: restarted(${name}, record, node)`,
+      );
+    const starts = startsOf(initial, owner) as readonly T[];
+    if (starts.length > 1)
+      throw new RuleError(`${name} starts as any of ${starts.length} values; restarted() needs one`);
+    return starts[0]!;
+  };
+  const variable: PerNode<Owner, T> = { kind, owner: owners.name, initialOf };
+  model.building.owned.push({ kind, startsOf: ([owner]) => startsOf(initial, owner) });
+  if (initial instanceof AnyOf || typeof initial === "function")
+    for (const owner of membersOf(owners))
+      model.initializers.push((state) => {
+        const starts = startsOf(initial, owner) as readonly T[];
+        return starts.length === 1 ? state : starts.map((start) => state.set(variable, owner, start));
+      });
+  return variable;
+}
+
+export function addPerPair<First extends Id, Second extends Id, T>(
+  model: Declarations,
+  name: string,
+  owners: readonly [IdSet<First>, IdSet<Second>],
+  initial: unknown,
+  options: PerNodeOptions<T>,
+): PerPair<First, Second, T> {
+  for (const set of owners) checkIds(name, set);
+  checkOptions(`${name}: m.perPair()`, options, ["persistent", "synced"]);
+  const kind = addVariable(model, {
+    name,
+    role: "perNode",
+    owners,
+    initial: ([first, second]) => (typeof initial === "function" ? initial(first, second) : initial),
+    persistent: options.persistent as StateVariableOptions["persistent"],
+    synced: options.synced,
+  });
+  model.building.owned.push({ kind, startsOf: (pair) => [kind.initial(pair)] });
+  return { kind, owners: [owners[0].name, owners[1].name] };
+}
+
+/** Adds a variable that has a value for each node but is not the node's memory, so no restart changes it. */
+export function addAboutEach<T>(
+  model: Declarations,
+  name: string,
+  owners: IdSet,
+  initial: T,
+): PerNode<Id, T> {
+  const kind = addVariable(model, { name, role: "perNode", owners: [owners], initial: () => initial });
+  return { kind, owner: owners.name, initialOf: () => initial };
+}
+
+export function addNetwork(
+  model: Declarations,
+  name: string,
+  nodes: IdSet,
+  options: NetworkOptions,
+): StateVariable {
+  checkIds(name, nodes);
+  checkOptions(`the network ${name}`, options, ["kind", "from", "loss", "duplication"]);
+  if (options.from !== undefined) checkIds(name, options.from);
+  if (!NETWORK_KINDS.includes(options.kind))
+    throw new SpecError(
+      `the network ${name}: there is no kind ${String(options.kind)}${didYouMean(String(options.kind), NETWORK_KINDS)}`,
+    );
+  const fifo = NETWORK_RULES[options.kind].order === "fifo";
+  return addVariable(model, {
+    name,
+    role: fifo ? "channel" : "mailbox",
+    owners: [options.from ?? nodes, nodes],
+    initial: () => (fifo ? List() : ImmutableMap()),
+    network: options.kind,
+  });
+}
+
+export function addBudget(model: Declarations, name: string, limit: number, fault: boolean): Budget {
+  if (!Number.isSafeInteger(limit) || limit < 0)
+    throw new SpecError(`the budget ${name} has limit ${limit}; give a whole number from 0`);
+  const kind = addVariable(model, { name, role: "budget", owners: [], initial: () => limit, limit, fault });
+  return { kind, limit };
+}
+
+export function addBound(model: Declarations, name: string, limit: number): Bound {
+  expectDeclaring(model, `the bound ${name}`);
+  if (!Number.isFinite(limit)) throw new SpecError(`the bound ${name} has limit ${limit}; give a number`);
+  claimBoundName(model, name);
+  const bound = { name, ordinal: model.bounds.length, limit };
+  model.bounds.push(bound);
+  return bound;
+}
+
+/** Refuses a duplicate name, because reports identify bounds and budgets by name, and enforces BOUNDS_MAX. */
+function claimBoundName(model: Declarations, name: string): void {
+  const names = [...model.bounds, ...model.variables.filter((variable) => variable.role === "budget")].map(
+    (bound) => bound.name,
+  );
+  if (names.includes(name)) throw new SpecError(`two bounds or budgets are named ${name}`);
+  if (names.length === BOUNDS_MAX)
+    throw new SpecError(`more than ${BOUNDS_MAX} bounds and budgets; ${name} is one too many`);
+}

@@ -1,0 +1,79 @@
+/** The options of the methods of Model. */
+import type { Record as ImmutableRecord } from "immutable";
+import type { FaultKind } from "../faults/kinds.ts";
+import type { NetworkKind } from "../networks/index.ts";
+import type { StateView } from "../state/state.ts";
+import type { Budget } from "../state/variables.ts";
+import type { Id, IdSet } from "../values/ids.ts";
+import type { OneOfEach, Ranges } from "./ranges.ts";
+
+type Fields<T> = T extends ImmutableRecord<infer F extends object> ? keyof F & string : keyof T & string;
+
+export interface ActionOptions {
+  /** One line that describes the action. A counterexample prints it at the steps that decided the failure. */
+  readonly meaning?: string;
+  /** Marks the steps as faults, optionally of a kind. The printed trace has as few faults as possible. */
+  readonly fault?: boolean | FaultKind;
+  /**
+   * The parameter whose node takes the step; the step is disabled while that node is down. Give several if the nodes take
+   * the step together, or null if no node takes it. Default: the first argument that is a node, or `to` of a message.
+   */
+  readonly by?: string | readonly string[] | null;
+}
+
+export interface ReceiveOptions extends ActionOptions {
+  /** Leaves the message in the network. The action can remove it with `discard`. */
+  readonly keep?: boolean;
+  /** On a sent-bag network, also offers messages that have been delivered. */
+  readonly delivered?: boolean;
+}
+
+export interface NetworkOptions<Sender extends Id = Id> {
+  readonly kind: NetworkKind;
+  /** The senders, if they differ from the receivers: for example, clients that send to servers. */
+  readonly from?: IdSet<Sender>;
+  /** Adds the action `Lose`, which removes a message in flight. */
+  readonly loss?: Budget;
+  /** Adds the action `Duplicate`, which copies a message in flight. */
+  readonly duplication?: Budget;
+}
+
+export interface PerNodeOptions<T> {
+  /**
+   * The data that survives a crash of the node: a list of record fields, true for the whole value, or a function from the
+   * value before the crash to the value after the restart. By default nothing survives.
+   */
+  readonly persistent?: readonly Fields<T>[] | boolean | ((before: T) => T);
+  /** If true, a power loss keeps only the persistent data that `sync` wrote last. */
+  readonly synced?: boolean;
+}
+
+export interface InvariantOptions {
+  /** One line that describes the property. */
+  readonly meaning?: string;
+}
+
+export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
+  /** True in the states where the invariant is not trivial. If it is never true, the invariant is reported as vacuous. */
+  readonly premise?: (state: StateView, bound: OneOfEach<R>) => boolean;
+}
+
+export interface StepOptions extends InvariantOptions {
+  /** The names of actions whose steps are exempt from the property. */
+  readonly except?: readonly string[];
+  /** The names of the only actions whose steps the property applies to. */
+  readonly only?: readonly string[];
+}
+
+export interface ReachableOptions extends InvariantOptions {
+  /** False if the parameters are too small to reach such a state. The property is then listed as not checked. */
+  readonly expected?: boolean;
+}
+
+export interface FairnessOptions {
+  /**
+   * The unit of fairness. `instance` (default): each action with each of its arguments, and each message that is delivered.
+   * `action`: each action, whatever its arguments. `group`: all the listed actions together.
+   */
+  readonly per?: "instance" | "action" | "group";
+}

@@ -1,0 +1,99 @@
+/** Completes a model after the spec's model function has returned, and runs the checks that need all declarations. */
+import { isRecord } from "immutable";
+import { didYouMean } from "../did-you-mean.ts";
+import { SpecError } from "../errors.ts";
+import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
+import type { StateVariable } from "../state/state-variable.ts";
+import { takeOrderRead } from "../values/order-reads.ts";
+import { noteDeclaring } from "../values/unordered.ts";
+import type { Declarations } from "./declarations.ts";
+import { isTemporal } from "./definitions.ts";
+
+/** The search stores the ordinal of an action in 16 bits. */
+const ACTIONS_MAX = 65_536;
+
+export function seal(model: Declarations): void {
+  const { building } = model;
+  building.isSealed = true;
+  model.picksByOrder = takeOrderRead();
+  noteDeclaring(false);
+  declareFaults(model);
+  for (const { network, by, test } of model.ignores)
+    network.ignoring = {
+      by,
+      tests: [...(network.ignoring?.tests ?? []), test],
+      isApplied: !building.forgets,
+    };
+  // If a node can forget, ignored messages stay in the network, and `unignored` filters them.
+  if (building.forgets) model.ignores.length = 0;
+  if (model.actions.length > ACTIONS_MAX)
+    throw new SpecError(
+      `${model.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
+    );
+  for (const variable of model.variables) checkPersistent(variable);
+  for (const property of model.properties)
+    for (const name of [...property.except, ...(property.only ?? [])])
+      if (!model.actions.some((action) => action.name === name) && !isLeftOut(model, name))
+        throw new SpecError(
+          `${property.name}: ${property.only === null ? "except" : "only"} names the action ${name}, which does not exist`,
+        );
+  for (const [at, property] of model.properties.entries())
+    if (property.only !== null)
+      model.properties[at] = {
+        ...property,
+        except: model.actions.map(({ name }) => name).filter((name) => !property.only!.includes(name)),
+      };
+  checkReductions(model);
+  checkFairness(model);
+  building.isOver = true;
+}
+
+/** Refuses a persistent field that the record does not have. A misspelt field would silently be lost in a crash. */
+function checkPersistent(variable: StateVariable): void {
+  if (variable.persistent.length === 0) return;
+  const record = variable.initial(variable.ownerIds(variable.firstSlot));
+  if (!isRecord(record))
+    throw new SpecError(`${variable.name} has persistent fields, but its values are no records`);
+  for (const field of variable.persistent)
+    if (!record.has(field))
+      throw new SpecError(
+        `${variable.name} has no field ${field}, which is named persistent${didYouMean(field, Object.keys(record.toObject()))}`,
+      );
+}
+
+function checkReductions({ reductions, properties }: Declarations): void {
+  const names = properties.map(({ name }) => name);
+  for (const { name: reduction, restsOn } of reductions)
+    for (const name of restsOn) {
+      const property = properties.find((one) => one.name === name);
+      if (property === undefined)
+        throw new SpecError(
+          `m.restsOn("${reduction}") names the property ${name}, which does not exist${didYouMean(name, names)}`,
+        );
+      if (property.kind !== "invariant" && property.kind !== "step")
+        throw new SpecError(
+          `m.restsOn("${reduction}") names ${name}, which is neither an invariant nor a step property; name one that is`,
+        );
+    }
+}
+
+function checkFairness(model: Declarations): void {
+  const names = model.actions.map(({ name }) => name);
+  const fair = new Set<string>();
+  for (const name of model.fairness.flatMap(({ actions }) => actions)) {
+    const action = model.actions.find((one) => one.name === name);
+    if (action === undefined)
+      throw new SpecError(
+        `m.fair() names the action ${name}, which does not exist${didYouMean(name, names)}`,
+      );
+    if (action.fault !== null)
+      throw new SpecError(`m.fair() names ${name}, which is a fault; nothing can rely on faults`);
+    if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
+    fair.add(name);
+  }
+  const temporal = model.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
+  if (temporal !== undefined && fair.size === 0)
+    throw new SpecError(
+      `${temporal.name} says what happens in the end, but nothing has to happen; say with m.fair() which actions go on`,
+    );
+}
