@@ -4,7 +4,7 @@ import { toItf, toItfName } from "../engine/itf.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { ActionDefinition, Transport } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
-import { mailboxOf } from "../spec/state/state.ts";
+import { mailboxOf } from "../spec/state/messages.ts";
 import type { Channel, Mailbox, StateVariable } from "../spec/state/state-variable.ts";
 import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";

@@ -23,19 +23,17 @@
 
 import { IgnoreOffWanted, offForDeadlock, reducedNetworks } from "../../engine/ignore/ignore-off.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
-import { toItf } from "../../engine/itf.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import { type Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { locateMessage } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import type { Addressed } from "../../spec/state/variables.ts";
 import { type Choice, ChosenValues } from "./chosen-values.ts";
 import { IgnoredDeliveries, type Trial } from "./ignored-deliveries.ts";
 import { IgnoredLooks, isOfFaults, type Look, type Missing } from "./ignored-looks.ts";
+import { NOTE, type Sent, sentOn, textOf, wrongWith } from "./ignored-sent.ts";
 
 /** A change of a receiver's variable, and the action that made it, if known. */
 interface Change {
@@ -43,29 +41,6 @@ interface Change {
   readonly after: number;
   readonly action: string | null;
 }
-
-/** A message for a node, by id, with the link that it is sent on. */
-interface Sent {
-  readonly message: number;
-  readonly link: number;
-  readonly text: string;
-  readonly waiting: readonly Waiting[];
-}
-
-/** Something that waits until an action takes the message. */
-interface Waiting {
-  /** The end of a sentence in the error message. */
-  readonly text: string;
-  /** Whether the message must also be taken while its receiver is down or cut off. */
-  readonly withFaults: boolean;
-}
-
-/**
- * The first word of a note: the location of a change, or one of these. `state`: a state of the model. `look`: a run to
- * try at the end. `network`: a network that an action looks into. `sentOnce`: a message that an outcome sends with
- * `sendOnce` while it also does something else.
- */
-const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
 
 /** Number of values or changes that are tried between two calls of `mustEnd`. */
 const ASKED_EVERY = 64;
@@ -256,51 +231,10 @@ export class IgnoredAudit {
     return null;
   }
 
-  /**
-   * Returns all messages that were ever made for the network, under all names, sorted by text, by the location of their
-   * receiver's variable.
-   */
   #sentTo(network: StateVariable): Map<number, readonly Sent[]> {
     const known = this.#sent.get(network);
     if (known !== undefined) return known;
-    const parts = this.#parts;
-    parts.closeMessages(network.ordinal, this.#swaps);
-    const notes = [...parts.notes()].filter(([, kind]) => kind === network.ordinal);
-    const isLookedInto = notes.some(([about]) => about === NOTE.network);
-    const sentOnce = parts.messagesSentOnce(network.ordinal);
-    const sentOnceWithMore = new Set(
-      notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message] : [])),
-    );
-    for (const messages of [sentOnce, sentOnceWithMore])
-      for (const message of messages)
-        for (const swap of this.#swaps) messages.add(parts.renameMessage(network.firstSlot, message, swap));
-    const all = new Map<number, Sent[]>();
-    for (let message = 0; message < parts.messageCount(network.ordinal); message++) {
-      const value = parts.message(network.ordinal, message) as Addressed;
-      const link = locateMessage(network, value);
-      const receiver = this.#ignored.receiverAt[link];
-      const waiting: Waiting[] = [];
-      // The messages behind it are for the same node, so a fault that keeps this one from its receiver keeps them, too.
-      if (network.role === "channel")
-        waiting.push({ text: "and what comes after it waits", withFaults: false });
-      // An outcome that only sends the message again leads to no other state, so faults matter only if an outcome does
-      // more.
-      if (sentOnce.has(message))
-        waiting.push({
-          text: "and sendOnce waits until it is gone",
-          withFaults: sentOnceWithMore.has(message),
-        });
-      if (isLookedInto)
-        waiting.push({
-          text: "and an action looks into the network, which may wait until it is gone",
-          withFaults: true,
-        });
-      const sent = all.get(receiver) ?? [];
-      sent.push({ message, link, text: textOf(value), waiting });
-      all.set(receiver, sent);
-    }
-    for (const sent of all.values()) sent.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
-    const sorted = new Map([...all].sort(([a], [b]) => a - b));
+    const sorted = sentOn(network, this.#parts, this.#ignored, this.#swaps);
     this.#sent.set(network, sorted);
     return sorted;
   }
@@ -491,15 +425,4 @@ export class IgnoredAudit {
       `m.ignore(${network.name}) says that the owner of ${variable} ignores ${text}, now and for ever, ${what}. Leave such messages out of it`,
     );
   }
-}
-
-function wrongWith({ effect, isTaken, isAlwaysTaken }: Trial, { waiting }: Sent): string | null {
-  if (effect !== null) return `but ${effect}`;
-  const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));
-  if (wrong === undefined) return null;
-  return `but no action takes it${isTaken ? " while a fault keeps it from its receiver" : ""}, ${wrong.text}`;
-}
-
-function textOf(value: unknown): string {
-  return JSON.stringify(toItf(value));
 }

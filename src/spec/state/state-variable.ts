@@ -308,3 +308,18 @@ function describeId(id: unknown): string {
     return "that";
   }
 }
+
+const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
+  cell: "a cell: get, set, update",
+  perNode: "a variable of each node: get, set, update with the node",
+  history: "a history: record, and in properties get",
+  budget: "a budget: spend, left",
+  mailbox: "a network: send, sendOnce, discard, clear, mailbox",
+  channel: "a FIFO network: send, sendOnce, discard, clear, channel",
+};
+
+/** Types are not checked when a spec runs; what no type allows would break what the engine relies on. */
+export function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
+  if (!roles.includes(variable.role))
+    throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);
+}

@@ -5,22 +5,22 @@
  * the engine knows what a transition depends on); changing it returns a new State. An action returns the
  * states it leads to, and nothing when it is disabled. Reads after a write see the write.
  */
-import { Map as ImmutableMap, is, isList, isRecord, type List } from "immutable";
+import { type Map as ImmutableMap, isList, type List } from "immutable";
 import { RuleError } from "../errors.ts";
 import type { FaultKind } from "../faults/kinds.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { INSPECT } from "../values/printing.ts";
-import { Unordered } from "../values/unordered.ts";
-import { isPlainObject, isValueObject, value } from "../values/value.ts";
+import { value } from "../values/value.ts";
+import { asValue, findingLiterals, locateMessage, mailboxOf, messagesIn, type Sent } from "./messages.ts";
 import { persistentPart } from "./restart.ts";
 import {
   type ChangeEvent,
   Disabled,
+  expectRole,
   type OperationCode,
   type Role,
   type StateVariable,
 } from "./state-variable.ts";
-import { joinedUncertain } from "./uncertain-link.ts";
 import type {
   Addressed,
   Bound,
@@ -474,108 +474,11 @@ export class State implements StateView {
 export type Outcome = OneOutcome | Iterable<OneOutcome>;
 type OneOutcome = State | null | undefined | false;
 
-/** A message, or several that go out together. */
-type Sent<M> = M | Iterable<M>;
-
-function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
-  if (sent instanceof Unordered) return Unordered.itemsOf(sent);
-  // A record is a message, though it can be gone through.
-  return Symbol.iterator in sent && !isRecord(sent)
-    ? [...(sent as Iterable<Addressed>)]
-    : [sent as Addressed];
-}
-
 /** Who sends messages of a type. */
 type End<M extends Addressed> = NonNullable<M["from"]>;
-
-/** The link on which a message stands; see part-kind.ts. */
-export function locateMessage(variable: StateVariable, message: Addressed): number {
-  if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no "to"`);
-  const { from } = message;
-  if (variable.role === "channel") {
-    if (from === undefined) throw new RuleError(`a message on ${variable.name} has no "from"`);
-    return variable.locate([from, message.to]);
-  }
-  const isNode = from !== undefined && variable.owners[0].has(from);
-  return variable.locate([isNode ? from : message.to, message.to]);
-}
-
-/**
- * Messages whose look-ups, by name, take a literal for the value object that `send` made of it. Without that they would
- * find none, ever, and the compiler does not see it.
- */
-function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
-  const known = finding.get(messages);
-  // Each look gives another object, so that `===` does not depend on which values a worker has kept.
-  if (known !== undefined) return Object.create(known) as C;
-  const find =
-    (name: keyof C) =>
-    (message: unknown, ...rest: readonly unknown[]) => {
-      const wanted = asValue(message);
-      const found = (messages[name] as (...given: unknown[]) => unknown)(wanted, ...rest);
-      if (found === false || found === undefined || found === -1) refuseUndefinedField(messages, wanted);
-      return found;
-    };
-  const made = Object.create(
-    messages,
-    Object.fromEntries(lookUps.map((name) => [name, { value: find(name) }])),
-  ) as C;
-  finding.set(messages, made);
-  return Object.create(made) as C;
-}
-
-/** Prototypes for `findingLiterals`: the same links are read again and again, and an object with a new prototype is slow to make. */
-const finding = new WeakMap<object, object>();
-
-/** `{ type: "Ask", term: undefined }` is another message than `{ type: "Ask" }`, and no look-up with one can mean that. */
-function refuseUndefinedField(messages: object, wanted: unknown): void {
-  const isMap = ImmutableMap.isMap(messages);
-  const all = isMap ? messages.keys() : (messages as Iterable<unknown>);
-  for (const message of all) {
-    if (!isValueObject(message) || !isValueObject(wanted)) continue;
-    const field = [...Object.keys(message), ...Object.keys(wanted)].find(
-      (name) => Object.hasOwn(message, name) !== Object.hasOwn(wanted, name),
-    );
-    if (field !== undefined && is(withoutUndefined(message), withoutUndefined(wanted)))
-      throw new RuleError(
-        `looks for a message that differs from one that is there in the field ${field} alone, which is undefined in one and missing in the other; leave it out of both, or use null`,
-      );
-  }
-}
-
-function withoutUndefined(message: object): unknown {
-  return value(Object.fromEntries(Object.entries(message).filter(([, field]) => field !== undefined)));
-}
-
-/** All messages for a receiver, from the mailboxes of its links. */
-export function mailboxOf<M>(links: readonly ImmutableMap<M, number>[]): ImmutableMap<M, number> {
-  const held = links.filter((link) => !link.isEmpty());
-  if (held.length <= 1) return held[0] ?? ImmutableMap();
-  const uncertain = joinedUncertain(held) as ImmutableMap<M, number> | null;
-  return uncertain ?? ImmutableMap(held.flatMap((link) => [...link]));
-}
 
 const VARIABLES_READ: readonly Role[] = ["cell", "perNode", "history"];
 const VARIABLES_SET: readonly Role[] = ["cell", "perNode"];
 const HISTORIES: readonly Role[] = ["history"];
 const BUDGETS: readonly Role[] = ["budget"];
 const NETWORKS: readonly Role[] = ["mailbox", "channel"];
-
-const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
-  cell: "a cell: get, set, update",
-  perNode: "a variable of each node: get, set, update with the node",
-  history: "a history: record, and in properties get",
-  budget: "a budget: spend, left",
-  mailbox: "a network: send, sendOnce, discard, clear, mailbox",
-  channel: "a FIFO network: send, sendOnce, discard, clear, channel",
-};
-
-/** Types are not checked when a spec runs; what no type allows would break what the engine relies on. */
-function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
-  if (!roles.includes(variable.role))
-    throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);
-}
-
-function asValue(message: unknown): unknown {
-  return isPlainObject(message) ? value(message) : message;
-}

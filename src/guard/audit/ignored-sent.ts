@@ -1,0 +1,89 @@
+/** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
+import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
+import { toItf } from "../../engine/itf.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { Renaming } from "../../engine/symmetry/renamings.ts";
+import { locateMessage } from "../../spec/state/messages.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
+import type { Addressed } from "../../spec/state/variables.ts";
+import type { Trial } from "./ignored-deliveries.ts";
+
+/** A message for a node, by id, with the link that it is sent on. */
+export interface Sent {
+  readonly message: number;
+  readonly link: number;
+  readonly text: string;
+  readonly waiting: readonly Waiting[];
+}
+
+/** Something that waits until an action takes the message. */
+interface Waiting {
+  /** The end of a sentence in the error message. */
+  readonly text: string;
+  /** Whether the message must also be taken while its receiver is down or cut off. */
+  readonly withFaults: boolean;
+}
+
+/**
+ * The first word of a note: the location of a change, or one of these. `state`: a state of the model. `look`: a run to
+ * try at the end. `network`: a network that an action looks into. `sentOnce`: a message that an outcome sends with
+ * `sendOnce` while it also does something else.
+ */
+export const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
+
+/** Returns all messages ever made for a network, and their renamings, by the receiver's slot and sorted by text. */
+export function sentOn(
+  network: StateVariable,
+  parts: PartStore,
+  ignored: IgnoredMessages,
+  swaps: readonly Renaming[],
+): Map<number, readonly Sent[]> {
+  parts.closeMessages(network.ordinal, swaps);
+  const notes = [...parts.notes()].filter(([, kind]) => kind === network.ordinal);
+  const isLookedInto = notes.some(([about]) => about === NOTE.network);
+  const sentOnce = parts.messagesSentOnce(network.ordinal);
+  const sentOnceWithMore = new Set(
+    notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message] : [])),
+  );
+  for (const messages of [sentOnce, sentOnceWithMore])
+    for (const message of messages)
+      for (const swap of swaps) messages.add(parts.renameMessage(network.firstSlot, message, swap));
+  const all = new Map<number, Sent[]>();
+  for (let message = 0; message < parts.messageCount(network.ordinal); message++) {
+    const value = parts.message(network.ordinal, message) as Addressed;
+    const link = locateMessage(network, value);
+    const receiver = ignored.receiverAt[link];
+    const waiting: Waiting[] = [];
+    // The messages behind it are for the same node, so a fault that keeps this one from its receiver keeps them, too.
+    if (network.role === "channel")
+      waiting.push({ text: "and what comes after it waits", withFaults: false });
+    // An outcome that only sends the message again leads to no other state, so faults matter only if an outcome does
+    // more.
+    if (sentOnce.has(message))
+      waiting.push({
+        text: "and sendOnce waits until it is gone",
+        withFaults: sentOnceWithMore.has(message),
+      });
+    if (isLookedInto)
+      waiting.push({
+        text: "and an action looks into the network, which may wait until it is gone",
+        withFaults: true,
+      });
+    const sent = all.get(receiver) ?? [];
+    sent.push({ message, link, text: textOf(value), waiting });
+    all.set(receiver, sent);
+  }
+  for (const sent of all.values()) sent.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
+  return new Map([...all].sort(([a], [b]) => a - b));
+}
+
+export function wrongWith({ effect, isTaken, isAlwaysTaken }: Trial, { waiting }: Sent): string | null {
+  if (effect !== null) return `but ${effect}`;
+  const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));
+  if (wrong === undefined) return null;
+  return `but no action takes it${isTaken ? " while a fault keeps it from its receiver" : ""}, ${wrong.text}`;
+}
+
+export function textOf(value: unknown): string {
+  return JSON.stringify(toItf(value));
+}

@@ -1,0 +1,90 @@
+/** Messages as a spec gives them to a State, and the collections of messages that it gets back. */
+import { Map as ImmutableMap, is, isRecord } from "immutable";
+import { RuleError } from "../errors.ts";
+import { Unordered } from "../values/unordered.ts";
+import { isPlainObject, isValueObject, value } from "../values/value.ts";
+import type { StateVariable } from "./state-variable.ts";
+import { joinedUncertain } from "./uncertain-link.ts";
+import type { Addressed } from "./variables.ts";
+
+/** A message, or several that go out together. */
+export type Sent<M> = M | Iterable<M>;
+
+export function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
+  if (sent instanceof Unordered) return Unordered.itemsOf(sent);
+  // A record is a message, though it can be gone through.
+  return Symbol.iterator in sent && !isRecord(sent)
+    ? [...(sent as Iterable<Addressed>)]
+    : [sent as Addressed];
+}
+
+/** The link on which a message stands; see part-kind.ts. */
+export function locateMessage(variable: StateVariable, message: Addressed): number {
+  if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no "to"`);
+  const { from } = message;
+  if (variable.role === "channel") {
+    if (from === undefined) throw new RuleError(`a message on ${variable.name} has no "from"`);
+    return variable.locate([from, message.to]);
+  }
+  const isNode = from !== undefined && variable.owners[0].has(from);
+  return variable.locate([isNode ? from : message.to, message.to]);
+}
+
+/**
+ * Messages whose look-ups, by name, take a literal for the value object that `send` made of it. Without that they would
+ * find none, ever, and the compiler does not see it.
+ */
+export function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
+  const known = finding.get(messages);
+  // Each look gives another object, so that `===` does not depend on which values a worker has kept.
+  if (known !== undefined) return Object.create(known) as C;
+  const find =
+    (name: keyof C) =>
+    (message: unknown, ...rest: readonly unknown[]) => {
+      const wanted = asValue(message);
+      const found = (messages[name] as (...given: unknown[]) => unknown)(wanted, ...rest);
+      if (found === false || found === undefined || found === -1) refuseUndefinedField(messages, wanted);
+      return found;
+    };
+  const made = Object.create(
+    messages,
+    Object.fromEntries(lookUps.map((name) => [name, { value: find(name) }])),
+  ) as C;
+  finding.set(messages, made);
+  return Object.create(made) as C;
+}
+
+/** Prototypes for `findingLiterals`: the same links are read again and again, and an object with a new prototype is slow to make. */
+const finding = new WeakMap<object, object>();
+
+/** `{ type: "Ask", term: undefined }` is another message than `{ type: "Ask" }`, and no look-up with one can mean that. */
+function refuseUndefinedField(messages: object, wanted: unknown): void {
+  const isMap = ImmutableMap.isMap(messages);
+  const all = isMap ? messages.keys() : (messages as Iterable<unknown>);
+  for (const message of all) {
+    if (!isValueObject(message) || !isValueObject(wanted)) continue;
+    const field = [...Object.keys(message), ...Object.keys(wanted)].find(
+      (name) => Object.hasOwn(message, name) !== Object.hasOwn(wanted, name),
+    );
+    if (field !== undefined && is(withoutUndefined(message), withoutUndefined(wanted)))
+      throw new RuleError(
+        `looks for a message that differs from one that is there in the field ${field} alone, which is undefined in one and missing in the other; leave it out of both, or use null`,
+      );
+  }
+}
+
+function withoutUndefined(message: object): unknown {
+  return value(Object.fromEntries(Object.entries(message).filter(([, field]) => field !== undefined)));
+}
+
+/** All messages for a receiver, from the mailboxes of its links. */
+export function mailboxOf<M>(links: readonly ImmutableMap<M, number>[]): ImmutableMap<M, number> {
+  const held = links.filter((link) => !link.isEmpty());
+  if (held.length <= 1) return held[0] ?? ImmutableMap();
+  const uncertain = joinedUncertain(held) as ImmutableMap<M, number> | null;
+  return uncertain ?? ImmutableMap(held.flatMap((link) => [...link]));
+}
+
+export function asValue(message: unknown): unknown {
+  return isPlainObject(message) ? value(message) : message;
+}
