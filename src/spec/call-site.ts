@@ -1,26 +1,26 @@
-/** Places in a spec's source, read from stacks. That is slow: for declarations, and for what is wrong. */
+/** Reads source locations from stack traces. This is slow, so use it only for declarations and errors. */
 import { pathOf } from "./file-url.ts";
 
-/** Where something stands in a source: the file, and the line and column counted from 1. */
+/** `line` and `column` count from 1. */
 export interface SourceLocation {
   readonly file: string;
   readonly line: number;
   readonly column: number;
 }
 
-/** What the URL of a module ends with that is loaded a second time. */
+/** The suffix of the URL under which a spec's module is loaded a second time. */
 export const COPY = "?copy";
 
-/** The package's own code, and the library that runs functions of a spec. */
+/** Frames in dscheck itself and in Immutable.js are skipped. */
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
 const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
 
-/** `at name (place)` or `at place`. A path may have brackets, a drive or a server; `<anonymous>` is no path. */
+/** Matches `at name (path)` or `at path`. A path may have brackets, a drive or a server; `<anonymous>` is none. */
 const FRAME = /(?:\(|^at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:[\\/]|\\\\)[^<>]*?):(\d+):(\d+)\)?$/;
 
 let placed: SourceLocation | null = null;
 
-/** Gives a place to all that `declare` declares. A spec in another language than JavaScript is in no stack. */
+/** Sets the location of everything that `declare` declares. A TLA+ spec needs this, as it has no stack frames. */
 export function placing<T>({ file, line, column }: SourceLocation, declare: () => T): T {
   const outer = placed;
   placed = { file, line, column };
@@ -31,13 +31,13 @@ export function placing<T>({ file, line, column }: SourceLocation, declare: () =
   }
 }
 
-/** Returns the place that an error has as its field `at`, or null. */
+/** Returns the location in the field `at` of an error, or null. */
 export function ownPlaceOf(thrown: unknown): SourceLocation | null {
   const at = thrown instanceof Error ? (thrown as { at?: SourceLocation | null }).at : null;
   return typeof at?.file === "string" ? { file: at.file, line: at.line, column: at.column } : null;
 }
 
-/** The first place in a spec that a stack names, or null: by default the place from which the caller was called. */
+/** Returns the innermost location in a spec on the stack of `error` (default: the current stack), or null. */
 export function callSite(error?: Error): SourceLocation | null {
   const known = error === undefined ? placed : ownPlaceOf(error);
   if (known !== null) return known;

@@ -15,13 +15,13 @@ import {
 } from "./parameters.ts";
 import { isOptional } from "./source-facts.ts";
 
-/** The budget of a fault that is not among the parameters of a spec; see faults/index.ts. */
+/** Describes the budget of a standard fault that the spec does not have as a parameter (faults/index.ts). */
 export const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
 
 export interface Assumption<P extends Parameters> {
-  /** What must be true of the parameter values together. */
+  /** Returns whether the parameter values are valid together. */
   readonly holds: (values: ParameterValues<P>) => boolean;
-  /** One line that says so, with the remedy. */
+  /** One line that states the assumption, and how to meet it. */
   readonly meaning: string;
 }
 
@@ -29,22 +29,22 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
   readonly name: string;
   /** One line for `dscheck describe`. */
   readonly summary?: string;
-  /** Paper and section, or the published specification that this one renders. */
+  /** The paper and section, or the published specification, that this spec follows. */
   readonly source?: string;
   readonly parameters: P;
   /**
-   * Parameters that the spec had once, each with the value that is true of it now: `{ retries: 0 }`. Scenarios, reports and
-   * commands that still give this value go on working.
+   * Removed parameters, each with the value that matches the spec's present behaviour: `{ retries: 0 }`. Scenarios,
+   * reports and commands that still give this value continue to work.
    */
   readonly removed?: Readonly<Record<string, ParameterValue>>;
-  /** Other values of removed parameters, with the parameters that mean the same now: `{ "retries=1": { retry: true } }`. */
+  /** Maps other values of removed parameters to their present equivalents: `{ "retries=1": { retry: true } }`. */
   readonly replaced?: Readonly<Record<string, Readonly<Record<string, ParameterValue>>>>;
   readonly assumptions?: readonly Assumption<P>[];
-  /** May return its variables, each under its name: they give the map of a log its types. */
+  /** Declares the model. It may return its variables by name; `defineMap` takes its types from them. */
   readonly model: (model: Model, parameters: ParameterValues<P>) => Variables;
 }
 
-/** A spec as its file exports it. Made by `defineSpec` alone. */
+/** The default export of a spec file. Create it with `defineSpec`. */
 export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   /** Never set: carries the type of what `model` returns. */
   declare readonly variables?: Variables;
@@ -64,7 +64,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     this.#definition = definition;
   }
 
-  /** Returns the given values, with removed parameters replaced or left out. Throws ParameterError for a value that has no meaning now. */
+  /** Returns the values with removed parameters replaced or dropped. Throws ParameterError if one has no equivalent. */
   withoutRemoved(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const { removed = {}, replaced = {} } = this.#definition;
     const isRemoved = (name: string): boolean => Object.hasOwn(removed, name);
@@ -87,7 +87,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return kept;
   }
 
-  /** All parameter values: those given, checked, and the defaults of the others. */
+  /** Returns all parameter values: the given ones, validated, and the defaults of the others. */
   resolve(all: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const given = this.withoutRemoved(all);
     for (const name of Object.keys(given))
@@ -106,7 +106,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return values;
   }
 
-  /** The values for functions of the spec. One that is not declared would be `undefined`, and every comparison with it false. */
+  /** Wraps the values so that reading an undeclared parameter throws. `undefined` would make comparisons false. */
   #declared(values: Readonly<Record<string, ParameterValue>>): ParameterValues<P> {
     return new Proxy(values as ParameterValues<P>, {
       get: (target, name) => {
@@ -133,8 +133,8 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     const model = new Model();
     model.lookahead = lookahead;
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
-    // Faults that are added can be asked for by name, as a reduction may not hold with them. They are not enumerable: a spec
-    // that hands on all its parameters would else declare faults that it does not know, a second time.
+    // The spec can read added faults by name, because a reduction may be unsound with them. They are not enumerable: a
+    // spec that passes all its parameters to `m.faults()` would otherwise declare them a second time.
     for (const [name, value] of Object.entries(values))
       if (!Object.hasOwn(own, name)) Object.defineProperty(own, name, { value });
     const returned: unknown = this.#definition.model(model, this.#declared(own));
@@ -156,7 +156,7 @@ export function defineSpec<const P extends Parameters, Variables = unknown>(
   return new Spec(definition, callSite());
 }
 
-/** Types are not checked when a spec is loaded. */
+/** Validates at run time, because a spec is loaded without type checking. */
 function checkDefinition(definition?: {
   readonly name?: unknown;
   readonly parameters?: Parameters;

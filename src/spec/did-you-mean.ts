@@ -1,12 +1,12 @@
-/** Hints in messages about names that are unknown. */
+/** Hints for messages about unknown names. */
 
-/** `; did you mean X?` for the nearest known name, or an enumeration when none is near. */
+/** Returns `; did you mean X?` for the nearest known name, or a list of all known names if none is near. */
 export function didYouMean(name: string, known: readonly string[]): string {
   let best = "";
   let distance = Math.max(2, Math.floor(name.length / 3)) + 1;
   for (const candidate of known) {
     const d = editDistance(name.toLowerCase(), candidate.toLowerCase());
-    // When nothing of a name is left, it is another name.
+    // A candidate that must be replaced entirely is not a near match.
     if (d < distance && d < candidate.length) {
       distance = d;
       best = candidate;
@@ -17,14 +17,14 @@ export function didYouMean(name: string, known: readonly string[]): string {
   return `; there ${known.length === 1 ? "is" : "are"} ${known.join(", ")}`;
 }
 
-/** Whether one name may be the other with a slip in it: a letter more, less or other, or letters that changed places. */
+/** Returns whether two names differ by a typo: one letter added, removed or replaced, or letters reordered. */
 export function isNear(one: string, other: string): boolean {
   const letters = (name: string): string => [...name].sort().join("");
   if (one === other || Math.min(one.length, other.length) < 3) return false;
   return letters(one) === letters(other) || editDistance(one, other) === 1;
 }
 
-/** Whether libraries ask any object for it, to learn what it is: promises, JSON, test runners. */
+/** Returns whether libraries (promises, JSON, test runners) read this property of any object to detect its type. */
 export function isProbe(name: string): boolean {
   return /^(?:then|toJSON|inspect|asymmetricMatch|nodeType|tagName|\$\$typeof|[_@].*)$/.test(name);
 }

@@ -1,13 +1,13 @@
 /**
  * `update(key, otherwise, change)` of Immutable.js leaves a missing key missing if `change` returns the very object
- * `otherwise`, and adds it if `change` returns an equal one. The engine gives a spec views, which make a new object where the
- * library would return the old one. So it has the second case refused wherever a view may have caused it.
+ * `otherwise`, but adds the key if `change` returns an equal object. The engine's proxies make a new object where the
+ * library would return the old one. So the second case is refused wherever a proxy may have caused it.
  */
 import { is, isCollection, isImmutable, isList } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 
-/** Each tells whether a result of `change` may be the default itself where no views are used. */
+/** Each test returns whether a result of `change` might have been the default object itself without proxies. */
 const doubts: ((made: unknown) => boolean)[] = [];
 
 let onEqualDefault = (): void => {};
@@ -17,7 +17,7 @@ export function watchEqualDefaults(listener: () => void): void {
   onEqualDefault = listener;
 }
 
-/** Refuses, in this thread and from now on, results that equal the default and that `isInDoubt` holds for. */
+/** From now on, this thread refuses a result that equals the default if `isInDoubt` holds for the result. */
 export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
   doubts.push(isInDoubt);
 }
@@ -35,7 +35,7 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
       given[at + 1] = (old: unknown): unknown => {
         const made: unknown = change(old);
         if (old !== otherwise || !is(otherwise, made)) return made;
-        // The library has one empty Set and one empty Map.
+        // The empty Set and the empty Map are singletons, so their identity does not depend on the engine.
         if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
         if (made !== old && doubts.some((doubt) => doubt(made)))
           throw new RuleError(

@@ -1,10 +1,10 @@
 /**
- * Errors that a spec's author can cause. Each is one line: what happened, where, the value, what to do.
- * The command turns them into the exit codes of the contract; nothing here knows about exit codes.
+ * Errors that a spec's author can cause. Each message is one line: what happened, where, the value, and what to do. The
+ * command maps the classes to exit codes.
  */
 import type { SourceLocation } from "./call-site.ts";
 
-/** Something is wrong with the spec itself, found while it is defined or run. */
+/** An error in the spec itself, found while the spec is declared or evaluated. */
 export class SpecError extends Error {
   override readonly name: string = "SpecError";
 }
@@ -29,11 +29,11 @@ export class AssumptionError extends SpecError {
   override readonly name = "AssumptionError";
 }
 
-/** A function of the spec threw where no step or state can be blamed: an initial state, a history, a final test. */
+/** A function of the spec threw outside any step or state: in an initial state, a history or a final-state test. */
 export class EvaluationError extends SpecError {
   override readonly name = "EvaluationError";
   readonly part: "action" | "property";
-  /** What was thrown, which knows the line; null where nothing was. */
+  /** The original error, whose stack has the line; null if there is none. */
   readonly thrown: Error | null;
   constructor(part: "action" | "property", message: string, thrown: Error | null = null) {
     super(message);
@@ -41,13 +41,13 @@ export class EvaluationError extends SpecError {
     this.thrown = thrown;
   }
 
-  /** Whether what was thrown in place of a step is a false `assert`. */
+  /** Whether an action failed by a false `assert`. */
   get isAssertion(): boolean {
     return this.part === "action" && this.thrown instanceof AssertionFailure;
   }
 }
 
-/** Replaces the calls that guard/lint/watch-changes.ts adds to a spec by Node's own words for an unnamed value. */
+/** Replaces, in an error message, the calls that guard/lint adds to a spec by Node's words for an unnamed value. */
 export function withoutHooks(message: string): string {
   return message
     .replace(/\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+)/g, "(intermediate value)")
@@ -67,14 +67,14 @@ export class AssertionFailure extends SpecError {
 }
 
 /**
- * The spec broke a rule that the engine relies on: purity, symmetry, reading what may not be read. The last
- * one is remembered until `takeSpecError`, so that a `try` in the spec cannot hide it.
+ * The spec broke a rule that the engine relies on, such as purity or symmetry. The constructor saves the first such
+ * error for `takeSpecError`, so that a `try` in the spec cannot hide it.
  */
 export class RuleError extends SpecError {
   override readonly name: string = "RuleError";
-  /** The action or property that did it, where that is known. */
+  /** The name of the action or property that broke the rule; null if unknown. */
   readonly culprit: string | null;
-  /** The line that did it, where that is known and is not the line on which the culprit is declared. */
+  /** The line that broke the rule; null if it is unknown or is the culprit's declaration. */
   readonly place: SourceLocation | null;
   constructor(message: string, culprit: string | null = null, place: SourceLocation | null = null) {
     super(message);
@@ -90,7 +90,7 @@ export interface OrderSite {
   readonly place: SourceLocation;
 }
 
-/** The spec treats interchangeable ids differently. `finding` says so without a remedy; `sites` are the likely causes. */
+/** The spec treats interchangeable ids differently. `finding` lacks the remedy; `sites` are the likely causes. */
 export class AsymmetryError extends RuleError {
   readonly finding: string;
   readonly sites: readonly OrderSite[];
@@ -111,7 +111,7 @@ export function rangesNotClosed(name: string, culprit: string): AsymmetryError {
   return new AsymmetryError(finding, "; range over the whole scalarset", culprit);
 }
 
-/** What was different when a function of the spec ran again, and for what reasons it may not be. */
+/** The ends of the message "X gave different ...", for a function whose repeated evaluation had another result. */
 export const IMPURITY = {
   action:
     "successors for the same state; actions must not read time, Math.random, module variables, object identity or the order of unordered collections",
@@ -119,14 +119,14 @@ export const IMPURITY = {
     "answers for the same state; a property must not read time, Math.random, module variables or the order of unordered collections, nor compare values with === that is() should compare",
 } as const;
 
-/** `name`: how the message names the function; `culprit`: the name that it was declared by, or null. */
+/** `name` is the function as the message calls it; `culprit` is its declared name, or null. */
 export function impure(name: string, impurity: string, culprit: string | null): RuleError {
   return new RuleError(`${name} gave different ${impurity}`, culprit);
 }
 
 let specError: RuleError | null = null;
 
-/** The first rule broken since the last call, or null. */
+/** Returns the first RuleError created since the last call, or null. */
 export function takeSpecError(): RuleError | null {
   const taken = specError;
   specError = null;
@@ -160,7 +160,7 @@ export function assert(condition: boolean, message: string): asserts condition {
 
 let failedAssertion: AssertionFailure | null = null;
 
-/** The first assertion that failed since the last call, or null. */
+/** Returns the first assertion that failed since the last call, or null. */
 export function takeFailedAssertion(): AssertionFailure | null {
   const taken = failedAssertion;
   failedAssertion = null;

@@ -1,9 +1,9 @@
 /** Converts file URLs to paths, as `fileURLToPath` does. This layer imports nothing from Node.js. */
 
-// The types of the viewer, which also reach this file, have no `process`.
+// The viewer also compiles this file, and its types have no `process`.
 const IS_WINDOWS = (globalThis as { process?: { platform: string } }).process?.platform === "win32";
 
-/** Stacks name modules by URL, and other files by path. Returns the path in the system's own form. */
+/** Returns the system's path for a location in a stack trace, which is a URL for modules and a path otherwise. */
 export function pathOf(place: string, isWindows = IS_WINDOWS): string {
   if (!place.startsWith("file://")) return place;
   const path = decodeURIComponent(place.slice("file://".length));

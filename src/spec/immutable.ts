@@ -1,7 +1,6 @@
 /**
- * `immutable` as a spec file sees it: the library itself, with a `Record` that registers every type when
- * it is made, and with the functions `update` and `updateIn` of equal-defaults.ts. The loader gives a spec these in place of
- * the library's.
+ * The loader gives a spec these exports in place of those of `immutable`: a `Record` that registers each type when it
+ * is created, and `update` and `updateIn` with the check of equal-defaults.ts.
  */
 import { Record as OriginalRecord, update as originalUpdate, updateIn as originalUpdateIn } from "immutable";
 import { watchingDefault } from "./equal-defaults.ts";

@@ -1,4 +1,4 @@
-/** A list of integers that grows. It takes four bytes an item, outside the heap of JavaScript. */
+/** A growable list of integers. It takes four bytes per item, outside the JavaScript heap. */
 export class IntList {
   /** Replaced when the list grows. */
   items = new Int32Array(256);

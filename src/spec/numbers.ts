@@ -1,6 +1,6 @@
-/** Numbers as people write them in options and configurations: `1000000`, `1_000_000`, `1e6`. */
+/** Parses numbers in options and configurations: `1000000`, `1_000_000`, `1e6`. */
 
-/** A whole number, also negative; null for any other text. `1.0` is none: it may be a thousand with its separator. */
+/** Returns the integer, or null for other text. `1.000` is refused, because the dot may separate thousands. */
 export function wholeNumber(text: string): number | null {
   const number = /^[+-]?\d+(?:_\d+)*(?:(?:\.\d+)?e\+?\d+)?$/i.test(text.trim())
     ? plainNumber(text)
@@ -8,7 +8,7 @@ export function wholeNumber(text: string): number | null {
   return Number.isInteger(number) ? number : null;
 }
 
-/** A number that is not negative; null for any other text. */
+/** Returns the number if it is not negative, or null for other text. */
 export function positiveNumber(text: string): number | null {
   return /^\d+(?:_\d+)*(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text.trim()) ? plainNumber(text) : null;
 }

@@ -15,7 +15,7 @@ export interface IntegerParameter extends Common<number> {
   readonly type: "integer";
   readonly min: number;
   readonly max: number;
-  /** A fault budget: how often a fault may happen in one behaviour. Settable with `--faults`. */
+  /** Whether the parameter is a fault budget, which `--faults` can set. */
   readonly fault: boolean;
 }
 
@@ -28,7 +28,7 @@ export interface ChoiceParameter<T extends string = string> extends Common<T> {
   readonly choices: readonly T[];
 }
 
-/** A constant of a spec in TLA+. Its value is a number, or a text as in a configuration of TLC. */
+/** A constant of a TLA+ spec. Its value is a number, or text in the syntax of a TLC configuration. */
 interface ConstantParameter extends Common<number | string> {
   readonly type: "constant";
 }
@@ -49,12 +49,12 @@ interface IntegerOptions {
   readonly max?: number;
 }
 
-/** A whole number in [min, max]; min is 0 and max 1,000,000 unless given. */
+/** Declares an integer parameter in [min, max]. By default `min` is 0 and `max` is 1,000,000. */
 export function integer(options: IntegerOptions): IntegerParameter {
   return { type: "integer", min: 0, max: 1_000_000, fault: false, ...options };
 }
 
-/** How often a fault may happen in one behaviour, at most; in [0, max]. */
+/** Declares a parameter that limits how often a fault happens in one behaviour. By default `max` is 100. */
 export function faultBudget(options: IntegerOptions): IntegerParameter {
   return { type: "integer", min: 0, max: 100, ...options, fault: true };
 }
@@ -70,7 +70,7 @@ export function choice<const T extends string>(
   return { type: "choice", choices, ...options };
 }
 
-/** Checks a declaration: that it is one, and that its default is among its values. Throws SpecError. */
+/** Throws SpecError if `parameter` is not a parameter, or if its default is not one of its values. */
 export function checkParameter(name: string, parameter: Parameter): void {
   if (!["integer", "flag", "choice", "constant"].includes(parameter?.type))
     throw new SpecError(
@@ -84,7 +84,7 @@ export function checkParameter(name: string, parameter: Parameter): void {
   }
 }
 
-/** Reads a value given as text, or checks one given as data. Throws ParameterError with one line. */
+/** Parses a value given as text, or validates one given as data. Throws ParameterError. */
 export function readParameter(name: string, parameter: Parameter, given: ParameterValue): ParameterValue {
   switch (parameter.type) {
     case "integer": {

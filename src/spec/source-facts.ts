@@ -1,5 +1,5 @@
 /**
- * What the lint rules found in the source of a spec (see guard/lint). A bundle carries these facts as data, and registers
+ * Facts that the lint rules (guard/lint) found in the source of a spec. A bundle carries them as data, and registers
  * them in each thread or process that imports it. A module that was not bundled has no facts.
  */
 import { COPY, type SourceLocation } from "./call-site.ts";
@@ -14,16 +14,16 @@ export type Point = readonly [line: number, column: number];
 export type CallRange = readonly [line: number, first: number, last: number];
 
 export interface SourceFacts {
-  /** Parameters and arguments that the spec can do without. To read any other that is missing is a mistake. */
+  /** The parameters and arguments that the spec treats as optional. Reading any other missing one is an error. */
   readonly optionalNames: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
-  /** The first place of each field name, and of each message type as `type: "Ask"`. */
+  /** The first location of each field name, and of each message type in the form `type: "Ask"`. */
   readonly words: readonly (readonly [word: string, at: Point])[];
-  /** In which searches it matters that functions may record the order of their calls. */
+  /** Whether a function may record the order of its calls: in every search, only with split variables, or never. */
   readonly recordsCalls: "always" | "ifSplit" | "never";
   /** The variables whose changes the bundle reports, by number (see guard/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
-  /** The first line of each source file; `isOwn` is null for a module that the loader made up. */
+  /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */
   readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];
 }
 
@@ -38,7 +38,7 @@ export function bundlePath(url: string): string {
   return pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
 }
 
-/** Returns the facts of the bundle that contains a place. */
+/** Returns the facts of the bundle that contains a location, or null. */
 export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts | null {
   for (const [url, facts] of registered()) if (bundlePath(url) === place?.file) return facts;
   return null;
@@ -66,7 +66,7 @@ export function isOptional(name: string): boolean {
   return false;
 }
 
-/** Whether the spec writes `undefined` among the arguments of the call at a place. */
+/** Returns whether the call at this location has a literal `undefined` among its arguments. */
 export function saysUndefined(place: SourceLocation | null): boolean {
   return place !== null && isAmong(factsAt(place)?.callsWithUndefined, place);
 }
@@ -75,7 +75,7 @@ function isAmong(calls: readonly CallRange[] | undefined, { line, column }: Sour
   return calls?.some(([at, first, last]) => at === line && first <= column && column <= last) ?? false;
 }
 
-/** Returns the first place of a word, given any place in the same bundle; null if the word is not there. */
+/** Returns the first location of a word in the bundle that contains `inBundle`; null if the word is not there. */
 export function placeOfWord(word: string, inBundle: SourceLocation | null): SourceLocation | null {
   const at = factsAt(inBundle)?.words.find(([known]) => known === word)?.[1];
   return at === undefined ? null : { file: inBundle!.file, line: at[0], column: at[1] };

@@ -1,33 +1,30 @@
 /**
- * Chooses the evaluations that are audited under all renamings, so that the choice does not depend on which worker evaluates
- * what. The others get the short audit (audit.ts), or none with `--audit sample`.
+ * Chooses the evaluations that get the full audit, under all renamings. The others get the short audit (audit.ts), or
+ * none with `--audit sample`. The plan chooses:
+ * - every evaluation that read the order of interchangeable ids (spec/values/order-reads.ts), and all evaluations of a
+ *   spec that read such an order while it declared its model;
+ * - the first evaluations of the search, and the first ones of each function, however late they come;
+ * - an evaluation that is the first of its function to read or write some combination of variables and fields;
+ * - one in 32 of the rest, by a hash of its content.
  *
- * A run that read interchangeable ids in an order is always chosen (see spec/values/order-reads.ts), and so is every run of a
- * spec that did so while it declared its model. Of the other runs these are chosen: the first five hundred, and the
- * first ones of each function, however late they come; after that a run that reads or writes a combination of places
- * for the first time in its function, and one in 32, chosen by content. "First" means: by what was known when the level
- * began. Runs are counted in shared memory by content, without names. So all workers choose the same runs, unless the
- * memory for results fills up and is emptied.
+ * "First" is judged by the counts at the start of the level. Evaluations are counted in shared memory, by content and
+ * up to symmetry. So the choice does not depend on the workers, unless the cache of results fills up and is emptied.
  */
 
 import type { DecisionTree } from "../../engine/evaluation/decision-tree.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
 import { AUDITED_SLOTS, CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
-/**
- * The first FREE_RUNS runs of all actions, as many of all other functions, and the first FREE_RUNS_EACH of each
- * function are audited.
- */
+/** The plan chooses this many first evaluations of all actions, and as many of all other functions together. */
 const FREE_RUNS = 500;
 const FREE_RUNS_EACH = 16;
 
-/** After those, one run in so many is audited, chosen by content. */
+/** After the first evaluations, one in this many is chosen, by content. */
 const RUNS_PER_AUDITED = 32;
 
 /**
- * A run, as the plan needs it. `of`: position of the function. `places`: hash of the places that the run reads and
- * writes. `content`: hash of the values that it found there. `readsOrder`: whether it read interchangeable ids in an
- * order.
+ * `of` is the function's position. `places` and `content` are the hashes of `RepeatableEvaluation`. `readsOrder` is
+ * true if the evaluation read the order of interchangeable ids.
  */
 export interface PlannedRun {
   readonly of: number;
@@ -37,20 +34,20 @@ export interface PlannedRun {
 }
 
 /**
- * The number of different runs of actions, up to names, and how many of them were audited. Other functions are audited
- * in the same way and not counted: how often a property is evaluated depends on when the workers learn what it reads.
+ * The number of different evaluations of actions, up to symmetry, and how many of them were audited. Other functions
+ * are audited too, but not counted: how often a property is evaluated depends on when the workers learn what it reads.
  */
 export interface AuditedShare {
   readonly runs: number;
   readonly audited: number;
 }
 
-/** Largest number of counted runs. The table of their hashes keeps a quarter of its slots free. */
+/** The most evaluations that are counted. It keeps a quarter of the hash table free. */
 const COUNTED_MAX = Math.floor(AUDITED_SLOTS * 0.75);
 
 /**
- * Layout of the table: the number of counted runs; then the numbers of audited runs, of actions, of all other
- * functions, and of each function; then a copy of these numbers from the beginning of the level.
+ * Layout of the table: the number of counted evaluations; then the numbers of audited evaluations of all actions, of
+ * all other functions, and of each function; then a copy of the audited numbers from the start of the level.
  */
 const RUNS = 0;
 const AUDITED = 1;
@@ -71,7 +68,7 @@ export class AuditPlan {
     return AUDITED + 2 * (TOTALS + functionCount);
   }
 
-  /** `trees`: the decision tree, and the root under which the plan remembers places. */
+  /** `trees.root` is the root in the decision tree under which the plan stores the `places` that it has seen. */
   constructor(
     trees: { readonly tree: DecisionTree; readonly root: number },
     memory: SharedMemory,
@@ -94,8 +91,8 @@ export class AuditPlan {
   }
 
   /**
-   * Resets the plan. Serial. Called in a process that resumes a search: it does not know which runs were audited
-   * before, so it starts again, and leaves out no run that the first process would have audited.
+   * Resets the plan, in the serial section, after a restore. The new process does not know which evaluations were
+   * audited, so it starts over, and skips none that the first process would have audited.
    */
   restart(): void {
     const end = this.#tableAt + AuditPlan.tableWords(this.#functionCount);
@@ -103,21 +100,21 @@ export class AuditPlan {
     this.#memory.audited.fill(0);
   }
 
-  /** Copies the numbers of audited runs, which decide during the level. Serial, before a level. */
+  /** Copies the audited counts on which this level's choices depend. Runs in the serial section before a level. */
   beginLevel(): void {
     const words = TOTALS + this.#functionCount;
     const from = this.#tableAt + AUDITED;
     this.#memory.tables.copyWithin(from + words, from, from + words);
   }
 
-  /** Serial, at the end. */
+  /** Read it in the serial section at the end of the search. */
   get share(): AuditedShare {
     const { tables } = this.#memory;
     const runs = tables[this.#tableAt + RUNS];
     return { runs, audited: this.isSample ? tables[this.#tableAt + AUDITED] : runs };
   }
 
-  /** Counts a run, unless one with the same content was counted before. Returns whether to audit it. */
+  /** Counts an evaluation, unless one with the same content was counted. Returns whether it gets the full audit. */
   isChosen(run: PlannedRun): boolean {
     const { tables } = this.#memory;
     const { of, content } = run;
@@ -147,10 +144,7 @@ export class AuditPlan {
     );
   }
 
-  /**
-   * Returns the level at which the function was first seen to read and write these places, or 0 if this run is the
-   * first.
-   */
+  /** Returns the level at which the function first read and wrote these places, or 0 if this is the first time. */
   #firstSeen(of: number, places: number, level: number): number {
     const tree = this.#tree;
     const ofFunction = tree.grow(this.#root, of);
@@ -158,13 +152,13 @@ export class AuditPlan {
     return node === 0 ? 0 : tree.put(node, level);
   }
 
-  /** Adds a hash to the counted ones. Returns false if it was there. */
+  /** Adds a hash to the shared hash table. Returns false if it was already there. */
   #isNew(hash: number): boolean {
     const { audited } = this.#memory;
     const key = hash === 0 ? 1 : hash;
     for (let at = avalanche(hash) & (AUDITED_SLOTS - 1); ; at = (at + 1) & (AUDITED_SLOTS - 1)) {
-      // Pairs with the same exchange in other workers: a slot is written once, and its value is all of its content. So
-      // exactly one worker swaps a hash in, and that one counts the run.
+      // Pairs with the same exchange in other workers. A table entry is written once and holds only the key, so exactly
+      // one worker inserts a hash, and that worker counts the evaluation.
       const found = Atomics.compareExchange(audited, at, 0, key);
       if (found === 0) return true;
       if (found === key) return false;

@@ -1,21 +1,21 @@
 /**
- * The audit: tests, run by run, that the functions of a spec are pure and symmetric. Remembered results rest on both.
+ * The audit tests, evaluation by evaluation, that a spec's functions are pure and symmetric. Memoization relies on
+ * both.
+ * - Purity: the evaluation is repeated on unordered collections that were filled in the opposite order. Some
+ *   evaluations are repeated once more at the end of the search.
+ * - Symmetry: the evaluation is repeated under renamings (permutations of scalarset members), and must give the renamed
+ *   result. All renamings are tried if there are few, otherwise each swap of two members.
  *
- * Purity: a run is repeated on values whose unordered collections were filled in the opposite order. Some runs are
- * repeated once more at the end of the search.
- * Symmetry: a run is repeated under other names, and its result must be the renamed result. All renamings are tried if
- * there are few, else each exchange of two names.
+ * A renamed evaluation may read other slots than the original, for instance if a loop over nodes ends early. Symmetry
+ * then depends on these slots too, so they are added to the key of the memoized result: with other values there, the
+ * function is evaluated and audited again. If no renaming reads other slots, the function is symmetric in every state
+ * that agrees with the audited reads.
  *
- * A renamed run may read other places than the run did, for instance if a loop over nodes ends early. Whether the
- * function is symmetric then depends on these places too, so the result is remembered under them as well: if other
- * values are found there, the function runs and is audited anew. A function whose renamed runs never read other places
- * has been shown to be symmetric in every state that agrees with its audited runs.
+ * audit-plan.ts chooses the evaluations for this full audit. The others get a short audit: one repetition with the
+ * order of all ids reversed, which swaps the first and the last of any ids. If the evaluation traverses a Set or Map,
+ * or there is no symmetry, it is also repeated on reversed collections. If a result differs, the full audit follows.
  *
- * audit-plan.ts chooses the runs that are audited in this way, among them all that read ids in an order. Every other run gets
- * a short audit: it is repeated with the order of all ids reversed, which exchanges the first and the last of any ids. If it
- * goes through a Set or Map, or there are no such ids, it is repeated on reversed collections. If a result differs, the run is audited like a chosen one.
- *
- * Broken rules are reported when the level ends (broken-rules.ts).
+ * Spec errors are reported when the level ends (engine/evaluation/spec-errors.ts).
  */
 
 import { readsOrder, watchingOrder } from "../../engine/evaluation/evaluate-spec.ts";
@@ -48,28 +48,24 @@ import type {
 import { AuditedIgnoring } from "./audited-ignoring.ts";
 
 /**
- * Up to ORDER_MAX renamings all are tried, else each exchange of two names. The limit is higher for runs that read ids
- * in an order: such a function may single out several ids at once.
+ * All renamings are tried if there are at most this many, otherwise each swap of two members. The limit is higher for
+ * evaluations that read the order of ids, because they may single out several ids at once.
  */
 const ORDER_MAX = 24;
 const ORDER_MAX_OF_PICKED = 720;
 
-/**
- * Runs of each function that are repeated at the end of the search: the first ones, and those with the least hash of
- * content.
- */
+/** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
 const KEPT_FIRST = 8;
 const KEPT_LEAST = 8;
 
-/** Largest number of inputs that a worker keeps in `#shown` for one function. A full map is emptied. */
+/** The most inputs that a worker keeps in `#verified` for one function. A full map is emptied. */
 const SHOWN_MAX = 2 ** 21;
 
 const NOTHING: readonly Read[] = [];
 
 /**
- * Returns the renamings under which runs are repeated; the first one changes nothing. `ofOrder`: for runs that read ids
- * in an order. Such a function can treat one arrangement of the ids differently, and treat alike all those that differ
- * from it by an exchange. Exchanges alone would not show that.
+ * Returns the renamings to try, starting with the identity. `ofOrder` is for evaluations that read the order of ids.
+ * Such a function may single out an arrangement of the ids that no single swap reaches, so swaps are not enough.
  */
 export function auditRenamings(
   model: Model,
@@ -93,26 +89,25 @@ interface Different {
 }
 
 export class Audit {
-  /** False when the search is over: runs that only explain its result need no audit. */
+  /** False once the search is over, because evaluations that only explain the result need no audit. */
   isActive = true;
   readonly #context: AuditContext;
   readonly #plan: Pick<AuditPlan, "isChosen" | "isSample">;
   readonly #specErrors: SpecErrors;
   readonly #renamings: readonly Renaming[];
-  /** The renamings for runs that read ids in an order; made for the first such run. */
+  /** The renamings for evaluations that read the order of ids; computed on first use. */
   #renamingsOfOrder: readonly Renaming[] | null = null;
   /** Reverses the order of each set of interchangeable ids; null without symmetry. */
   readonly #reversal: Renaming | null;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
-  /** By function: runs that are repeated at the end of the search. */
+  /** By function: the evaluations to repeat at the end of the search. */
   readonly #kept: RepeatableRun[][];
   /**
-   * By function: the inputs of audited runs for which no renaming read another place, and the inputs of their
-   * renamings. Maps the hash of an input to the hash of the result.
+   * By function: maps the hash of an input to the hash of its result. It holds each audited evaluation for which no
+   * renaming read another slot, and all its renamings.
    */
   readonly #shown: Map<number, number>[];
 
-  /** Returns the number of functions that a model has. */
   static functionCount(model: Model): number {
     return model.actions.length + Checks.count(model) + model.variables.length;
   }
@@ -139,16 +134,14 @@ export class Audit {
     });
   }
 
-  /**
-   * Audits a run of an action, if the plan chooses it. Returns further reads under which the result must be remembered.
-   */
+  /** Audits an evaluation of an action. Returns further reads that the key of the memoized result must include. */
   afterRun(instance: Instance, message: number, ids: Int32Array, run: Run): readonly Read[] {
     if (!this.isActive) return NOTHING;
     const renamed = this.#renamedInstances[instance.action.ordinal];
     return this.#look(new AuditedAction(this.#context, renamed, instance, message, ids, run), run.readsOrder);
   }
 
-  /** Audits an answer to a property, premise, constraint or final test. Returns reads as `afterRun` does. */
+  /** Audits an evaluation of a property, premise, constraint or final-state test. Returns further reads, as above. */
   afterAnswer(run: CheckRun): readonly Read[] {
     return this.isActive ? this.#look(new AuditedAnswer(this.#context, run), readsOrder()) : NOTHING;
   }
@@ -159,12 +152,12 @@ export class Audit {
       this.#look(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
   }
 
-  /** Audits an answer to whether a message is ignored. Returns reads as `afterRun` does. */
+  /** Audits an evaluation of an `m.ignore` test. Returns further reads that the memoized result depends on. */
   afterIgnoring(asked: Asked): readonly Read[] {
     return this.isActive ? this.#look(new AuditedIgnoring(this.#context, asked), readsOrder()) : NOTHING;
   }
 
-  /** Runs all functions of the spec in one state, and audits each run that the plan chooses. */
+  /** Evaluates all actions and checks in one state, and audits each evaluation. */
   lookAt(ids: Int32Array): void {
     const { checks, transitions } = this.#context;
     for (const instance of transitions.instances)
@@ -178,9 +171,9 @@ export class Audit {
   }
 
   /**
-   * Repeats a step of a trace, or (`expectAnswer`) the answer that ends it, before the trace is reported. It does so
-   * even if the search has audited the run. Throws if the result differs. A trace has one name for each id throughout,
-   * so no renaming is tried.
+   * Repeats a step of a trace before the trace is reported, even if the search has audited it. Throws if the result
+   * differs. No renaming is tried, because a trace uses one naming throughout. `expectAnswer` does the same for a
+   * check.
    */
   expectStep(instance: Instance, message: number, ids: Int32Array, run: Run): void {
     const renamed = this.#renamedInstances[instance.action.ordinal];
@@ -191,7 +184,7 @@ export class Audit {
     expectRepeatable(new AuditedAnswer(this.#context, run));
   }
 
-  /** Repeats the kept runs at the end of the search, because module variables may have changed since. */
+  /** Repeats the saved evaluations at the end of the search, because module variables may have changed since. */
   repeat(): void {
     this.isActive = false;
     for (const runs of this.#kept) for (const run of runs) if (!run.isRepeatable()) this.#refuseImpure(run);
@@ -223,16 +216,16 @@ export class Audit {
       const renamed = run.under(this.#reversal);
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
       if (again === null || renamed.told(again.made) !== run.toldUnder(this.#renamings[0])) return false;
-      // That was a repetition too, and reversed collections would show nothing new. Split variables count no traversals.
+      // The renamed evaluation also tested purity, and reversed collections matter only if it traversed one. Traversals
+      // of split variables are not counted, so a split model cannot take this shortcut.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
     }
     return run.hasSameEffectAgain?.() ?? run.isRepeatable();
   }
 
   /**
-   * Returns whether the run is an audited one under other names, with the same result. If not all renamings are tried,
-   * the match may be with a renaming of an audited run. Adds the run under each renaming that was tried to `renamed`;
-   * that is all of them if the result is false.
+   * Returns whether some renaming of the evaluation is in `#verified`, with the same result. Appends each renamed
+   * evaluation that it tries to `renamed`. If the result is false, `renamed` has one for every renaming.
    */
   #isShown<Made>(
     run: AuditedEvaluation<Made>,
@@ -261,10 +254,7 @@ export class Audit {
     return this.#renamingsOfOrder;
   }
 
-  /**
-   * Keeps a run for the end. If the list is full, the run takes the place of the one with the greatest hash, or is left
-   * out.
-   */
+  /** Saves an evaluation for `repeat`. A full list keeps its first entries, and those with the least hashes. */
   #keep(run: RepeatableRun): void {
     const kept = this.#kept[run.of];
     if (kept.length === KEPT_FIRST + KEPT_LEAST) {
@@ -280,8 +270,8 @@ export class Audit {
   }
 
   /**
-   * Repeats the run under other names. Returns the places that only these runs read, in the names of the run, or null
-   * if the spec was refused.
+   * Repeats the evaluation under each renaming. Returns the reads that only the renamed evaluations made, mapped back
+   * to the original's ids; or null if the spec was refused.
    */
   #lookBeyond<Made>(
     run: AuditedEvaluation<Made>,
@@ -295,7 +285,7 @@ export class Audit {
     const read = new Recorder();
     for (const { side, slot, field } of run.reads) read.note(side, slot, field);
     const beyond = new Recorder();
-    /** Notes the reads of a renamed run that the run itself did not make. Returns whether there were any. */
+    /** Notes the reads of a renamed evaluation that the original did not make. Returns whether there were any. */
     const noteUnread = (reads: readonly Read[], renaming: Renaming): boolean => {
       const { parts } = this.#context;
       const unread = reads
@@ -308,7 +298,7 @@ export class Audit {
       for (const { side, slot, field } of unread) beyond.note(side, slot, field);
       return unread.length > 0;
     };
-    // A loop over a split Map may end before it has read what it would meet first in the opposite order.
+    // A loop over a split Map may end before it reads the entries that the opposite order would meet first.
     if (this.#context.transitions.values.isSplit && (readsOrder || memoizesCalls(this.#context.model)))
       noteUnread(run.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
@@ -326,12 +316,12 @@ export class Audit {
       ownWhole ??= same.whole();
       const whole = other.whole();
       if (whole !== null && ownWhole !== null && whole.told === ownWhole.told) {
-        // All instances together do the same in this state, and in all states where they read the same values.
+        // One instance differs, but all instances together agree, here and wherever they read the same values.
         noteUnread(ownWhole.reads, renamings[0]);
         noteUnread(whole.reads, inverse);
         continue;
       }
-      // A function that gives another result each time also does so under other names, so purity is tested first.
+      // An impure function also gives different results under renamings, so purity is tested first.
       const sites = new Set<OrderSite>();
       const different = run.isRepeatable()
         ? collectingOrderSites(sites, () => this.#treatedDifferently(run, renamings))
@@ -365,9 +355,8 @@ export class Audit {
   }
 
   /**
-   * Returns the first two members that a function treats differently in the state of this run, or null if it treats all
-   * alike after all. If all renamings are tried, the answer is the same whichever of the renamed runs was audited
-   * first.
+   * Returns the first two members that the function treats differently in this state, or null if there are none. If all
+   * renamings are tried, the result does not depend on which of the symmetric evaluations was audited first.
    */
   #treatedDifferently<Made>(run: AuditedEvaluation<Made>, renamings: readonly Renaming[]): Different | null {
     const { names } = this.#context.parts;

@@ -1,4 +1,4 @@
-/** A run of an action, or of the delivery of one message, as the audit sees it. */
+/** The audit's adapter for an evaluation of an action, which may be the delivery of one message. */
 
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
@@ -101,8 +101,8 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes what a run does to this state, as the new part at each changed location. Runs on whole values write whole
-   * records, where observed runs write fields, so their operations cannot be compared.
+   * Describes the effect of an evaluation on this state, as the new part in each changed slot. Operations cannot be
+   * compared here: an evaluation on whole values writes whole records, while an observed one writes fields.
    */
   #effectOf({ outcomes, boundsHit, error }: Run): string {
     const { parts } = this.#context;
@@ -140,7 +140,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
         return { made, reads: made.reads };
       },
       told: (made) => this.#told(made, ids(), renaming.inverse),
-      // If each instance is fair by itself, instances are compared one by one.
+      // With fairness per instance, each instance must be symmetric by itself.
       whole: () => (this.#isFairAlone ? null : this.#wholeIn(ids(), renaming.inverse)),
     };
   }
@@ -165,8 +165,8 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes what is remembered of a run, under other names if any: its operations, which also apply to parts that it
-   * did not read. `ids`: the state in which the run was made.
+   * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists
+   * operations, because the cache also applies them to parts that the evaluation did not read.
    */
   #told(run: Run, ids: Int32Array, renaming: Renaming | null): string {
     const { boundsHit, error, bounded } = run;
@@ -174,9 +174,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([run], ids, renaming)}`;
   }
 
-  /**
-   * Describes the values of computed parameters that make a step, if each of them is fair by itself; else returns "".
-   */
+  /** Describes the computed arguments of a step if fairness is per instance. Otherwise returns "". */
   #processUnder(argument: unknown, renaming: Renaming | null): string {
     const { computed } = this.#instance.action;
     if (!this.#isFairAlone || computed.length === 0) return "";
@@ -209,8 +207,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
-      // Such a run is remembered under the part that was here, so the parts that result are compared, not the
-      // operations.
+      // The key of such an evaluation includes the old part, so the resulting parts are compared, not the operations.
       if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
@@ -237,8 +234,8 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Sorts operations on one part whose order makes no difference: spending a budget, and operations with different
-   * messages on a link without an order, or with different keys of a bucket. No operation moves across a `clear`.
+   * Sorts the operations on one part that commute: spending of a budget, and operations on different messages of an
+   * unordered link or on different keys of a bucket. No operation moves across a `clear`.
    */
   #inAnyOrder(slot: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
@@ -258,14 +255,14 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes the runs of all instances of the action together. It compares operations, not the states that they lead
-   * to: these may be equal here and differ in another state.
+   * Describes the evaluations of all instances of the action together. It lists operations, not successors, because
+   * different operations may give equal successors here and different ones in another state.
    */
   #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
     const { transitions } = this.#context;
     const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
     const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
-    // Which runs there are depends on the messages of each link, or the members of each bucket.
+    // The set of evaluations depends on the messages of each link, or the members of each bucket.
     const links = instances
       .filter(({ slot }) => slot >= 0)
       .map(({ slot }): Read => ({ side: 0, slot, field: null }));

@@ -1,4 +1,4 @@
-/** An answer to a property, a premise, a constraint or a final test, as the audit sees it. */
+/** The audit's adapter for an evaluation of a property, a premise, a constraint or a final-state test. */
 
 import type { Read } from "../../engine/evaluation/observe.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
@@ -81,7 +81,7 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
         return { made: answer, reads };
       },
       told: textOf,
-      // A temporal property follows each of its instances by itself, so instances are compared one by one.
+      // A temporal property tracks each instance separately, so each instance must be symmetric by itself.
       whole: () => (isTemporal(check.property?.kind ?? "") ? null : this.#wholeIn(states())),
     };
   }
@@ -95,10 +95,7 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
     return this.#read;
   }
 
-  /**
-   * Describes the answers of all instances together, as far as the search uses them: it asks whether all are true, or
-   * whether any is.
-   */
+  /** Describes the answers of all instances as the search combines them: whether all are true, or whether any is. */
   #wholeIn(states: readonly [Int32Array, Int32Array]): Whole {
     const { check } = this.#run;
     const runs = check.instances.map(({ bound }) => this.#context.checks.observe(check, bound, ...states));

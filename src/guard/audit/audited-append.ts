@@ -1,4 +1,4 @@
-/** An event that was appended to a history, as the audit sees it. */
+/** The audit's adapter for appending an event to a history. */
 
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { Checks } from "../../engine/properties/checks.ts";
@@ -12,10 +12,7 @@ import {
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-/**
- * Stands for the history if the spec's function threw. In the search that is an error that ends it; under other names
- * only the audit sees it.
- */
+/** Replaces the new history if the spec's function threw under a renaming. That error must not end the search. */
 const THREW = -1;
 
 function orThrew(append: () => number): number {
@@ -42,7 +39,7 @@ export class AuditedAppend implements AuditedEvaluation<number> {
   readonly #kind: number;
   readonly #part: number;
 
-  /** `result`: the history that the operation makes of the part at `slot`. */
+  /** `result` is the history after `operation` is applied to `part`, which is in `slot`. */
   constructor(context: AuditContext, operation: number, slot: number, part: number, result: number) {
     const { model, parts } = context;
     const variable = model.variables[parts.kindAt[slot]];

@@ -1,7 +1,6 @@
 /**
- * Runs of a spec's functions as the audit sees them: what a run read and made, the same run repeated, and the same run
- * under other names. There is a class for each kind of function: audited-action.ts, audited-answer.ts,
- * audited-append.ts, audited-ignoring.ts.
+ * The audit's interface to one evaluation: its reads and its result, and how to repeat it, unchanged or renamed. The
+ * other audited-*.ts files implement it for each kind of function.
  */
 
 import { type Read, SHAPE } from "../../engine/evaluation/observe.ts";
@@ -26,10 +25,7 @@ export interface AuditContext {
   readonly renamedStates: RenamedStates;
 }
 
-/**
- * A state under other names. Keeps the renamings of the last state, because many runs in one state are audited one
- * after the other.
- */
+/** Renames states. Caches the renamings of the last state, because consecutive audits often share a state. */
 export class RenamedStates {
   readonly #canonicalizer: Canonicalizer;
   #state = new Int32Array(0);
@@ -60,27 +56,19 @@ function isSame(a: Int32Array, b: Int32Array): boolean {
 }
 
 export interface RepeatableRun {
-  /** Position among all functions of the spec, and the function as messages name it. */
+  /** The position of the function among all functions of the spec. `name` is its name in messages. */
   readonly of: number;
   readonly name: string;
-  /** The function, as errors name it to find its place in the source; null for a history. */
+  /** The declared name, by which an error finds the function's source location; null for a history or `m.ignore`. */
   readonly culprit: string | null;
-  /**
-   * Follows "gave different" in the error: what differed when the run was repeated, and what the function must not
-   * read.
-   */
+  /** The end of the message "X gave different ...": what differed, and what the function must not read. */
   readonly impurity: string;
-  /**
-   * Hashes that are the same under all names: of the places that the run reads and writes, and of the values that it
-   * found there.
-   */
+  /** Hashes that renaming does not change: of the variables and fields that are accessed, and of the values read. */
   readonly places: number;
   readonly content: number;
-  /**
-   * Copies the states, which the caller goes on to change, so that the run can be repeated at the end of the search.
-   */
+  /** Copies the states, which the caller will overwrite, so that the evaluation can be repeated later. */
   keep(): void;
-  /** Repeats the run on values that were built in another order. Returns whether the result is the same. */
+  /** Repeats the evaluation on values that were built in another order. Returns whether the result is the same. */
   isRepeatable(): boolean;
 }
 
@@ -88,44 +76,38 @@ export interface RepeatableRun {
 export interface AuditedEvaluation<Made> extends RepeatableRun {
   readonly reads: readonly Read[];
   readonly made: Made;
-  /** A cheaper part of `isRepeatable`, where there is one. */
+  /** A cheaper subset of the tests in `isRepeatable`, if the function has one. */
   hasSameEffectAgain?(): boolean;
-  /** Returns what the run reads if unordered collections are filled in the opposite order. */
+  /** Returns the reads of the evaluation when unordered collections are filled in the opposite order. */
   reversedReads?(): readonly Read[];
   under(renaming: Renaming): RenamedRun<Made>;
-  /** Describes the result of the run under other names. */
+  /** Describes the result of the evaluation, renamed. */
   toldUnder(renaming: Renaming): string;
 }
 
-/** The runs of all instances of a function in one state. */
+/** The evaluations of all instances of a function in one state. */
 export interface Whole {
-  /**
-   * Describes what is remembered of these runs, in the names of the original run. It is the same text whichever
-   * instance does what.
-   */
+  /** Describes their results with the original evaluation's ids, regardless of which instance gave which result. */
   readonly told: string;
   readonly reads: readonly Read[];
 }
 
-/** A run with its parameters and its state under other names. */
+/** An evaluation whose arguments and state are renamed. */
 export interface RenamedRun<Made> {
-  /**
-   * Returns a 53-bit hash of the function's input, as far as the original run has read it. If two inputs had the same
-   * hash, the audit would leave out a run; nothing else depends on it.
-   */
+  /** Returns a 53-bit hash of the input that the original has read, renamed. A collision only skips one audit. */
   readonly input: () => number;
-  /** Runs the function. Null if it is not declared for the renamed parameters. */
+  /** Evaluates the function. Returns null if it has no instance for the renamed arguments. */
   readonly make: () => { readonly made: Made; readonly reads: readonly Read[] } | null;
-  /** Describes a result of this run, in the names of the original run. */
+  /** Describes a result of `make`, mapped back to the ids of the original evaluation. */
   readonly told: (made: Made) => string;
-  /** The runs of all instances in the renamed state; null if instances are compared one by one. */
+  /** Evaluates all instances in the renamed state. Returns null if each instance must be symmetric by itself. */
   readonly whole: () => Whole | null;
 }
 
-/** The parts that a run has read, as numbers, to be compared with the parts at the same places under other names. */
+/** The ids of the parts that an evaluation has read, from which the hash of each renamed input is computed. */
 export class Inputs {
   readonly #parts: PartStore;
-  /** Location, side and position of a field (-1 for the whole part) of each read, and the part there. */
+  /** For each read: the slot, the side of the step, the field's position (-1 for the whole part), and the part. */
   readonly #places: readonly Readonly<Record<"slot" | "side" | "position" | "part", number>>[];
 
   constructor(parts: PartStore, reads: readonly Read[], states: readonly Int32Array[]) {
@@ -136,10 +118,7 @@ export class Inputs {
     });
   }
 
-  /**
-   * Returns the hash of the input under other names: the same places and parts, renamed. `seed`: a hash of the
-   * function's other arguments.
-   */
+  /** Returns the hash of the renamed slots and parts. `seed` is a hash of the function's other arguments. */
   under(renaming: Renaming, seed: number): number {
     const { kindAt } = this.#parts;
     let high = seed;
@@ -155,7 +134,7 @@ export class Inputs {
           : ownPosition;
       const id = position < 0 ? part : this.#parts.member(kind, part, position);
       const place = side + 2 * (slot + kindAt.length * (position + 1));
-      // A sum, as runs may read the same places in another order.
+      // The hash is a sum, because evaluations may read the same slots in different orders.
       const found = avalanche(Math.imul(place, 0x85ebca6b) ^ avalanche(id));
       high = (high + found) | 0;
       low = (low + avalanche(found ^ Math.imul(id, 0xc2b2ae35))) | 0;
@@ -171,7 +150,7 @@ export function wideHash(first: number, second: number): number {
   return (high >>> 0) * 2 ** 21 + (low >>> 11);
 }
 
-/** Returns a hash of the places that a run reads, and adds the values that it found there to `pattern`. */
+/** Returns a hash of the variables and fields in `reads`, and adds the values that were read to `pattern`. */
 export function placesOf(
   parts: PartStore,
   reads: readonly Read[],
@@ -180,7 +159,7 @@ export function placesOf(
 ): number {
   let places = 0;
   for (const { side, slot, field } of reads) {
-    // A run that reads the shape of a part also reads a field of it, or all of it.
+    // An evaluation that reads the shape of a part also reads a field, or the whole part.
     if (field === SHAPE) continue;
     const isOfBucket = field !== null && parts.isBucket(parts.kindAt[slot]);
     const place = placeOf(parts, slot, isOfBucket ? "" : field, side);
@@ -191,7 +170,7 @@ export function placesOf(
   return places;
 }
 
-/** Adds to `pattern` the entry that a run found in a bucket, the key that it missed there, or the size. */
+/** Adds to `pattern` the result of a read in a bucket: the entry found, the key that was missing, or the size. */
 function addBucketRead(
   parts: PartStore,
   ids: Int32Array,

@@ -1,4 +1,4 @@
-/** An answer to whether the receiver of a message ignores it (Model.ignore), as the audit sees it. */
+/** The audit's adapter for an evaluation of an `m.ignore` test. */
 
 import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import type { Asked, IgnoredMessages } from "../../engine/ignore/ignored.ts";
@@ -67,8 +67,8 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
       make: () => {
         const recorder = new Recorder();
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
-        // Reads are noted at the first location of the receiver's variable, whichever node it was. The audit takes the
-        // reads back to the names of the run; renamed here, they then have that first location again.
+        // Reads are always noted at the first slot of the receiver's variable. The audit applies the inverse renaming
+        // to them, so they are renamed here, and end up at that first slot again.
         const at = (slot: number): number => renaming.slots[slot];
         return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },

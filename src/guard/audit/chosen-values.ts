@@ -1,9 +1,10 @@
 /**
- * Tries a function of the spec for all values of what it looks at, one after the other, in states that need not be reachable.
+ * Evaluates a function of the spec for all values of the fields that it reads, in states that need not be reachable.
  *
- * What was looked at and given a value is chosen; a run that looks at something else is made again for every value that any
- * variable of that kind ever had, under all names, and that agrees with what was chosen: for one of each two that are alike in
- * what was looked at. So a run that looks at nothing but what is chosen stands for all states that agree on it.
+ * A field is "chosen" once it has been given a value. If an evaluation reads another field, it is repeated for every
+ * value that the variable ever had at any owner, under all renamings, and that agrees with the chosen fields. Values
+ * that agree on the fields read are tried once. So an evaluation that reads only chosen fields covers all states that
+ * agree on them.
  */
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
@@ -13,10 +14,10 @@ import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 
-/** Stands for all of a part among positions of fields as bits. */
+/** The bit mask of field positions that stands for the whole part. */
 export const ALL = -1;
 
-/** A state, and by location the positions of fields that were chosen in it, as bits. */
+/** A state, and for each slot the bit mask of its chosen fields. */
 export interface Choice {
   readonly ids: Int32Array;
   readonly chosen: Map<number, number>;
@@ -26,18 +27,18 @@ export class ChosenValues {
   readonly #variables: readonly StateVariable[];
   readonly #parts: PartStore;
   readonly #swaps: readonly Permutation[];
-  /** Kinds whose values are there under all names. */
+  /** The variables whose stored values have been closed under renaming. */
   readonly #closed = new Set<number>();
   readonly #views = new Map<string, PartViews>();
 
-  /** `swaps`: exchanges of names that generate all renamings. */
+  /** `swaps` generate all renamings. */
   constructor(variables: readonly StateVariable[], parts: PartStore, swaps: readonly Permutation[]) {
     this.#variables = variables;
     this.#parts = parts;
     this.#swaps = swaps;
   }
 
-  /** What a read looks at, as bits. */
+  /** Returns the bit mask of the fields that a read covers. */
   lookedAt({ slot, field }: Read, ids: Int32Array): number {
     const position = this.#parts.positionOf(this.#parts.kindAt[slot], ids[slot], field);
     return position < 0 || position > 30 ? ALL : 1 << position;
@@ -48,8 +49,8 @@ export class ChosenValues {
   }
 
   /**
-   * Calls `then` for each value of what is looked at; what it gives first that is not null. The choice is then left as it was
-   * made, else as it was before.
+   * Calls `then` for each value of the fields in `looked`, and returns the first result that is not null. The choice
+   * then keeps the value that gave the result. If all results are null, the choice is restored.
    */
   forAll<T>({ ids, chosen }: Choice, slot: number, looked: number, then: () => T | null): T | null {
     const kind = this.#parts.kindAt[slot];
@@ -77,7 +78,7 @@ export class ChosenValues {
     return null;
   }
 
-  /** Whether a part may be at a location: messages are on the link that they name. */
+  /** Returns whether a part can be in a slot. A link can hold only messages with its own sender and receiver. */
   #canStand(slot: number, part: number): boolean {
     const variable = this.#variables[this.#parts.kindAt[slot]];
     if (variable.rules === null) return true;
@@ -86,7 +87,7 @@ export class ChosenValues {
     return locateMessage(variable, this.#parts.message(variable.ordinal, first) as Addressed) === slot;
   }
 
-  /** What is seen of parts of a kind by whoever sees some positions. */
+  /** Returns the projections of a variable's parts onto the fields in the bit mask `seen`. */
   viewsOf(kind: number, seen: number): PartViews {
     const key = `${kind} ${seen}`;
     let views = this.#views.get(key);

@@ -1,13 +1,13 @@
 /**
- * A second opinion on the result of a search: stored states of all depths are renamed at random and taken a few steps
- * further by the spec's own functions. Nothing is remembered, and ignored messages stay in the network. Each state on
- * the way must be stored, and each violation there must have been reported. A small state space is also searched as a
- * whole from its initial states; then no other states may be stored.
+ * Cross-checks the result of a search. Stored states of all depths are renamed at random, and the spec's functions take
+ * a few steps from them, without memoization and with ignored messages in the network. Each state on the path must be
+ * stored, and each violation must have been reported. A small state space is searched in full, and the counts must
+ * match.
  *
- * It shares with the search what it has to look up: the numbers of parts, representatives, and the table of states;
- * also the code that calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no remembered runs and answers,
- * effects, groups or decision trees, skips nothing, and uses its own copy of the spec's module. States are chosen by
- * content, and their number does not depend on time, so each run of a search gives the same second opinion.
+ * The cross-check shares with the search the ids of parts, the representatives, the table of states, and the code that
+ * calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no caches, skips nothing, and uses its own
+ * copy of the spec's module. It chooses states by content, and their number does not depend on time, so it is
+ * deterministic.
  */
 
 import { ContentHashes } from "../../engine/content-hashes.ts";
@@ -20,23 +20,20 @@ import type { Model } from "../../spec/model/model.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
 import { isOfFaults } from "./ignored-looks.ts";
 
-/**
- * Number of calls of the spec's functions, about: CALLS, and one more for each STATES_PER_CALL stored states. It
- * decides how many states are tested, because the calls take most of the time.
- */
+/** The time is limited to about CALLS evaluations, plus one per STATES_PER_CALL stored states. */
 const CALLS = 3_000;
 const STATES_PER_CALL = 15;
 
-/** Stored states that are looked at, at most: so many, and one more for so many that are stored. */
+/** At most CHOSEN states are tested, plus one per STORED_PER_CHOSEN stored states. */
 const CHOSEN = 300;
 const STORED_PER_CHOSEN = 50_000;
 
-/** One property in so many is asked of a chosen state, at random: what the actions do there is tested on more states by it. */
+/** Each state gets one in this many properties, at random. That leaves time to test actions in more states. */
 const PROPERTIES_PER_ASKED = 4;
 
 /**
- * To choose by content, all states of a level are hashed. Of levels wider than this, one in LEVELS_PER_HASHED is; in the
- * others each chosen state is a successor of one that was chosen in the level before.
+ * Choosing by content hashes all states of a level. Among levels wider than this, only one in LEVELS_PER_HASHED is
+ * hashed. In the others, each chosen state is a successor of a state chosen in the previous level.
  */
 const HASHED_WIDTH_MAX = 20_000;
 const LEVELS_PER_HASHED = 6;
@@ -45,12 +42,12 @@ const RENAMINGS_COUNTED = 6;
 
 const VALUE_BYTES_MAX = 2 ** 20;
 
-/** Steps that are made from each chosen state. */
+/** The number of steps taken from each chosen state. */
 const STEPS_MAX = 2;
 
-/** Where the search and the spec's functions disagree. */
+/** A state in which the search and the spec's functions disagree. */
 export interface Disagreement {
-  /** Gives both answers: that of the spec's functions, and that of the search. */
+  /** A sentence with both answers: that of the spec's functions, and that of the search. */
   readonly what: string;
   /** The state, as text and as the ids of its parts. */
   readonly state: string;
@@ -65,7 +62,7 @@ export interface Looked {
 export class CrossCheck {
   readonly #engine: Engine;
   readonly #stepper: Stepper;
-  /** Values of parts, decoded for the copy of the model, and the bytes of their encodings. */
+  /** Caches parts as decoded for the copy of the model. `#valueBytes` is the total size of their encodings. */
   readonly #values = new Map<number | string, unknown>();
   #valueBytes = 0;
   readonly #deadlock: boolean;
@@ -73,17 +70,14 @@ export class CrossCheck {
   readonly #isComplete: boolean;
   readonly #mustEnd: () => boolean;
   readonly #failed: ReadonlySet<string>;
-  /** Properties that the search has asked to its end: selected, and neither violated nor reached. */
+  /** The properties that the search checked in every state: selected, and neither violated nor reached. */
   readonly #open: ReadonlySet<string>;
   #random = 0;
   #asksAll = false;
   /** Number of stored states that were tested. */
   #states = 0;
 
-  /**
-   * `copy`: the model from its own copy of the spec's module, so that it does not share what functions remember outside
-   * the state.
-   */
+  /** `copy` is the model from a second copy of the spec's module, so it shares no module variables with the search. */
   constructor(
     engine: Engine,
     copy: Model,
@@ -110,10 +104,7 @@ export class CrossCheck {
     );
   }
 
-  /**
-   * Stops at the first disagreement. It also stops, without one, if memory has no room for more values: the search
-   * itself has ended well by then.
-   */
+  /** Stops at the first disagreement. Running out of memory also stops it, but does not fail the finished search. */
   look(): Looked {
     try {
       const disagreement = this.#look();
@@ -164,20 +155,20 @@ export class CrossCheck {
     return null;
   }
 
-  /** Number of calls of the spec's functions for one state. */
+  /** The estimated number of evaluations for one state. */
   get #callsPerState(): number {
     const asked = this.#engine.checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
     return this.#stepper.instances.length + asked / PROPERTIES_PER_ASKED;
   }
 
-  /** Number of states up to which all are searched. */
+  /** The largest state space that is searched in full. */
   get #wholeMax(): number {
     return CALLS / this.#callsPerState;
   }
 
   /**
-   * Whether the stored states are too many under some renamings, so that a search of all is not begun. That says nothing
-   * unless the initial states are symmetric: else a renamed state need not be reachable.
+   * Returns whether the stored states, under a few renamings, are already too many for a full search. Returns false
+   * unless the initial states are symmetric, because otherwise a renamed state need not be reachable.
    */
   #hasTooManyRenamed(initial: readonly Int32Array[]): boolean {
     const { parts, space, model } = this.#engine;
@@ -209,7 +200,7 @@ export class CrossCheck {
     return (this.#random >>> 0) % count;
   }
 
-  /** Makes some steps from a stored state under other names. Returns the stored states one step away, or a disagreement. */
+  /** Takes random steps from a renamed stored state. Returns the stored successors of that state, or a disagreement. */
   #walk(stored: Int32Array, stepsMax: number): number[] | Disagreement {
     const { parts, space } = this.#engine;
     const renaming = parts.names.permutationOf(this.#below(parts.names.order));
@@ -231,7 +222,7 @@ export class CrossCheck {
     return successors;
   }
 
-  /** Returns a disagreement if a step breaks a step property and that was not reported. */
+  /** Returns a disagreement if a step violates a step property that the search did not report. */
   #brokenBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
     if (!this.#stepper.model.properties.some(({ kind }) => kind === "step")) return null;
     const reached = { ...next.successor, parts: this.#stored(next.ids) };
@@ -245,8 +236,8 @@ export class CrossCheck {
   }
 
   /**
-   * Returns all successors of a state. Returns a disagreement if one of them is not stored, or if the state has a
-   * violation, error, goal or deadlock that was not reported.
+   * Returns all successors of a state. Returns a disagreement instead if a successor is not stored, or if the state has
+   * an unreported violation, error, goal or deadlock.
    */
   #expand(from: Parts, ids: Int32Array): Reached[] | Disagreement {
     const stepper = this.#stepper;
@@ -288,7 +279,7 @@ export class CrossCheck {
     return reached;
   }
 
-  /** An ignored message enables no standard fault, such as a loss: these are taken from the state without ignored messages. */
+  /** Recomputes the steps of standard faults without ignored messages, which must not enable a fault like loss. */
   #withFaultsOf(settled: Parts, from: Parts, successors: readonly Successor[]): readonly Successor[] {
     const isFault = ({ instance }: Successor): boolean => isOfFaults(instance);
     if (!successors.some(isFault) || settled.every((part, at) => part === from[at])) return successors;
@@ -310,7 +301,7 @@ export class CrossCheck {
     return one === undefined ? null : one.property.name + one.instance;
   }
 
-  /** Searches all states from the initial ones. Gives up if they are many under all names and with ignored messages. */
+  /** Searches from the initial states, without symmetry and with ignored messages. Gives up if there are too many. */
   #searchWhole(distinct: number): Disagreement | "given up" | null {
     // The steps of m.startAfter are named as in a trace, which has no ignored messages.
     const { model } = this.#stepper;
@@ -348,8 +339,6 @@ export class CrossCheck {
     return { what, ...this.#at(this.#valuesOf(first), first) };
   }
 
-  // --- values and ids --------------------------------------------------------------------------------
-
   /** Returns the values of parts for the copy of the model, which has its own id objects. */
   #valuesOf(ids: Int32Array): Parts {
     return Array.from({ length: this.#stepper.model.slotCount }, (_, at) => this.#valueAt(ids, at));
@@ -367,7 +356,7 @@ export class CrossCheck {
     return this.#values.get(key);
   }
 
-  /** Forgets decoded values if they are many. Equal parts of a state and its successors are to be one object. */
+  /** Empties a large cache. Call it between states: a state and its successors must share their equal parts. */
   #makeRoom(): void {
     if (this.#valueBytes < VALUE_BYTES_MAX) return;
     this.#values.clear();
@@ -380,7 +369,7 @@ export class CrossCheck {
     const ids = known?.slice() ?? new Int32Array(model.slotCount);
     after.forEach((value, at) => {
       if (known !== null && value === before[at]) return;
-      // Buckets and keys are found by the id objects of the search's own model.
+      // Buckets and keys are looked up by the id objects of the search's model, so the value is decoded for that model.
       values.put(ids, at, values.isSplitAt(at) ? parts.codec.decode(parts.codec.encode(value)) : value);
     });
     return ids;
@@ -415,10 +404,10 @@ interface Reached {
   readonly state: number;
 }
 
-/** Returns how many states of each level to test, so that there are about `statesMax` in all. */
+/** Returns how many states of each level to test, so that the total is about `statesMax`. */
 function shareOf(widths: readonly number[], statesMax: number): number {
   const taken = (share: number): number => widths.reduce((sum, width) => sum + Math.min(share, width), 0);
-  // Where levels are many, only some of them are tested.
+  // With many levels the share is below 1, so only some levels are tested.
   let share = Math.min(1, statesMax / widths.length);
   while (taken(2 * share) <= statesMax && taken(2 * share) > taken(share)) share *= 2;
   return taken(share) === taken(Number.POSITIVE_INFINITY) ? Number.MAX_SAFE_INTEGER : share;

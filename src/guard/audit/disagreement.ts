@@ -1,11 +1,11 @@
-/** Decides what follows if the search and the second opinion disagree about a state. */
+/** Decides the outcome when the search and the cross-check disagree about a state. */
 
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { Audit, auditRenamings } from "./audit.ts";
 import type { AuditContext } from "./audited-evaluation.ts";
 import type { Disagreement } from "./cross-check.ts";
 
-/** It is not known which of the two is right, so there is no verdict. */
+/** The run has no verdict, because it is unknown whether the search or the cross-check is right. */
 class DisagreementError extends Error {
   override readonly name = "DisagreementError";
 
@@ -14,13 +14,12 @@ class DisagreementError extends Error {
   }
 }
 
-/** A plan that audits every run. */
+/** A plan that gives every evaluation the full audit. */
 const ALL = { isChosen: () => true, isSample: false };
 
 /**
- * Audits all functions of the spec in the state. If one of them is not pure or not symmetric, it has more than one
- * answer, and the spec is refused. Otherwise the search is wrong, or the cause is one that the audit cannot see:
- * throws.
+ * Audits all functions of the spec in the state. If one is impure or asymmetric, the spec is refused. Otherwise this
+ * throws, because the search is wrong or the audit cannot see the cause.
  */
 export function settle(disagreement: Disagreement, context: AuditContext, specErrors: SpecErrors): void {
   const renamings = auditRenamings(context.model, context.parts.names);

@@ -1,24 +1,21 @@
 /**
- * Tests the claims of Model.ignore at the end of a search. An ignored message leaves the network, so no behaviour may
+ * Verifies the claims of `m.ignore` at the end of a search. An ignored message leaves the network, so no behaviour may
  * depend on it:
- * - if it were delivered all the same, it would change nothing, whatever the rest of the state is
- *   (ignored-deliveries.ts);
- * - it stays ignored whatever happens to its receiver;
- * - if something waits until it is gone, some action takes it. On a FIFO network the messages behind it wait, elsewhere
- *   `sendOnce` and actions that look into the network;
- * - no action does more if it finds the message in the network than if it does not (ignored-looks.ts).
+ * - Its delivery would change nothing, whatever the rest of the state is (ignored-deliveries.ts).
+ * - It stays ignored, whatever happens to its receiver.
+ * - Some action consumes it, if anything waits until it is gone: later messages on a FIFO network, `sendOnce`, or an
+ *   action that reads the network.
+ * - No action gains a successor by finding it in the network (ignored-looks.ts).
  *
- * Every value that the deciding variable of a node has had is tried with every message that was ever made for that
- * node, under all names. States are stored under other names than those in which they were reached, so a value and a
- * message may meet that no worker has seen together. Every change of a value is tried with the messages that were
- * ignored before it. Each worker does this once, at the end, for the values and changes that it has seen. If a
- * checkpoint may be written, the notes are also stored among the parts, because a process that resumes the search has
- * not seen the changes.
+ * Every value that a receiver has had is tried with every message ever made for that receiver, under all renamings.
+ * States are stored renamed, so a value and a message may meet although no worker has seen them together. Every change
+ * of a value is tried with the messages that were ignored before the change. Each worker tests the values and changes
+ * that it has seen. If checkpoints are on, it also stores them as notes among the parts, for the process that restores
+ * the search.
  *
- * A message that no action takes may keep a state from being a deadlock. If the search found one, it is repeated with these
- * messages.
- *
- * A limit or an interrupt ends these trials, too. Then the claims are not shown, and the search has no verdict.
+ * A message that no action consumes may keep a state from being a deadlock. So if the search found a deadlock, it
+ * restarts with these messages. If a limit or an interrupt ends the trials, the claims are unproven, and the run has no
+ * verdict.
  */
 
 import { IgnoreOffWanted, offForDeadlock, reducedNetworks } from "../../engine/ignore/ignore-off.ts";
@@ -42,7 +39,7 @@ interface Change {
   readonly action: string | null;
 }
 
-/** Number of values or changes that are tried between two calls of `mustEnd`. */
+/** `mustEnd` is called once per this many values or changes. */
 const ASKED_EVERY = 64;
 
 export class IgnoredAudit {
@@ -56,30 +53,30 @@ export class IgnoredAudit {
   readonly #swaps: readonly Renaming[];
   readonly #chosen: ChosenValues;
   readonly #looks: IgnoredLooks;
-  /** By location of a receiver's variable: the values that it had, and its changes by both parts and the action. */
+  /** By slot of a receiver's variable: its past values, and its changes, keyed by both parts and the action. */
   readonly #values: (Set<number> | undefined)[] = [];
   readonly #changes: (Map<string, Change> | undefined)[] = [];
-  /** Networks that this worker has seen an action look into, by ordinal. */
+  /** The ordinals of the networks that this worker has seen an action read. */
   readonly #lookedInto = new Set<number>();
-  /** Operations whose message was noted as sent once. */
+  /** The `sendOnce` operations that have been noted. */
   readonly #sentOnce = new Set<number>();
-  /** A state of the model, the first that was seen. */
+  /** The first state that was seen. Trials take the values of other variables from it. */
   #state: Int32Array | null = null;
-  /** By receiver and the fields that are compared: values, and changes, that differ in these fields. */
+  /** The caches of `#differentIn` and `#changesIn`, by receiver and mask of fields. */
   readonly #different = new Map<string, readonly number[]>();
   readonly #differentChanges = new Map<string, readonly Change[]>();
-  /** By link, the fields chosen in its receiver, what they hold, and the fields that `ignore` reads. */
+  /** The cache of `#missingAt`, by link, the receiver's chosen fields and values, and the fields that tests read. */
   readonly #missing = new Map<string, readonly Missing[]>();
-  /** By network: all messages, by the location of their receiver's variable. */
+  /** The cache of `sentOn`. */
   readonly #sent = new Map<StateVariable, Map<number, readonly Sent[]>>();
-  /** Networks with an ignored message that no action takes, by ordinal. */
+  /** The ordinals of the networks with an ignored message that no action consumes. */
   readonly #untaken = new Set<number>();
   readonly #isKept: boolean;
   #asked = 0;
 
   /**
-   * `tell` is called with each wrong claim, in no fixed order. `mustEnd`: whether a limit or an interrupt ends the
-   * search. `isKept`: whether notes are stored for `restore` in another process.
+   * `report` is called with each wrong claim, in no fixed order. `mustEnd` returns whether a limit or an interrupt ends
+   * the search. `isPersisted` says whether to store the notes for `restore` in another process.
    */
   constructor(
     context: {
@@ -112,10 +109,7 @@ export class IgnoredAudit {
       }
   }
 
-  /**
-   * Notes a change of a part in a state, and the action that made it, if known. In an initial state `before` equals
-   * `after`.
-   */
+  /** Notes that a part changed in the state `ids`, and by which action, if known. Initially `before` equals `after`. */
   note(slot: number, before: number, after: number, ids: Int32Array, action: string | null): void {
     const values = this.#values[slot];
     if (values === undefined) return;
@@ -131,10 +125,7 @@ export class IgnoredAudit {
     this.#parts.keepNote([slot, before, after, by]);
   }
 
-  /**
-   * Notes a network that an action looks into. It is stored among the parts, as all workers need it: each tries all
-   * messages.
-   */
+  /** Notes a network that an action reads. All workers need the note, so it is stored among the parts. */
   #noteNetwork(network: number): void {
     if (this.#lookedInto.has(network)) return;
     this.#lookedInto.add(network);
@@ -159,7 +150,6 @@ export class IgnoredAudit {
     if (this.#isKept) this.#parts.keepNote([NOTE.state, ...ids]);
   }
 
-  /** Notes a run of an action. */
   noteRun(instance: Look["instance"], message: number, ids: Int32Array, run: Run): void {
     if (!isOfFaults(instance))
       for (const { slot } of run.reads)
@@ -169,7 +159,7 @@ export class IgnoredAudit {
       this.#parts.keepNote([NOTE.look, instance.ordinal, message, ...ids]);
   }
 
-  /** Takes the notes of the search that this process resumes. */
+  /** Loads the notes from the checkpoint that this process has restored. */
   restore(): void {
     for (const [about, ...rest] of [...this.#parts.notes()]) {
       if (about === NOTE.state) this.#state ??= Int32Array.from(rest);
@@ -188,8 +178,8 @@ export class IgnoredAudit {
   }
 
   /**
-   * Tests all claims at the end of the search. Reports messages that were not ignored after all, for each network the
-   * first by its text. Returns false if a limit ended it before all claims were shown.
+   * Tests all claims at the end of the search. For each network, reports the first message, in the order of their
+   * texts, for which a claim is wrong. Returns false if a limit ended the tests early.
    */
   finish(): boolean {
     if (this.#state === null) return true;
@@ -209,7 +199,7 @@ export class IgnoredAudit {
     return this.#tryLooks();
   }
 
-  /** Whether the search must end here. Calls `mustEnd` only once in ASKED_EVERY times. */
+  /** Whether the search must end. Calls `mustEnd` only on every ASKED_EVERY-th read. */
   get #isOver(): boolean {
     return ++this.#asked % ASKED_EVERY === 0 && this.#mustEnd();
   }
@@ -239,21 +229,19 @@ export class IgnoredAudit {
     return sorted;
   }
 
-  // --- deliveries ------------------------------------------------------------------------------------
-
   /**
-   * Delivers a message to every value that its receiver has had and for which it is ignored. Values that agree on all
-   * fields that decide what the message does are tried once. Returns what is wrong, or null.
+   * Delivers a message to each value of its receiver for which it is ignored. Values that agree on all fields that
+   * affect the delivery are tried once. Returns the fault in the claim, "unknown" if a limit ended the test, or null.
    */
   #expectIdle(receiver: number, one: Sent, deliveries: IgnoredDeliveries): string | "unknown" | null {
     const { message, link } = one;
-    // By the fields that a delivery looked at: the contents of these fields for which it did nothing.
+    // By mask of the fields that a delivery read: the projections for which the delivery had no effect.
     const idle = new Map<number, Set<number>>();
     const viewOf = (looked: number, value: number): number =>
       this.#chosen.viewsOf(this.#parts.kindAt[receiver], looked).of(value);
     const isIdle = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
       const isIgnored = this.#ignored.isIgnored(link, message, value);
-      // This question may have read more fields than any before, so they are looked up after it.
+      // `isIgnored` may have read new fields, so the mask is fetched after the call.
       const asked = this.#ignored.positionsAsked(link);
       if (!isIgnored) return { trial: null, seen: asked };
       for (const [looked, views] of idle)
@@ -273,7 +261,7 @@ export class IgnoredAudit {
         if (this.#isOver) return "unknown";
         const found = isIdle(value);
         if (found.trial !== null && wrongWith(found.trial, one) !== null)
-          // The order of the values depends on which worker reached them first, so the least of all texts is reported.
+          // The order of the values depends on the workers, so the least text is reported, to be deterministic.
           return this.#least(this.#values[receiver]!, (each) => {
             const { trial } = isIdle(each);
             const wrong = trial === null ? null : wrongWith(trial, one);
@@ -296,7 +284,7 @@ export class IgnoredAudit {
       .join(" and ");
   }
 
-  /** Returns the least of the texts for some things, null if there is none, or "unknown" if a limit ended it first. */
+  /** Returns the least text of any item, null if no item has a text, or "unknown" if a limit ended the loop first. */
   #least<T>(all: Iterable<T>, text: (one: T) => string | null): string | "unknown" | null {
     let least: string | null = null;
     for (const one of all) {
@@ -307,7 +295,7 @@ export class IgnoredAudit {
     return least;
   }
 
-  /** Returns values that a receiver has had, one for each content of the fields in `seen`. */
+  /** Returns values that a receiver has had, one for each projection onto the fields in `seen`. */
   #differentIn(receiver: number, seen: number): readonly number[] {
     const key = `${receiver} ${seen}`;
     let different = this.#different.get(key);
@@ -321,9 +309,7 @@ export class IgnoredAudit {
     return different;
   }
 
-  // --- changes ---------------------------------------------------------------------------------------
-
-  /** Tests that an ignored message stays ignored after each change of its receiver. Returns what is wrong, or null. */
+  /** Tests that an ignored message stays ignored after each change of its receiver. Returns as the test above. */
   #expectLasting(receiver: number, { message, link }: Sent): string | "unknown" | null {
     const isForgotten = ({ before, after }: Change): boolean =>
       this.#ignored.isIgnored(link, message, before) && !this.#ignored.isIgnored(link, message, after);
@@ -346,7 +332,7 @@ export class IgnoredAudit {
     return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
   }
 
-  /** Returns changes of the fields in `seen` of a receiver, one for each pair of contents. */
+  /** Returns the changes of a receiver's fields in `seen`, one for each pair of old and new projection. */
   #changesIn(receiver: number, seen: number): readonly Change[] {
     const key = `${receiver} ${seen}`;
     let different = this.#differentChanges.get(key);
@@ -363,9 +349,7 @@ export class IgnoredAudit {
     return different;
   }
 
-  // --- looks -----------------------------------------------------------------------------------------
-
-  /** Tries the noted runs that may depend on ignored messages. Returns false if a limit ended it before. */
+  /** Tries the noted evaluations that may depend on ignored messages. Returns false if a limit ended the trials. */
   #tryLooks(): boolean {
     const text = (look: Look): string | null => {
       const noticed = this.#looks.try(look, (...about) => this.#missingAt(...about));
@@ -384,10 +368,7 @@ export class IgnoredAudit {
     return true;
   }
 
-  /**
-   * Returns the messages that are ignored on a link in some state that has the chosen fields of the receiver in common
-   * with `choice`.
-   */
+  /** Returns the messages that are ignored on a link for some value of the receiver that agrees with the choice. */
   #missingAt(link: number, { ids, chosen }: Choice): readonly Missing[] {
     const receiver = this.#ignored.receiverAt[link];
     const kind = this.#parts.kindAt[receiver];
@@ -415,8 +396,6 @@ export class IgnoredAudit {
       if (asked === this.#ignored.positionsAsked(link)) return missing;
     }
   }
-
-  // --- common ----------------------------------------------------------------------------------------
 
   #refusal(network: StateVariable, receiver: number, message: number, what: string): RuleError {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]].describe(receiver);

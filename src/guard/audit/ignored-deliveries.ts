@@ -1,16 +1,13 @@
 /**
- * Tests that the delivery of an ignored message (Model.ignore) changes nothing, whatever the rest of the state is.
+ * Tests that the delivery of an ignored message (`m.ignore`) changes nothing, whatever the rest of the state is.
  *
- * A delivery that reads only the receiver's variable is tried once. If it reads another variable, or changes one
- * without reading it, it is tried with every value that any variable of that kind ever had, under all names; values
- * that agree on what was read are tried once. Some of these combinations may occur in no reachable state. So what is
- * shown here holds for every state, and a claim that is true only because certain values never meet is refused. The
- * rest of the network is not known, as ignored messages have left it: for a delivery that looks into the network
- * nothing can be shown.
+ * A delivery that reads only the receiver's variable is tried once. If it reads or changes another variable, it is
+ * tried with every value that this variable ever had (chosen-values.ts). Some combinations may be unreachable, so the
+ * result holds for every state, but a claim that is true only because certain values never meet is refused. Nothing can
+ * be shown for a delivery that reads the network, because the stored network lacks the ignored messages.
  *
- * A node that is down or cut off receives nothing, ignored or not. So deliveries are tried without these faults. But
- * others may wait until the message is gone from the network: whether some action takes it is tried with the faults,
- * too.
+ * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. Whether
+ * some action consumes the message is also tested with the faults, because other actions may wait until it is gone.
  */
 
 import { attempted } from "../../engine/evaluation/attempted.ts";
@@ -21,19 +18,19 @@ import type { CompiledOutcome, Transitions } from "../../engine/transitions/tran
 import type { Model } from "../../spec/model/model.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 
-/** Largest number of runs of one delivery for one value of the receiver. */
+/** The most evaluations of one delivery for one value of the receiver. */
 const RUNS_MAX = 10_000;
 
 export interface Trial {
-  /** Says what the delivery does, or why that is not known, as the end of a sentence; null if it does nothing. */
+  /** The end of a sentence that says what the delivery does, or why that is unknown; null if it does nothing. */
   readonly effect: string | null;
-  /** Positions of the receiver's fields that decide the effect, as bits; all bits for the whole part. */
+  /** The bit mask of the receiver's fields that decide the effect. */
   readonly seen: number;
-  /** Whether an action takes the message out of the network in every state in which no fault prevents it. */
+  /** Whether an action consumes the message in every state in which no fault prevents the delivery. */
   readonly isTaken: boolean;
-  /** Whether an action takes it whatever nodes are down and links are cut. */
+  /** Whether an action consumes the message even while nodes are down or links are cut. */
   readonly isAlwaysTaken: boolean;
-  /** Locations of other variables on which the effect depends, with their parts. */
+  /** The slots of other variables on which the effect depends, with their parts. */
   readonly where: readonly (readonly [location: number, part: number])[];
 }
 
@@ -78,9 +75,7 @@ export class IgnoredDeliveries {
     return this.#model.variables[this.#parts.kindAt[slot]];
   }
 
-  /**
-   * Delivers a message to a receiver. `receiver`: the location of its variable; `value`: the part that it has there.
-   */
+  /** Tries the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` is its part. */
   try(link: number, message: number, receiver: number, value: number): Trial {
     const ids = this.#base.slice();
     ids[receiver] = value;
@@ -109,8 +104,8 @@ export class IgnoredDeliveries {
   }
 
   /**
-   * Tries a delivery with all values of the variables that it looks at and that have no chosen value yet. Returns what
-   * it does, or null. If it does something, the values that show it stay chosen.
+   * Tries a delivery with all values of the fields that it reads and that are not chosen yet. Returns a description of
+   * its effect, or null if it has none. After an effect, the values that caused it stay chosen.
    */
   #explore(attempt: Attempt): string | null {
     const { instance, message, receiver, ids } = attempt;
@@ -145,7 +140,7 @@ export class IgnoredDeliveries {
     return null;
   }
 
-  /** Applies the steps of an outcome to the state. Notes in `untried` which fields of other variables they change. */
+  /** Applies the operations of an outcome to the state. Appends the changed fields of other variables to `untried`. */
   #after(
     attempt: Attempt,
     steps: CompiledOutcome["steps"],
@@ -159,7 +154,7 @@ export class IgnoredDeliveries {
       const slot = steps[n];
       const code = steps[n + 1];
       if (slot === instance.slot) {
-        // On its own link the delivery may only take the message, once.
+        // On its own link, the delivery may only remove the message, once.
         if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
         isTaken = true;
         continue;

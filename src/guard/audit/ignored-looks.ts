@@ -1,12 +1,11 @@
 /**
- * Tests that no action can do more because of messages that their receiver ignores (Model.ignore). These have left the
- * network, so what an action would do with them is in no state that the search sees, and a violation there would be
- * missed.
+ * Tests that no action gains a successor from messages that their receiver ignores (`m.ignore`). These messages have
+ * left the network, so the search would miss such a successor, and any violation after it.
  *
- * An action that looks into such a network is tried with any further messages there: with them it may do less, not
- * more. An action that waits until the network is empty does less, and that can be shown whatever else the network
- * holds. All other runs are tried at the end of the search, with the messages that a receiver may ignore by then. So
- * are runs that take a message out of the network without receiving it, and do something besides.
+ * An action that reads such a network is first tried with arbitrary further messages, which may only remove outcomes.
+ * An action that waits for an empty network passes this test. An evaluation that fails it is tried again at the end of
+ * the search, with only the messages that a receiver may ignore. So is an evaluation that discards a message without
+ * receiving it and also does something else.
  */
 
 import { attempted } from "../../engine/evaluation/attempted.ts";
@@ -19,13 +18,13 @@ import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";
 
-/** Largest number of runs of one action for one state. */
+/** The most evaluations of one action for one state. */
 const RUNS_MAX = 10_000;
 
-/** A run of an action that may depend on ignored messages. */
+/** An evaluation of an action that may depend on ignored messages. */
 export interface Look {
   readonly instance: Instance;
-  /** The message that it receives, or -1. */
+  /** The message that the action receives, or -1. */
   readonly message: number;
   readonly ids: Int32Array;
 }
@@ -46,19 +45,19 @@ export interface Noticed {
   readonly what: string;
 }
 
-/** A run that does more with further messages than without, or (`isKnown` false) may do so. */
+/** Evidence that further messages give an evaluation a new outcome. If `isKnown` is false, they only may do so. */
 interface More {
   readonly because: unknown;
   readonly isKnown: boolean;
 }
 
-/** A run of an action under trial, with the values that were chosen for what it looks at. */
+/** An evaluation under trial, with the chosen values of the fields that it reads. */
 interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
-  /** The run in the same state without further messages. */
+  /** The evaluation in the same state without further messages. */
   readonly run: Run;
-  /** Returns the further messages that a link may hold. Null: it may hold any. */
+  /** Returns the further messages that a link may hold. If null, a link may hold any. */
   readonly others: ((link: number) => readonly unknown[]) | null;
   runCount: number;
 }
@@ -68,7 +67,7 @@ class NotKnown extends Error {
 }
 
 export class IgnoredLooks {
-  /** Runs that are tried when all messages are known. */
+  /** The evaluations to try at the end, when all messages are known. */
   readonly pending: Look[] = [];
   readonly #parts: PartStore;
   readonly #transitions: Transitions;
@@ -82,7 +81,7 @@ export class IgnoredLooks {
     this.#values = values;
   }
 
-  /** Notes a run of an action. Returns whether it must be tried at the end. */
+  /** Notes an evaluation of an action. Returns whether it must be tried at the end. */
   note(instance: Instance, message: number, ids: Int32Array, run: Run): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
@@ -101,7 +100,7 @@ export class IgnoredLooks {
     return { instance, message, ids: ids.slice(), chosen, run, others, runCount: 0 };
   }
 
-  /** Returns the messages that a run takes out of a network without receiving them, if it also does something else. */
+  /** Returns the messages, other than the received one, that are removed by outcomes that also do something else. */
   #takenBy({ outcomes }: Run, received: number): { readonly link: number; readonly message: number }[] {
     return outcomes.flatMap(({ steps }) => {
       const taken: { link: number; message: number }[] = [];
@@ -115,10 +114,7 @@ export class IgnoredLooks {
     });
   }
 
-  /**
-   * Runs an action with ignored messages in states like the one in which it ran. Returns what it does with such a
-   * message, or null.
-   */
+  /** Evaluates an action with ignored messages in the network. Returns a message that it reacts to, or null. */
   try(look: Look, missingAt: MissingAt): Noticed | null {
     const { instance, message, ids } = look;
     const run = attempted(() => this.#transitions.observe(instance, message, ids));
@@ -140,7 +136,7 @@ export class IgnoredLooks {
     const found = this.#more(attempt);
     if (found === null) return null;
     const first = missing.get(found.because) ?? [...missing.values()][0];
-    // If no message can be missing there, it does not matter what the action asks.
+    // If no message on these links can be ignored, the action's queries do not matter.
     if (first === undefined) return null;
     const what = found.isKnown
       ? `${name} does something when it finds it in the network`
@@ -149,8 +145,8 @@ export class IgnoredLooks {
   }
 
   /**
-   * Repeats a run with further messages on all links, for all answers that the links could then give. Returns null if
-   * the run never does more than without them.
+   * Repeats an evaluation with further messages on all links, once for each sequence of answers that the links could
+   * give. Returns null if no repetition has a new outcome.
    */
   #more(attempt: Attempt): More | null {
     const { run, others } = attempt;
@@ -159,8 +155,7 @@ export class IgnoredLooks {
     while (++attempt.runCount < RUNS_MAX) {
       const { made, isKnown } = this.#runWith(attempt, answers);
       const because = answers.findLast(({ isYes }) => isYes)?.because ?? null;
-      // After a question without an answer the function may catch the error and go on, but what it does then shows
-      // nothing.
+      // After `giveUp`, the function may catch the error and continue, but its result then proves nothing.
       if (!isKnown) return { because, isKnown };
       const unchosen = made?.reads.find(
         (read) => !this.#values.isChosen(attempt, read.slot, this.#values.lookedAt(read, attempt.ids)),
@@ -183,10 +178,7 @@ export class IgnoredLooks {
     return this.#values.forAll(attempt, read.slot, looked, () => this.#more(attempt));
   }
 
-  /**
-   * Runs the action once. `answers`: to the questions that it asks the links, in order. Further questions are answered
-   * with no, and added.
-   */
+  /** Evaluates the action once. The links give `answers` in order; further queries are answered no, and appended. */
   #runWith(
     { instance, message, ids, others }: Attempt,
     answers: { isYes: boolean; because: unknown }[],
@@ -221,14 +213,14 @@ export class IgnoredLooks {
 }
 
 /**
- * Whether the instance is a step of a fault that every model can have. If it loses or duplicates an ignored message, or
- * breaks a connection that holds one, it changes nothing but the budget of such faults.
+ * Returns whether the instance belongs to a standard fault. If such a fault loses or duplicates an ignored message, or
+ * breaks a connection that holds one, it changes only its own budget.
  */
 export function isOfFaults({ action }: Instance): boolean {
   return action.transport !== null || action.isStandardFault === true;
 }
 
-/** Describes the outcomes of a run, for comparison. */
+/** Describes the outcomes of an evaluation, for comparison. */
 function toldOf({ outcomes }: Run): string[] {
   return outcomes.map(({ steps, fault }) => `${fault} ${steps.join()}`);
 }

@@ -8,7 +8,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import type { Trial } from "./ignored-deliveries.ts";
 
-/** A message for a node, by id, with the link that it is sent on. */
+/** The id of a message, and the slot of the link that it is sent on. */
 export interface Sent {
   readonly message: number;
   readonly link: number;
@@ -16,18 +16,18 @@ export interface Sent {
   readonly waiting: readonly Waiting[];
 }
 
-/** Something that waits until an action takes the message. */
+/** Something that is blocked until an action consumes the message. */
 interface Waiting {
   /** The end of a sentence in the error message. */
   readonly text: string;
-  /** Whether the message must also be taken while its receiver is down or cut off. */
+  /** Whether the message must also be consumed while its receiver is down or cut off. */
   readonly withFaults: boolean;
 }
 
 /**
- * The first word of a note: the location of a change, or one of these. `state`: a state of the model. `look`: a run to
- * try at the end. `network`: a network that an action looks into. `sentOnce`: a message that an outcome sends with
- * `sendOnce` while it also does something else.
+ * The first word of a note is the slot of a change, or one of these tags. `state`: a state of the model. `look`: an
+ * evaluation to try at the end. `network`: a network that an action reads. `sentOnce`: a message that an outcome sends
+ * with `sendOnce` while it also does something else.
  */
 export const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
 
@@ -54,11 +54,10 @@ export function sentOn(
     const link = locateMessage(network, value);
     const receiver = ignored.receiverAt[link];
     const waiting: Waiting[] = [];
-    // The messages behind it are for the same node, so a fault that keeps this one from its receiver keeps them, too.
+    // The later messages have the same receiver, so a fault that blocks this message blocks them too.
     if (network.role === "channel")
       waiting.push({ text: "and what comes after it waits", withFaults: false });
-    // An outcome that only sends the message again leads to no other state, so faults matter only if an outcome does
-    // more.
+    // An outcome that only resends the message gives no new state, so faults matter only if an outcome does more.
     if (sentOnce.has(message))
       waiting.push({
         text: "and sendOnce waits until it is gone",

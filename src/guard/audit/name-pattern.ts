@@ -1,8 +1,8 @@
 /**
- * A hash of the input of a run that is the same under all names. The audit chooses and counts runs by it.
+ * A hash of an evaluation's input that renaming does not change. The audit chooses and counts evaluations by it.
  *
- * It sums up how each name occurs in the whole input, so two votes for one node differ from votes for two nodes.
- * Different inputs can still have the same hash. So it decides which runs to audit, and no result is looked up by it.
+ * It summarizes how each scalarset member occurs in the whole input, so two votes for one node differ from votes for
+ * two nodes. Different inputs can still collide, so no result is ever looked up by this hash.
  */
 import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
@@ -17,7 +17,7 @@ export class NamePattern {
     this.#sums = new Int32Array(parts.names.nameCount);
   }
 
-  /** Adds how names occur in a part. `salt`: a hash of the place where the part was found. */
+  /** Adds the occurrences of scalarset members in a part. `salt` is a hash of the variable and field that hold it. */
   addPart(kind: number, id: number, slot: number, salt: number): void {
     const nameless = this.#parts.addPattern(kind, id, slot, salt, this.#sums);
     this.#nameless = (this.#nameless + nameless) | 0;

@@ -1,7 +1,6 @@
 /**
- * What the collections and records of Immutable.js let pass, and no spec can mean: to compare two of them with `<`, which
- * compares their texts, and to look for a literal among values. They are refused in threads
- * that run specs, and nowhere else: the library is not ours.
+ * Refuses two uses of Immutable.js that no spec can intend: comparing collections or records with `<`, which compares
+ * their texts, and looking for a literal among values. Only threads that run specs are patched, not a user's process.
  */
 import { Collection, Map as ImmutableMap, Set as ImmutableSet, isCollection, List, Record } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -13,7 +12,7 @@ export function refuseMisuse(): void {
   }
 }
 
-/** By type: methods that look for a member by its value. `get` of a Map is called too often. */
+/** The methods that look for a member by value. `get` of Map is omitted, because it is called too often. */
 const LOOKUPS = [
   [List.prototype, ["includes", "contains", "indexOf", "lastIndexOf"]],
   [ImmutableSet.prototype, ["has", "includes", "contains"]],
@@ -26,7 +25,7 @@ interface Iterated {
   readonly __iterate: (each: (item: unknown, key: unknown) => boolean) => number;
 }
 
-/** An object or array is found by identity alone, and what a state has was made anew: no literal is ever among it. */
+/** Refuses a failed look-up of a literal. Literals are compared by identity, so a decoded state never contains one. */
 function refuseLiterals(): void {
   for (const [prototype, names] of LOOKUPS)
     for (const name of names) {
@@ -49,7 +48,7 @@ function isLiteral(value: unknown): boolean {
   );
 }
 
-/** A collection that a function has made for itself may hold literals, and find them. */
+/** Throws unless the collection is empty or holds literals, as one that the function has built itself may. */
 function expectLiterals(collection: Iterated, method: string): void {
   let first: unknown = null;
   collection.__iterate((item, key) => {

@@ -1,4 +1,4 @@
-/** Loads a spec so that its own files cannot ask clocks or for random numbers (see guard/patches/clocks.ts). */
+/** Refuses clocks and random numbers in a spec's own files while the spec loads (see clocks.ts). */
 
 import type { Bundle } from "../../check/load/bundle.ts";
 import { specErrorWhileLoading } from "../../engine/evaluation/evaluate-spec.ts";
@@ -14,7 +14,7 @@ export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promi
   }
 }
 
-/** The same for a function that returns at once. */
+/** The synchronous form of `withoutNondeterminism`. */
 export function withoutNondeterminismNow<T>(bundle: Bundle, load: () => T): T {
   const end = begin(bundle);
   try {
@@ -24,7 +24,7 @@ export function withoutNondeterminismNow<T>(bundle: Bundle, load: () => T): T {
   }
 }
 
-/** Throws the rule that the spec broke, even if a `try` in it caught the error. */
+/** Throws the spec error of the load, if there was one, even if a `try` in the spec caught it. */
 function unbroken<T>(loaded: T): T {
   const broken = specErrorWhileLoading();
   if (broken !== null) throw broken;

@@ -22,23 +22,23 @@ import { orderReads } from "../../spec/values/order-reads.ts";
 let isWatching = false;
 
 /**
- * Methods of Set and Map whose result is the same for every order. Functions that they are given are called in some order;
- * one that remembers what it was called with is impure.
+ * The methods of Set and Map whose result does not depend on the order. They call their callbacks in some order, but
+ * only an impure callback can observe that.
  */
 const FREE_OF_ORDER =
   "constructor toString toSource inspect equals hashCode get getIn has hasIn includes contains isEmpty isSubset every some " +
   "filter filterNot add set setIn remove delete removeIn deleteIn removeAll deleteAll clear update updateIn " +
   "withMutations asMutable asImmutable wasAltered";
 
-/** The same of methods that are made of others, which are not. */
+/** Methods whose result does not depend on the order, although they call methods that note a read. */
 const FREE_AS_WHOLE =
   "isSuperset count countBy groupBy partition map flatten flatMap chain union intersect subtract merge " +
   "mergeWith mergeIn mergeDeep mergeDeepWith mergeDeepIn concat toSet toMap";
 
-/** The same of Sets alone: in a Map several entries may come to have one key, and the last one stays. */
+/** These are independent of order only for a Set. In a Map, entries may get the same key, and the last one wins. */
 const FREE_IN_SETS = ["flatten", "flatMap"];
 
-/** Has the Sets and Maps of this thread note it from now on. */
+/** Patches the Sets and Maps of this thread. */
 export function watchOrderReads(): void {
   if (isWatching) return;
   isWatching = true;
@@ -54,7 +54,7 @@ export function watchOrderReads(): void {
   for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
   // `toJS` makes arrays and objects of inner collections by a private method.
   for (const { prototype } of [List, Stack, Record]) wrap(prototype, "toJS", notingTraversals);
-  // These go through inner collections by a private method, and the result has their order.
+  // `flatten` traverses inner collections by a private method, and its result has their order.
   for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
     wrap(prototype, "flatten", notingInner);
 }
@@ -88,7 +88,7 @@ function notingInner(original: Method): Method {
 
 type Method = (this: ImmutableSet<unknown>, ...given: unknown[]) => unknown;
 
-/** Names of all methods that an object has, its own and inherited ones, without those that the library keeps to itself. */
+/** Returns the names of an object's own and inherited methods, except the library's private ones. */
 function methodsOf(object: object): Set<string | symbol> {
   const found = new Set<string | symbol>();
   for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at) as object)
@@ -106,7 +106,7 @@ function wrap(prototype: object, name: string | symbol, wrapper: (original: Meth
   Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
 }
 
-/** A method that notes that it was called. */
+/** Wraps a method so that each call on an unordered collection with several members notes a read. */
 function noting(original: Method): Method {
   return function (...given) {
     if (!orderReads.wasRead && this.size > 1 && !isOrdered(this)) orderReads.wasRead = true;
@@ -115,8 +115,8 @@ function noting(original: Method): Method {
 }
 
 /**
- * A method that notes only what the functions do that it is given. What has an order takes over the order of what it is given,
- * and a Map that of entries which are no Map: there all is noted.
+ * Wraps a method so that only the reads of its callbacks are noted. In two cases the result depends on an argument's
+ * order, so all reads are noted: `this` is ordered, or `this` is a Map and an argument is a collection without keys.
  */
 function ignoring(original: Method): Method {
   return function (...given) {

@@ -1,4 +1,4 @@
-/** The console of threads that run a spec: what it prints goes to standard error, with ids by their names. */
+/** Patches `console` and `process.exit` in the threads that run a spec. */
 import { Console } from "node:console";
 import { Collection, isKeyed, isList, isRecord, isSet, isStack, Record } from "immutable";
 import { SpecError } from "../../spec/errors.ts";
@@ -8,7 +8,7 @@ type Inspect = (value: unknown, options: unknown) => string;
 
 let isMuted = false;
 
-/** Functions of a spec are asked a second time, and what they print then was printed before. */
+/** Silences the console while functions of a spec are evaluated again, so that their output is not repeated. */
 export function mute(on: boolean): void {
   isMuted = on;
 }
@@ -26,7 +26,7 @@ export function replaceConsole(): void {
   });
 }
 
-/** Has the collections and records of Immutable.js printed by what is in them, not by how they are built. */
+/** Makes the collections and records of Immutable.js print their contents, not their internal structure. */
 function printImmutable(): void {
   const asContents = function (this: unknown, _depth: number, options: unknown, inspect: Inspect): string {
     const [name, contents] = contentsOf(this);

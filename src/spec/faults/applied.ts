@@ -1,31 +1,31 @@
-/** What a fault was applied to: a report names it, so that a reader sees what a verdict does not speak about. */
+/** The scope of a fault. Reports print it, so that a reader sees what the verdict does not cover. */
 import type { StateVariable } from "../state/state-variable.ts";
 
 export interface AppliedFault {
-  /** The name of its budget. */
+  /** The name of the fault's budget. */
   readonly name: string;
   readonly limit: number;
-  /** The id set whose members it happens to; left out for a fault of networks. */
+  /** The id set of the affected nodes. Absent for a fault of networks. */
   readonly nodes?: string;
-  /** The networks that it concerns. */
+  /** The affected networks. */
   readonly networks?: readonly string[];
-  /** Variables of which a node forgets all, or what is not persistent. */
+  /** The variables that a node loses, wholly or except for their persistent fields. */
   readonly forgets?: readonly string[];
-  /** What survives: variables, and fields of them. */
+  /** The variables and fields that survive. */
   readonly keeps?: readonly string[];
   /** Actions that a node which is down does not take. */
   readonly stops?: readonly string[];
-  /** Why the node does not take them, if it has not crashed. */
+  /** Why the node does not take the actions in `stops`. Absent if the reason is a crash. */
   readonly status?: "paused" | "damaged";
-  /** Variables, and fields of them, that may get an older value back. */
+  /** The variables and fields that may revert to an older value. */
   readonly corrupts?: readonly string[];
-  /** Set for a restart in a model with clocks: no time passes in it. */
+  /** Set for a restart in a model with clocks, where the restart takes no time. */
   readonly instant?: true;
-  /** Set for a fault that lasts, in a model whose time waits for busy nodes: it does so during this fault, too. */
+  /** Set for a lasting fault if the clock has the option `busy`: time waits for busy nodes during the fault, too. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;
-  /** Networks or actions that it does not concern, each with the reason. */
+  /** The networks or actions that are not affected, each with the reason. */
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 

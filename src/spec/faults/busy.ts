@@ -1,9 +1,9 @@
 /**
- * Whether a busy node keeps time from passing (`busy` of m.clock).
+ * Decides whether a busy node stops time (the option `busy` of `m.clock`).
  *
- * A node that waits for a paused, crashed or unreachable peer would stop time for as long as that fault lasts, and no
- * property would see the fault take time. So during a fault a busy node must be able to finish by steps of its own, which
- * are tried here; otherwise the spec is refused. A `busy` that asks about a kind of fault is taken to know what it does.
+ * A node that waits for a paused, crashed or unreachable peer would stop time while that fault lasts, so no property
+ * would see the fault take time. During a fault, a busy node must therefore be able to finish by its own steps, which
+ * this file tries; otherwise the spec is refused. A `busy` that queries a kind of fault is trusted to handle that kind.
  * A node that may give up waiting passes this test, and is then assumed to give up within the tick (docs/LIMITS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
@@ -58,11 +58,11 @@ function canFinish(s: State, i: Id, busy: Busy, environment: Environment): boole
         }
     return false;
   };
-  // Deliveries come second: to try them makes Tick depend on the network.
+  // Deliveries are tried second, because trying them makes Tick depend on the network.
   return finishesBy(actions.filter(({ receive }) => receive === null)) || finishesBy(actions);
 }
 
-/** Returns the operations on each part since its last assignment. States for which these are equal are equal. */
+/** Returns the operations on each slot since its last assignment. States with equal results are equal. */
 function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   return State.operationsOf(s).reduce(
     (all, { slot, code, operand }) =>
@@ -71,7 +71,7 @@ function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   );
 }
 
-/** Returns the states to which a node alone gets by an action. Budgets are not asked; a report names those that ran out. */
+/** Returns the successors by an action that node `i` takes alone. Ignores budgets; reports name exhausted ones. */
 function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environment): State[] {
   const { receive, by } = action;
   if (by?.length === 0) return [];
@@ -88,7 +88,7 @@ function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environ
   });
 }
 
-/** A step that fails or asserts ends the work, too: the search reports it in that action, and not in Tick. */
+/** Calls `finishes`. A step that throws counts as finishing: the search reports the error in that action, not Tick. */
 function tried(s: State, finishes: () => boolean): boolean {
   const source = State.sourceOfReturned(s);
   const { discarded } = source;
@@ -103,7 +103,7 @@ function tried(s: State, finishes: () => boolean): boolean {
   }
 }
 
-/** Returns the outcomes that are no faults. */
+/** Returns the outcomes that are not faults. */
 function statesIn(outcome: Outcome): State[] {
   if (Array.isArray(outcome)) return outcome.flatMap(statesIn);
   if (!(outcome instanceof State)) return [];

@@ -1,7 +1,4 @@
-/**
- * A clock that jumps forward or back, and ticks on from there. It never shows less than 0. The clock of a node that is down
- * or paused can jump, too.
- */
+/** A clock jumps forward or back, but not below 0, and ticks on from there. Its node may be down or paused. */
 import type { Budget } from "../state/variables.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";

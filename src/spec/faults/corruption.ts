@@ -1,9 +1,9 @@
 /**
  * Corruption of stored data.
  *
- * Undetected: a node restarts with data that it had earlier, as after lost writes or from an old backup. Every checksum
- * is right. A state does not know its past, so the fault has two steps: `CopyDisk` spends the budget and notes what is
- * stored, and `Corrupt` later puts back all of it, or one item.
+ * Undetected: a node restarts with older data, as after lost writes or from an old backup, and all checksums are right.
+ * A state has no past, so the fault takes two steps: `CopyDisk` spends the budget and copies the stored data, and
+ * `Corrupt` later restores the whole copy or one item.
  *
  * Detected: a node finds a wrong checksum, stops, and refuses to start with that disk. Only amnesia brings it back.
  */
@@ -31,7 +31,7 @@ interface Item {
   readonly field: string | null;
 }
 
-/** The values of the items of one node, by name. An item of pairs has a Map by the second member. */
+/** The values of one node's items, by name. For a per-pair variable, the value is a Map by the second member. */
 type Copy = ImmutableMap<string, unknown>;
 type AnyRecord = ImmutableRecord<{ [field: string]: unknown }>;
 
@@ -65,7 +65,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
     (s, { i, item }) => {
       if (environment.isDamaged(s, i)) return;
       const chosen = items.filter(({ name }) => item === WHOLE_DISK || name === item);
-      // A function has made of the copy what a restart finds, and must not do so twice.
+      // The copy already holds the result of a `persistent` function, which must not be applied twice.
       const after = (part: Crashed): unknown =>
         chosen.some(({ kind, field }) => kind === part.kind && field === null)
           ? part.before
@@ -125,7 +125,7 @@ function stored(s: State, { kind, field }: Item, i: Id): unknown {
   return ImmutableMap(partsOf(kind, i).map((pair) => [pair[1], read(pair)]));
 }
 
-/** Sets an item to an old value, also in what was synced: a power loss must not undo the corruption. */
+/** Sets an item to an old value, also in its synced copy, so that a power loss cannot undo the corruption. */
 function putBack(s: State, { kind, field }: Item, i: Id, copied: unknown): State {
   return partsOf(kind, i).reduce((next, owners) => {
     const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]);

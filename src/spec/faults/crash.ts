@@ -1,7 +1,4 @@
-/**
- * A node that crashes: it takes no step any more, and what is sent to it waits. It stays down unless `restart` has a
- * budget too. Which steps are a node's is told in hinder.ts.
- */
+/** A node crashes: it takes no steps (disable.ts), and messages to it wait. Only a restart fault brings it back. */
 import { Set as ImmutableSet } from "immutable";
 import type { Budget, Cell } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";

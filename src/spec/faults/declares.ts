@@ -1,4 +1,4 @@
-/** What faults declare with: of a model what they need. A name that the spec has taken already gets an addition. */
+/** The part of a model that a fault uses to declare things. A name that the spec already uses gets a suffix. */
 
 import type { OneOfEach, Ranges } from "../model/ranges.ts";
 import type { Outcome, State } from "../state/state.ts";
@@ -9,9 +9,9 @@ import type { FaultKind } from "./kinds.ts";
 
 export interface Declares {
   cell<T>(name: string, initial: T): Cell<T>;
-  /** A variable about each node that is not the node's own: no restart changes it. */
+  /** Declares a variable with a value for each node. No restart changes it. */
   perNode<T>(name: string, owners: IdSet, initial: T): PerNode<Id, T>;
-  /** A variable with the owners and the initial values of another. */
+  /** Declares a variable with the owners and the initial values of `variable`. */
   copyOf(variable: StateVariable, name: string): StateVariable;
   /** Returns the name that the action got. */
   action<R extends Ranges>(
@@ -22,11 +22,11 @@ export interface Declares {
   ): string;
   /** Makes an action weakly fair, if the spec declares fairness and does not name this action itself. */
   fair(action: string): void;
-  /** Changes the initial states, after all that the spec makes of them. */
+  /** Changes the initial states, after the spec's own calls of `m.initial()`. */
   initial(make: (state: State) => State): void;
 }
 
-/** A range over the members of each of some id sets, by the name of the set. */
+/** Returns a range for each id set, under the name of the set. */
 export function rangesOver<T>(sets: readonly IdSet[], range: (set: IdSet<Id>) => T): Record<string, T> {
   return Object.fromEntries(sets.map((set) => [set.name, range(set)]));
 }

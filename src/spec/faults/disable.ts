@@ -1,13 +1,13 @@
 /**
- * Steps that do not happen: those of a node that is down or paused, and the delivery of a message that cannot get through.
+ * Disables the steps of a node that is down or paused, and the delivery of a message across a partition.
  *
- * Whose step an action is must be known. Its option `by` names the parameters whose nodes take it together. Without that a
- * delivery is the receiver's step, and any other action one of the first argument that is a node or another end of a
- * network, such as a client; of a list or a pair the first member counts. Where that leaves it open, or where a step changes
- * what another node has, which is down, or reads it of another parameter, the spec is refused: to let the step happen could hide a deadlock, and to leave it
- * out could hide anything.
+ * This needs the actors of each step: the nodes that take it. The option `by` names them. By default, the actor of a
+ * delivery is the receiver. For other actions it is the first argument that is a node or another end of a network, such
+ * as a client; in a list or pair, the first member counts. The spec is refused if the actor is ambiguous, or if a step
+ * changes a variable of another node that is down, or reads one of such a node among its parameters. Allowing that step
+ * could hide a deadlock, and disabling it could hide anything.
  *
- * The network's own steps (partitions, losses, broken connections) are no node's, whichever nodes they name.
+ * Steps of the network itself (partitions, losses, broken connections) have no actor, whichever nodes they name.
  */
 import { isCollection, isKeyed, isList, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
@@ -29,7 +29,7 @@ const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
   "duplication",
 ]);
 
-/** The action, which does not happen while its node is down, or while what it receives cannot get through. */
+/** Wraps an action so that it is disabled while an actor is down or paused, or while its message cannot arrive. */
 export function unlessDisabled(action: ActionDefinition, environment: Environment): ActionDefinition {
   if (action.transport !== null || BY_THE_NETWORK.has(action.fault)) return action;
   const ends = endsOf(environment.context);
@@ -56,7 +56,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
       if (action.receive !== null && !getsThrough(s, argument as Addressed)) return undefined;
       const before = { ...environment.asked };
       const { made: outcome, read } = State.readsOf(s, () => {
-        // What a range was computed from is known to the step, too.
+        // The reads that compute a range count as reads of the step.
         for (const { values } of action.computed) values(s, argument as Record<string, unknown>);
         return allOf(action.run(s, argument));
       });
@@ -101,7 +101,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
   };
 }
 
-/** For a step that does something as a node that may have no part in it. */
+/** Returns the error for a step that acts for a node without declaring whether that node is an actor. */
 function unclear(operations: readonly Operation[], node: Id, why: string): RuleError {
   const { code, kind } = operations.find((operation) => nodeTouched(operation) === node)!;
   return new RuleError(
@@ -109,7 +109,7 @@ function unclear(operations: readonly Operation[], node: Id, why: string): RuleE
   );
 }
 
-/** A variable that an action read of a node which is a parameter, and not the one that takes the step. */
+/** A read of a variable of a node that is a parameter of the action, but not an actor. */
 interface OtherRead {
   readonly node: Id;
   readonly variable: string;
@@ -143,8 +143,8 @@ function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError
 }
 
 /**
- * The actions that a crashed node does not take, and those that no crash stops, as none of their arguments can be a node.
- * What a computed range holds is not known before.
+ * Returns the actions that a crash stops, and those that it spares because no argument can be a node. A computed range
+ * is assumed to contain nodes.
  */
 export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
   const { actions, nodes } = context;
@@ -173,7 +173,7 @@ export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "
   };
 }
 
-/** The nodes or other ends of a network whose step it is; none if the action has none among its arguments. */
+/** Returns the actors of a step: nodes or other ends of a network. Empty if no argument is an actor. */
 export function actorsOf(
   { receive, bindings, computed, by, fault }: ActionDefinition,
   argument: unknown,
@@ -199,7 +199,7 @@ export function actorsOf(
   return [];
 }
 
-/** All nodes within a value, in its order. */
+/** Returns all nodes inside a value, in iteration order. */
 function nodesIn(value: unknown, isNode: (id: unknown) => id is Id): readonly Id[] {
   if (isNode(value)) return [value];
   const within = (items: Iterable<unknown>): readonly Id[] =>
@@ -211,13 +211,13 @@ function nodesIn(value: unknown, isNode: (id: unknown) => id is Id): readonly Id
   return typeof value === "object" && value !== null && !isId(value) ? within(Object.values(value)) : [];
 }
 
-/** The node in whose place an operation does something: whose variable it changes, or who it says has sent a message. */
+/** Returns the node that an operation acts for: the owner of the changed variable, or the sender of the message. */
 function nodeTouched({ kind, slot, code, operand }: Operation): unknown {
   if (kind.role === "perNode") return kind.ownerIds(slot)[0];
   return SENDING.has(code) ? (operand as Addressed).from : null;
 }
 
-/** An outcome of which nothing is left to be made: what an action asks while it makes it is known then. */
+/** Evaluates lazy iterables in an outcome, so that all reads of the action have happened on return. */
 export function allOf(outcome: Outcome): Outcome {
   const isSeveral =
     typeof outcome === "object" &&
@@ -229,7 +229,7 @@ export function allOf(outcome: Outcome): Outcome {
     : outcome;
 }
 
-/** What each outcome does that is no fault. */
+/** Returns the operations of each outcome that is not a fault. */
 function operationsOfEach(outcome: Outcome): readonly (readonly Operation[])[] {
   if (outcome instanceof State) return State.faultOf(outcome) === null ? [State.operationsOf(outcome)] : [];
   return Array.isArray(outcome) ? outcome.flatMap((one) => operationsOfEach(one as Outcome)) : [];

@@ -1,7 +1,6 @@
 /**
- * A connection that breaks: what is under way on it, both ways, is gone. FIFO networks alone have connections. A network
- * among the members of one id set has one for each two of them. Two networks between two id sets, one each way, are together
- * the connections of their members.
+ * A connection breaks, and loses its messages in both directions. Only FIFO networks have connections. A network within
+ * one id set has a connection for each pair of members. Two opposite networks between two id sets share connections.
  */
 
 import type { State } from "../state/state.ts";
@@ -62,7 +61,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
   });
 }
 
-/** FIFO networks that are the same connections. */
+/** Groups the FIFO networks that share their connections. */
 function connectionsIn(networks: readonly StateVariable[]): readonly (readonly StateVariable[])[] {
   const connections: StateVariable[][] = [];
   for (const variable of networks.filter(({ role }) => role === "channel")) {

@@ -1,4 +1,4 @@
-/** What nodes and messages are up against: which nodes are down or paused, and which links are cut. */
+/** The current faults of a state: which nodes are down or paused, and which links are cut. */
 import type { Set as ImmutableSet } from "immutable";
 import type { ActionDefinition } from "../model/definitions.ts";
 import type { State, StateView } from "../state/state.ts";
@@ -8,14 +8,14 @@ import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
 import type { AppliedFault } from "./applied.ts";
 
-/** A variable that has a value for each node, or for each pair whose first member is one: then it is that node's. */
+/** A variable that belongs to nodes: a per-node variable, or a per-pair variable, which the first member owns. */
 export interface OwnVariable {
   readonly kind: StateVariable;
-  /** The values with which it may start. */
+  /** Returns the possible initial values. */
   readonly startsOf: (owners: readonly Id[]) => readonly unknown[];
 }
 
-/** The clocks of a model; see clock.ts. */
+/** The clocks of a model (model/clock.ts). */
 export interface Clocks {
   readonly owners: IdSet;
   readonly shown: PerNode<Id, number>;
@@ -25,18 +25,18 @@ export interface Clocks {
   readonly jump: number;
 }
 
-/** What a model has of what faults happen to. */
+/** The declarations of a model that faults apply to. */
 export interface FaultContext {
   readonly nodes: IdSet;
-  /** Whether the spec names them, with m.faults(). */
+  /** Whether the spec names the nodes with `m.faults()`. */
   readonly areNodesNamed: boolean;
-  /** Variables of other id sets of which something is persistent. */
+  /** The variables of other id sets that have persistent data. */
   readonly storedElsewhere: readonly StateVariable[];
   /** The steps of m.startAfter(). */
   readonly givenSteps: readonly string[];
-  /** The variables of these nodes. */
+  /** The variables of `nodes`. */
   readonly variables: readonly OwnVariable[];
-  /** All networks, whoever is at their ends. */
+  /** All networks, including those between other id sets. */
   readonly networks: readonly StateVariable[];
   /** The actions of the spec. */
   readonly actions: readonly ActionDefinition[];
@@ -50,19 +50,19 @@ export class Environment {
   context!: FaultContext;
   /** Adds the loss or duplication of messages on a network. */
   readonly transport: (does: "loss" | "duplication", network: StateVariable, budget: Budget) => void;
-  /** Nodes that have crashed and not come back; null if none can. */
+  /** The nodes that have crashed and not restarted; null if no node can be down. */
   down: Cell<ImmutableSet<Id>> | null = null;
-  /** Of these, the nodes that found their stored data corrupt; null if none can. @internal */
+  /** The nodes in `down` that found their stored data corrupt; null without that fault. @internal */
   damaged: Cell<ImmutableSet<Id>> | null = null;
-  /** Nodes that are paused, none of which is down; null if none can pause. @internal */
+  /** The paused nodes, none of which is down; null if no node can pause. @internal */
   paused: Cell<ImmutableSet<Id>> | null = null;
-  /** The sides of a partition, or none; null if there can be none. */
+  /** The two sides of the current partition, or an empty set; null if there can be no partition. */
   sides: Cell<ImmutableSet<ImmutableSet<Id>>> | null = null;
-  /** Links on which nothing gets through; null if there can be none. */
+  /** The links that deliver nothing; null without one-way partitions. */
   cut: Cell<ImmutableSet<Link>> | null = null;
-  /** What each fault was applied to, for reports. @internal */
+  /** The scope of each fault, for reports. @internal */
   readonly applied: AppliedFault[] = [];
-  /** How often it was asked who is down, and what is cut: an action that asks knows what it does. @internal */
+  /** Counts calls of `isDown`, `isPaused` and `isCut`. A caller is trusted to handle that fault itself. @internal */
   asked = { down: 0, paused: 0, cut: 0 };
 
   constructor(transport: Environment["transport"]) {
@@ -74,7 +74,7 @@ export class Environment {
     return this.context;
   }
 
-  /** Whether anything can keep an action from happening. */
+  /** Whether any fault can disable an action. */
   get hinders(): boolean {
     return this.stops || this.cuts;
   }
@@ -124,12 +124,12 @@ export class Environment {
   }
 }
 
-/** The id sets at the ends of the networks, the nodes first. */
+/** Returns the id sets at the ends of the networks, starting with the nodes. */
 export function endsOf({ nodes, networks }: FaultContext): readonly IdSet[] {
   return [...new Set([nodes, ...networks.flatMap(({ owners }) => owners)])];
 }
 
-/** Returns what the report of a fault that lasts must say about time. */
+/** Returns the assumption about time that the report of a lasting fault must state. */
 export function assumedOfTime({ clocks }: FaultContext): Pick<AppliedFault, "waitsForBusy"> {
   return clocks?.hasBusy === true ? { waitsForBusy: true } : {};
 }

@@ -1,8 +1,6 @@
 /**
- * Faults that every model can have: of nodes, where the spec says what survives a crash (`persistent`), and of networks.
- * A kind is one file beside this one, or in the network for loss and duplication.
- *
- * Each has a budget of its own name. At 0 nothing of it is there: no action, no part of the state.
+ * The standard faults, which any model can have: faults of nodes and of networks. Each is implemented in this folder,
+ * and has a budget with its own name. With budget 0, a fault adds no action and no variable.
  */
 
 import type { Budget } from "../state/variables.ts";
@@ -22,7 +20,7 @@ import { declareAmnesia, declarePowerLoss, declareRestart, declaresPersistence }
 export interface StandardFault {
   /** One line, for `dscheck describe`. */
   readonly meaning: string;
-  /** What a model must have for it and lacks; null if it lacks nothing. */
+  /** Returns why the fault cannot apply to the model, or null if it can. */
   readonly lacks: (context: FaultContext) => string | null;
   readonly declare: (m: Declares, environment: Environment, budget: Budget) => void;
 }
@@ -97,7 +95,7 @@ export const STANDARD_FAULTS = {
   duplication: transport("duplication", "unrepeating", "messages that arrive once more"),
 } as const satisfies Readonly<Record<string, StandardFault>>;
 
-/** How the actions are named that faults declare; one that is there for several networks has their names behind it. */
+/** The names of the actions that faults declare. With several networks, a name may be followed by a network's. */
 export const FAULT_ACTIONS: readonly string[] = [
   "Crash",
   "Restart",
@@ -146,7 +144,7 @@ function withoutStoredData(context: FaultContext): string | null {
     : `a ${context.nodes.name} stores nothing; see the option persistent of m.perNode`;
 }
 
-/** For a fault that may as well be meant for another id set. */
+/** Returns why the choice of nodes is ambiguous, if the fault could equally be meant for the id set `other`. */
 function withoutChoice(
   { nodes, areNodesNamed }: FaultContext,
   other: IdSet | undefined,

@@ -1,4 +1,4 @@
-/** What kinds of faults there are. A step that is a fault says which, so that nobody has to guess it from a name. */
+/** The kinds of fault. A faulty step carries its kind, so that reports need not guess it from the action's name. */
 export const FAULT_KINDS = [
   "crash",
   "restart",

@@ -1,7 +1,7 @@
 /**
- * Partitions. Messages across one stay under way, and arrive after it has healed, if they do: what is lost in a network
- * that reorders is a message that never arrives, and what shows bugs is one that arrives late. One at a time; healing is
- * free. Clients and others at the ends of the networks are on one of the sides, too.
+ * Partitions. Messages across a partition stay in flight, and may arrive after it heals. They are not dropped: in a
+ * network that reorders, a message that never arrives models a loss, and late messages expose bugs. There is one
+ * partition at a time, and healing costs no budget. Clients and other ends of the networks are on a side, too.
  */
 import { Set as ImmutableSet } from "immutable";
 import type { State } from "../state/state.ts";
@@ -18,7 +18,7 @@ export function declarePartition(m: Declares, environment: Environment, budget: 
   const ends = endsOf(environment.context);
   const others = ends.filter((set) => set !== nodes);
   const half = Math.floor(nodes.size / 2);
-  // Without others, a side with no node is none.
+  // A side without nodes makes sense only if there are other ends, such as clients.
   const least = others.length === 0 ? 1 : 0;
   const sides = nodes.subsets().filter((side) => side.size >= least && side.size <= half);
   const cut = sidesOf(m, environment);
@@ -70,7 +70,7 @@ export function declareOneWayPartition(m: Declares, environment: Environment, bu
   tell(environment, budget);
 }
 
-/** Both sides, so that a partition into equal halves is one state, whichever side was named. */
+/** Starts a partition. Both sides are stored, so equal halves give one state, whichever half the action named. */
 function split(
   s: State,
   ends: readonly IdSet[],

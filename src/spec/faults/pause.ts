@@ -1,6 +1,6 @@
 /**
- * A process that pauses, as for garbage collection: it takes no step, messages to it wait, and time goes on. It resumes
- * with all that it knew. Resuming is free and weakly fair, because a pause without an end is a crash.
+ * A process pauses, as for garbage collection: it takes no step, messages to it wait, and time continues. It resumes
+ * with its memory intact. Resuming costs no budget and is weakly fair, because an endless pause is a crash.
  */
 import { Set as ImmutableSet } from "immutable";
 import type { Budget } from "../state/variables.ts";

@@ -1,10 +1,10 @@
 /**
- * A crash and a restart, in one step: a node keeps what is persistent, and is as at the start in all else. Where a variable
- * may start with several values, so it may after a restart. What the node sent before stays under way, unless a FIFO
- * network connects it: connections break, with all that is on them, also what it has sent to itself.
+ * A crash and a restart in one step. The node keeps its persistent data, and the rest is reset to any of its initial
+ * values. Messages in flight remain, except on FIFO networks: the node's connections break and lose all their messages,
+ * including those that it sent to itself.
  *
- * With amnesia nothing is persistent: the disk is empty, and the node has its old name. A power loss leaves of what is
- * synced what was written last. A node that is down or paused comes back; one with a damaged disk only by amnesia.
+ * Amnesia keeps nothing: the node has an empty disk and its old name. A power loss keeps the last synced value of each
+ * `synced` variable. A node that is down or paused comes back; a node with a damaged disk comes back only by amnesia.
  */
 import { is } from "immutable";
 import { persistentPart } from "../state/restart.ts";
@@ -24,11 +24,11 @@ export function declareAmnesia(m: Declares, environment: Environment, budget: Bu
   declare(m, environment, budget, "LoseDisk", ({ start }) => start);
 }
 
-/** What was synced last is left, and of variables that are not synced what any crash leaves. */
+/** A `synced` variable reverts to its last synced value. Other variables behave as in any crash. */
 export function declarePowerLoss(m: Declares, environment: Environment, budget: Budget): void {
   const synced = environment.context.variables.filter(({ kind }) => kind.synced);
   for (const { kind } of synced) kind.disk = m.copyOf(kind, `${kind.name} on disk`);
-  // A node starts with what is on its disk, whatever the spec makes of the initial state.
+  // The disk starts with the node's initial values, including the changes of the spec's `m.initial()`.
   m.initial((s) =>
     synced.reduce(
       (made, { kind }) =>
@@ -47,7 +47,7 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
   declare(m, environment, budget, "LosePower", ({ kind, owners, before, start, s }) => {
     if (kind.disk === null) return persistentPart(kind, before, start);
     const written = s.get(partOf(kind.disk), ...at(owners));
-    // A function has made of it what a restart finds when it was written, and must not do so twice.
+    // A `persistent` function was applied when the value was synced, and must not be applied twice.
     return kind.afterCrash === null ? persistentPart(kind, written, start) : written;
   });
 }
@@ -55,7 +55,7 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
 type RestartName = "Restart" | "LoseDisk" | "LosePower";
 type Change = (next: State) => State;
 
-/** A part of a variable when its node crashes. `start`: a value with which it may start. */
+/** One part of a variable when its node crashes. `start` is one of its initial values. */
 export interface Crashed {
   readonly kind: StateVariable;
   readonly owners: readonly Id[];
@@ -101,7 +101,7 @@ function declare(
   environment.applied.push(scopeOfRestart(environment, budget, name));
 }
 
-/** Returns what changes, for each way in which a node can come back. */
+/** Returns the list of changes for each possible result of a node's restart. */
 export function waysToRestart(
   s: State,
   i: Id,
@@ -119,7 +119,7 @@ export function waysToRestart(
       const before = s.get(partOf(kind), ...at(owners));
       const made = startsOf(owners).map((start) => after({ kind, owners, before, start, s }));
       if (isDiskLost && kind.disk !== null) {
-        // As at the start, it has on disk what it starts with.
+        // As in an initial state, the new disk holds the node's initial values.
         const disk = partOf(kind.disk);
         const written = made.map((now) => persistentPart(kind, now, kind.initial(owners)));
         const onDisk = s.get(disk, ...at(owners));
@@ -170,7 +170,7 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
   };
 }
 
-/** What of a variable survives, as reports name it. */
+/** Returns the names, for reports, of the data in a variable that survives. */
 function kept(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
@@ -180,7 +180,7 @@ function kept(
   return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
 }
 
-/** The owners of the parts of a variable, or of those that belong to one node. */
+/** Returns the owners of each part of a variable; with `node`, only of that node's parts. */
 export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): readonly (readonly Id[])[] {
   const first = node === undefined ? membersOf(nodes) : [node];
   return others === undefined
@@ -188,7 +188,7 @@ export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): 
     : first.flatMap((i) => membersOf(others).map((j) => [i, j]));
 }
 
-/** The links of a network at whose ends a node is. */
+/** Returns the links of a network that start or end at a node. */
 function linksOf({ owners }: StateVariable, node: Id): readonly (readonly [Id, Id])[] {
   const [senders, receivers] = owners as readonly [IdSet, IdSet];
   return [
@@ -201,6 +201,6 @@ function linksOf({ owners }: StateVariable, node: Id): readonly (readonly [Id, I
   ];
 }
 
-/** Variables are read and set by their part kind; the types know those of one owner. */
+/** These casts let `get` and `set` take any variable with its owners, typed as if it had one owner. */
 export const partOf = (kind: StateVariable): PerNode<Id, unknown> => ({ kind }) as PerNode<Id, unknown>;
 export const at = (owners: readonly Id[]): [Id] => owners as [Id];

@@ -1,8 +1,8 @@
 /**
- * Time, for protocols that read clocks. The true time and the clock of each node count ticks from 0, up to a bound.
+ * Time, for protocols that read clocks. The true time and each node's clock count ticks from 0, up to a bound.
  *
- * A clock is no memory of its node: it ticks on while the node is paused or down, and no restart resets it. Without a jump
- * (faults/clock-jump.ts) it shows the true time plus its lead, which is between 0 and `skew`.
+ * A clock is not part of its node's memory: it ticks while the node is paused or down, and no restart resets it.
+ * Without a jump (faults/clock-jump.ts) it shows the true time plus its lead, which is between 0 and `skew`.
  */
 
 import { SpecError } from "../errors.ts";
@@ -22,12 +22,12 @@ export interface ClockOptions<Owner extends Id> {
   readonly skew?: number;
   /** The largest jump of the fault `clockJump`, forward or back; `ticks` unless given. */
   readonly jump?: number;
-  /** Whether a node has work that takes less than a tick. No time passes then, unless the node is paused or down. */
+  /** Whether a node has work that takes less than a tick. Time waits for it, unless the node is paused or down. */
   readonly busy?: (state: StateView, node: Owner) => boolean;
 }
 
 export interface Clock<Owner extends Id> {
-  /** Returns what the clock of a node shows. */
+  /** Returns the reading of a node's clock. */
   now(state: StateView, node: Owner): number;
   /** Returns the true time, which no fault changes. */
   time(state: StateView): number;

@@ -1,4 +1,4 @@
-/** Checks of what a spec declares: types are stripped when it is loaded, and what would be ignored is an error. */
+/** Validates the arguments of declarations. A spec is loaded without type checking, and unknown options are errors. */
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { IdSet } from "../values/ids.ts";
@@ -19,7 +19,7 @@ export function checkDeclaration({ method, name, run, options, known = [] }: Dec
   checkOptions(`${name}: m.${method}()`, options, known);
 }
 
-/** `where` begins the message. */
+/** Throws if `options` has a key that is not in `known`. The message starts with `where`. */
 export function checkOptions(where: string, options: object | undefined, known: readonly string[]): void {
   if (options === undefined) return;
   if (typeof options !== "object" || options === null)

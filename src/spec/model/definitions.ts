@@ -1,4 +1,4 @@
-/** What a spec declares, as data: actions, properties, predicates, and where they stand in the source. */
+/** The declarations of a spec as data: actions, properties and predicates, with their source locations. */
 import type { SourceLocation } from "../call-site.ts";
 import type { UnsupportedError } from "../errors.ts";
 import type { FaultKind } from "../faults/kinds.ts";
@@ -20,10 +20,10 @@ export interface ComputedBinding {
   readonly values: (state: State, fixed: Record<string, unknown>) => Iterable<unknown>;
 }
 
-/** The one computed range of an action, where it selects from a collection that a search has split into buckets. */
+/** The only computed range of an action, if it selects from a collection that the search has split into buckets. */
 export interface MemberRange {
   readonly buckets: readonly StateVariable[];
-  /** Returns the key of an entry if it is in the range, else nothing. `isWhole`: the state gives whole values. */
+  /** Yields the key of `entry` if it is in the range. `isWhole`: whether `state` returns whole, unsplit values. */
   readonly range: (
     state: State,
     fixed: Record<string, unknown>,
@@ -34,24 +34,24 @@ export interface MemberRange {
 
 export interface Receive {
   readonly network: StateVariable;
-  /** Handle only messages whose `type` is this; null for all. */
+  /** The action handles only messages with this `type`; null for all messages. */
   readonly type: string | null;
-  /** Leave the message in the network. */
+  /** Whether the message stays in the network. */
   readonly keep: boolean;
-  /** Also offer messages that were delivered before (sent-bag networks). */
+  /** Whether messages that were delivered before are offered too (sent-bag networks). */
   readonly delivered: boolean;
 }
 
-/** What a network does to one of its messages by itself: the faults that loss and duplication budgets allow. */
+/** Marks an action as the loss or duplication of a message on a network. */
 export interface Transport {
   readonly does: "loss" | "duplication";
   readonly network: StateVariable;
 }
 
-/** Which messages their receiver ignores, now and for ever. */
+/** A rule of `m.ignore`: a test for the messages that their receiver ignores, now and for ever. */
 export interface IgnoreDefinition {
   readonly network: StateVariable;
-  /** The variable of each node that decides it. */
+  /** The per-node variable whose value `test` gets as `receiver`. */
   readonly by: StateVariable;
   readonly test: (receiver: unknown, message: unknown) => boolean;
   readonly location: SourceLocation | null;
@@ -65,29 +65,25 @@ export interface ActionDefinition {
   readonly members?: MemberRange;
   readonly receive: Receive | null;
   readonly fault: FaultKind | null;
-  /** In one line; may be empty. */
   readonly meaning: string;
   /** The feature that declared it, or null. */
   readonly feature: string | null;
   /** Null for the actions that a spec declares. */
   readonly transport: Transport | null;
-  /** Whether it is a fault that every model can have (faults/), and not the spec's own. */
+  /** Whether the action belongs to a standard fault (faults/), and not to the spec. */
   readonly isStandardFault?: boolean;
-  /** The parameters whose nodes take the step together; left out where it is not said. */
+  /** The parameters whose nodes take the step together. Absent if the spec does not give the option `by`. */
   readonly by?: readonly string[];
   /** Called with the bindings by name, or with the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
-  /** The same without the question whether a fault keeps it from happening, where one can; else left out. */
+  /** `run` without the test whether a fault disables the action. Absent if no fault can disable it. */
   readonly withoutFaults?: ActionDefinition["run"];
-  /** How a step is printed, if not by the name and the bindings as they are. */
+  /** Returns the printed form of a step. By default it is the name with the bindings. */
   readonly call?: (bound: Readonly<Record<string, unknown>>) => Call;
   readonly location: SourceLocation | null;
 }
 
-/**
- * Of what happens in the end, if whoever is declared fair goes on: see Model.eventually and the methods after it.
- * `temporal` is any formula of TLA+.
- */
+/** The kinds of liveness property; see `Model.eventually` and the methods after it. `temporal` is any TLA+ formula. */
 export const TEMPORAL_KINDS = [
   "eventually",
   "leadsTo",
@@ -103,12 +99,12 @@ export function isTemporal(kind: string): kind is TemporalKind {
   return (TEMPORAL_KINDS as readonly string[]).includes(kind);
 }
 
-/** Weak: what can happen and goes on being possible happens. Strong: what can happen again and again happens. */
+/** Weak: an action that stays enabled is taken. Strong: an action that is enabled infinitely often is taken. */
 export type Strength = "weak" | "strong";
 
 export const FAIRNESS_GRAINS = ["instance", "action", "group"] as const;
 
-/** Actions that are fair: each with each of its arguments, each as a whole, or all together. */
+/** One call of `m.fair()`. `per` makes fair each instance, each action as a whole, or the whole group. */
 export interface FairnessDefinition {
   readonly strength: Strength;
   readonly actions: readonly string[];
@@ -116,35 +112,35 @@ export interface FairnessDefinition {
   readonly location: SourceLocation | null;
 }
 
-/** A formula of TLA+ may be several of these, of different kinds, under one name. */
+/** One TLA+ formula may become several definitions of different kinds, with the same name. */
 export interface PropertyDefinition {
   readonly name: string;
   readonly kind: PropertyKind;
   readonly ordinal: number;
   readonly bindings: readonly Binding[];
-  /** Of one state; for temporal properties what is to happen. */
+  /** The test of one state. For a temporal property it is the goal. */
   readonly test: (state: StateView, bound: Record<string, unknown>) => boolean;
-  /** Step properties: of a state and its successor. */
+  /** For a step property: the test of a state and its successor. */
   readonly step: (before: StateView, after: StateView, bound: Record<string, unknown>) => boolean;
-  /** When the property says something; for `leadsTo` what is followed. */
+  /** The premise of an invariant, or the trigger of `leadsTo`; null if there is none. */
   readonly premise: ((state: StateView, bound: Record<string, unknown>) => boolean) | null;
-  /** Actions whose steps a step property does not speak about. */
+  /** The actions that are exempt from a step property. */
   readonly except: readonly string[];
-  /** Actions whose steps alone it speaks about; null for all others than `except`. */
+  /** The only actions that a step property applies to; null for all that are not in `except`. */
   readonly only: readonly string[] | null;
   /** The feature that declared it, or null. */
   readonly feature: string | null;
-  /** Reachability: false when these parameters are too small for it; then it is listed as not checked. */
+  /** For reachability: false if the parameters are too small for the goal. It is then listed as not checked. */
   readonly expected: boolean;
   /** See ActionDefinition. */
   readonly call?: ActionDefinition["call"];
-  /** Set for an invariant that speaks of initial states alone. */
+  /** Set for an invariant that applies only to initial states. */
   readonly isInitial?: true;
   /** Set for a formula of TLA+ that is decided when the search is over. Its kind is `temporal`. */
   readonly role?: "postcondition" | "possible";
   /** Decides a property of the kind `temporal`. */
   readonly decide?: Decide;
-  /** Set if it has no `<>` and the spec has no fairness, so that a finite run violates it. */
+  /** Set if the formula has no `<>` and the spec has no fairness, so that a finite behaviour can violate it. */
   readonly isSafety?: true;
   /** Why the property cannot be decided. A check that selects it is refused. */
   readonly refusal?: UnsupportedError;
@@ -152,7 +148,7 @@ export interface PropertyDefinition {
   readonly location: SourceLocation | null;
 }
 
-/** A reduction of the spec, which may hide violations where one of these properties is violated. */
+/** A reduction in the spec. It may hide violations if one of the properties in `restsOn` is violated. */
 export interface ReductionDefinition {
   readonly name: string;
   readonly restsOn: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * What a model that is written in TLA+ has besides variables, actions and properties: how its states are printed, its VIEW,
- * and temporal formulas that it decides itself. Types alone; src/tla makes the values.
+ * The parts of a TLA+ model besides variables, actions and properties: the printing of states, the VIEW, and temporal
+ * formulas that the front end decides itself. src/tla implements these types.
  */
 import type { SourceLocation } from "../call-site.ts";
 import type { StateView } from "../state/state.ts";
@@ -15,9 +15,9 @@ export type Shown = null | boolean | number | string | readonly Shown[] | { read
 export interface FrontEnd {
   /** The names of model values. Reports print them without quotes. */
   readonly modelValues: readonly string[];
-  /** The spec's own variables. `owners` names the id set that is the domain of one, if any is. */
+  /** The spec's own variables. `owners` names the id set that is a variable's domain, if it has such a domain. */
   readonly variables: readonly { readonly name: string; readonly owners: readonly string[] }[];
-  /** The sets of model values that are such domains, or interchangeable. */
+  /** The sets of model values that are the domain of a variable, or are symmetric. */
   readonly idSets: readonly {
     readonly name: string;
     readonly ordered: boolean;
@@ -25,20 +25,20 @@ export interface FrontEnd {
   }[];
   /** Returns the values of the spec's own variables. */
   readonly stateOf: (partAt: (slot: number) => unknown) => Readonly<Record<string, Shown>>;
-  /** Returns the name and the value of the part at a location; null if it belongs to no variable of the spec. */
+  /** Returns the name and the value of the part in a slot; null if the slot belongs to no variable of the spec. */
   readonly partOf: (partAt: (slot: number) => unknown, slot: number) => { what: string; value: Shown } | null;
-  /** Compiles an expression that a user asks about states. Throws a SpecError. */
+  /** Compiles a user's expression about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
-  /** False if the spec has assumptions alone. Its one state is for evaluating expressions, and a search does not begin there. */
+  /** False if the spec has only assumptions. Its single state serves to evaluate expressions, and is not searched. */
   readonly hasBehaviour: boolean;
-  /** The place of a SYMMETRY that cannot be applied, because it has only some permutations of its sets. */
+  /** The location of a SYMMETRY that cannot be applied because it lacks some permutations of its sets; or null. */
   readonly partialSymmetry: SourceLocation | null;
-  /** A place where the spec is told that the search is breadth-first, so that it cannot be simulated. */
+  /** A location where the spec learns that the search is breadth-first, which rules out simulation; or null. */
   readonly modeAskedAt: SourceLocation | null;
   /** Null if no formula draws at random. */
   readonly seed: number | null;
-  /** For each kind of operator that gives only some of the possible values: a clause that says so. */
+  /** A clause for the report about each kind of operator that yields only some of its possible values. */
   readonly uncovered: readonly string[];
   readonly view: View | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
@@ -49,9 +49,9 @@ export interface FrontEnd {
 
 /** The likely mistakes that show only during a search. */
 export interface Slips {
-  /** How many are possible. */
+  /** The number of possible mistakes. */
   readonly count: number;
-  /** From now on, evaluations in this thread set a flag for each one that they meet. All workers share the `count` flags. */
+  /** Makes this thread's evaluations set a flag for each mistake that they meet. Workers share the `count` flags. */
   noteIn(flags: Int32Array): void;
   remarksOf(flags: Int32Array): readonly Remark[];
 }
@@ -62,13 +62,13 @@ export interface Remark {
   readonly location: SourceLocation | null;
 }
 
-/** Of states with equal views a search may go on from one. */
+/** A VIEW of TLA+. Of several states with equal views, the search may expand only one. */
 export interface View {
   readonly name: string;
   readonly location: SourceLocation;
-  /** Why it may hide a violation; null if it cannot. */
+  /** Why the view may hide a violation; null if it cannot. */
   readonly doubt: string | null;
-  /** The locations that it leaves out, if it has all others as they are; else null. */
+  /** The slots that the view omits, if it keeps all other slots unchanged; otherwise null. */
   readonly hidden: readonly number[] | null;
   /** Returns a text that is equal for equal views, and for no others. */
   readonly keyOf: (state: StateView) => string;
@@ -80,7 +80,7 @@ export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View 
   return view !== null && (view.doubt === null || isTrusted) ? view : null;
 }
 
-/** The same, but it also leaves out the level of a state, if the spec asks for that. */
+/** Returns the applied view, extended to omit the slot with the state's level if the spec reads that level. */
 export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
   const view = appliedView(frontEnd, isTrusted);
   const level = frontEnd?.run.level ?? null;
@@ -89,7 +89,7 @@ export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View
   return { name, location, doubt: null, keyOf: () => "", ...view, hidden: [...(view?.hidden ?? []), at] };
 }
 
-/** How an action or a property with its arguments is printed. */
+/** The printed form of an action or property with its arguments. */
 export interface Call {
   readonly name: string;
   /** `(n1, "ack")`, or empty. */
@@ -100,15 +100,15 @@ export interface Call {
 export type StepTest = (before: StateView, after: StateView) => boolean;
 
 /**
- * All reachable states, without symmetry, and their steps; both are numbered from 0. The steps of state s are those from
- * `first[s]` to before `first[s + 1]`. The first of them stutters.
+ * All reachable states, without symmetry, and their steps; both are numbered from 0. State s has the steps from
+ * `first[s]` up to, but not including, `first[s + 1]`. Its first step is a stuttering step.
  */
 export interface StateGraph {
   readonly initial: readonly number[];
   readonly first: Int32Array;
-  /** By step: the state that it makes. */
+  /** By step: the successor state. */
   readonly made: Int32Array;
-  /** By state: the one from which a run goes on. That is the state itself unless a view applies, and -1 outside the constraints. */
+  /** By state: the state from which a behaviour continues. It differs only under a view; -1 outside the constraints. */
   readonly standsFor: Int32Array;
   /** By step: its position in `instances`; -1 if it stutters. */
   readonly by: Int32Array;
@@ -117,9 +117,9 @@ export interface StateGraph {
     readonly action: { readonly name: string };
     readonly bound: Readonly<Record<string, unknown>>;
   }[];
-  /** Returns a number that is equal for equal parts at a location. */
+  /** Returns the id of a state's part in a slot. Equal parts have equal ids. */
   readonly partAt: (state: number, slot: number) => number;
-  /** Runs a test. `onRead` is called with each location that it reads, and 0 or 1 for the state. Throws what the test throws. */
+  /** Evaluates a test, and passes its errors on. `onRead` gets each slot that it reads, with side 0 (before) or 1. */
   readonly ask: (
     test: StepTest,
     before: number,
@@ -130,12 +130,12 @@ export interface StateGraph {
   readonly heed: () => void;
 }
 
-/** A run that goes on for ever: it repeats the steps from `loopTo` on, or stutters if there are none. */
+/** An infinite behaviour. It repeats the steps from `loopTo` on, or stutters if there are no such steps. */
 export interface GraphLasso {
   readonly start: number;
   readonly steps: readonly number[];
   readonly loopTo: number;
-  /** The part of the formula that it violates, in words; may be empty. */
+  /** The violated part of the formula, in words; may be empty. */
   readonly message: string;
   /** See FairProcess in walk/trace.ts. */
   readonly fair: readonly {
@@ -147,5 +147,5 @@ export interface GraphLasso {
   }[];
 }
 
-/** Decides a temporal formula. `vacuous`: no run of the graph is fair. */
+/** Decides a temporal formula. `vacuous` means that the graph has no fair behaviour. */
 export type Decide = (graph: StateGraph) => GraphLasso | "holds" | "vacuous";

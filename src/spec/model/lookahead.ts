@@ -1,6 +1,6 @@
 /**
- * Lets a part of a spec ask about declarations that come after it: `m.hasProperty` and `m.hasFault`. The first answers are
- * guesses. If the finished declarations contradict one, the model is declared again with the answers that they give.
+ * Lets a spec ask about later declarations, with `m.hasProperty` and `m.hasFault`. The first answers are guesses. If
+ * the finished model contradicts a guess, the model is declared again with the corrected answers.
  */
 import { SpecError } from "../errors.ts";
 
@@ -10,7 +10,7 @@ export type Answers = (question: Question, name: string) => boolean;
 /** Each round corrects all answers so far. More rounds are needed only where one answer leads to a new question. */
 const ROUNDS_MAX = 8;
 
-/** Calls `declare` until `answersOf` its result confirms every answer that it got. */
+/** Calls `declare` repeatedly, until its result confirms every answer that it was given. */
 export function declareWithLookahead<T>(
   guesses: Answers,
   declare: (answers: Answers) => T,

@@ -1,4 +1,4 @@
-/** How the search reaches the formulas of a spec in TLA+ that speak of the check itself. Types alone; src/tla/run makes the values. */
+/** The search's interface to TLA+ formulas about the check itself, such as TLCGet. src/tla/run implements it. */
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import type { PropertyDefinition } from "./definitions.ts";
@@ -26,12 +26,12 @@ export interface Use {
 export interface OfRun {
   /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
   readonly order: Use | null;
-  /** The first use of a state's level, or null. The level is stored `at` a location, but is no part of the state's identity. */
+  /** The first use of a state's level, or null. The level is stored in slot `at`, but does not distinguish states. */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was met. Returns the failure, or null. */
   conclude(property: PropertyDefinition, counts: Counts): string | null;
-  /** Returns the value of the ALIAS for each state of a trace; nothing without one. */
+  /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
   aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
 }
 
@@ -57,7 +57,7 @@ export interface OrderedOptions {
   readonly deadlock: boolean;
   readonly keepGoing: boolean;
   readonly usesView: boolean;
-  /** Unless it is trusted, symmetry applies only while no formula tells its members apart. */
+  /** With `true`, symmetry applies only while no formula distinguishes members. With "trusted" it always applies. */
   readonly symmetry: boolean | "trusted";
   readonly sample: { readonly width: number; readonly seed: number } | null;
   /** Called before a state of that depth is expanded; with null while temporal properties are decided. */
@@ -74,9 +74,9 @@ export interface OrderedResult {
   /** The constraints that have rejected a state or a step. */
   readonly cutting: Set<string>;
   readonly isSymmetric: boolean;
-  /** The construct that may tell the members of a symmetry set apart, if the search started again for it. */
+  /** The construct that may distinguish members of a symmetry set, if it made the search restart; or null. */
   readonly asymmetry: OrderSite | null;
-  /** The steps of the longest random walk. */
+  /** The number of steps in the longest random walk. */
   longest?: number;
   /** Why the search ended early, unless a finding ended it. `exit`: by TLCSet; `periodic`: _PERIODIC was false. */
   end: "stopped" | "exit" | "periodic" | null;

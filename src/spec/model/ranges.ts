@@ -1,4 +1,4 @@
-/** What parameters of actions and properties range over. */
+/** The ranges of the parameters of actions and properties. */
 import { type Map as ImmutableMap, isMap } from "immutable";
 import { SpecError } from "../errors.ts";
 import type { State } from "../state/state.ts";
@@ -7,7 +7,6 @@ import type { Cell } from "../state/variables.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { Binding, ComputedBinding } from "./definitions.ts";
 
-/** Values a parameter of an action or property ranges over. */
 export type Range<T> = Iterable<T>;
 export type Ranges = Readonly<Record<string, Range<unknown>>>;
 type ElementOf<R> = R extends Iterable<infer T> ? T : never;
@@ -28,14 +27,14 @@ export type OneOfEachCell<R extends CellRanges> = {
   readonly [K in keyof R]: R[K] extends Cell<infer C> ? MemberOf<C> : ElementOf<R[K]>;
 };
 
-/** Returns the ranges that are fixed, and a computed one for each cell: its members, or the keys of its Map. */
+/** Returns the fixed ranges, and a computed range for each cell: the members of its Set, or the keys of its Map. */
 export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, ComputedBinding[]] {
   const fixed: [string, Range<unknown>][] = [];
   const cells: ComputedBinding[] = [];
   for (const [name, range] of Object.entries(ranges))
     if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
     else if (cells.length === 0) fixed.push([name, range]);
-    // Traces list computed parameters last, and faults take the first node among the parameters for the one that acts.
+    // A cell must come last. Traces list computed parameters last, and faults treat the first node as the actor.
     else
       throw new SpecError(
         `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,

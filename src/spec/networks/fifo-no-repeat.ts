@@ -1,4 +1,4 @@
-/** As fifo, but sending a message that is queued already changes nothing. */
+/** Like fifo, but sending a message that is already queued changes nothing. */
 import type { FifoRules } from "./rules.ts";
 
 export const FIFO_NO_REPEAT: FifoRules = {

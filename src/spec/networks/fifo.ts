@@ -1,4 +1,4 @@
-/** One queue for each ordered pair of nodes, as a TCP connection. A head that no action takes holds up the rest. */
+/** One queue for each ordered pair of nodes, like TCP. A message that no action takes blocks those behind it. */
 import type { FifoRules } from "./rules.ts";
 
 export const FIFO: FifoRules = {

@@ -9,11 +9,10 @@ import { SET } from "./set.ts";
 
 export type { FifoRules, NetworkRules, UnorderedRules } from "./rules.ts";
 
-/** How messages travel; each kind is told in its file in this folder. */
+/** Each kind is described in its own file in this folder. */
 export const NETWORK_KINDS = ["bag", "sent-bag", "set", "sent-set", "fifo", "fifo-no-repeat"] as const;
 export type NetworkKind = (typeof NETWORK_KINDS)[number];
 
-/** Every kind has rules: one that is added to the list alone does not compile. */
 export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
   bag: BAG,
   "sent-bag": SENT_BAG,

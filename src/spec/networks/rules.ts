@@ -1,32 +1,30 @@
 /**
- * What a network kind is: how it holds the messages of a link, and which faults suit it.
- *
- * A network has a link for each ordered pair of nodes, and a link is a part of the state. The same rules serve messages
- * as values (whoever walks through a model) and as integers (the search). A kind is one file beside this one.
+ * The rules of a kind of network: how a link holds messages, and which faults apply. Each kind has a file in this
+ * folder. The same rules serve for messages as values (the stepper) and as integers (the search).
  */
 
 interface CommonRules {
-  /** Why messages cannot be lost, or null: then the network can have a budget of losses. */
+  /** Why the fault `loss` would have no effect; null if it applies. */
   readonly lossless: string | null;
-  /** Why messages cannot be doubled, or null. */
+  /** Why the fault `duplication` would have no effect; null if it applies. */
   readonly unrepeating: string | null;
 }
 
 /** Messages that arrive in any order. A link counts how many copies of each are in flight. */
 export interface UnorderedRules extends CommonRules {
   readonly order: "none";
-  /** Messages stay known, at count 0, when the last copy has been taken: specs that send once ask for them. */
+  /** Whether a message stays on the link, with count 0, after its last copy is delivered. `sendOnce` then sees it. */
   readonly memoizes: boolean;
-  /** The count after sending; 0 before the first time. */
+  /** Returns the count after a send. `count` is 0 for a new message. */
   readonly sent: (count: number) => number;
-  /** The count, above 0, after a delivery. */
+  /** Returns the count after a delivery. `count` is above 0. */
   readonly taken: (count: number) => number;
 }
 
 /** Messages that arrive in the order in which they were sent. A link is a queue. */
 export interface FifoRules extends CommonRules {
   readonly order: "fifo";
-  /** Whether sending appends a message, which is queued already or not. */
+  /** Returns whether a send appends the message, given whether it is already queued. */
   readonly appends: (isQueued: boolean) => boolean;
 }
 

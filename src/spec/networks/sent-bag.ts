@@ -1,4 +1,4 @@
-/** A bag that remembers delivered messages at count 0, as the classic Raft specifications do to send once. */
+/** A bag that keeps delivered messages with count 0, as the classic Raft specs do to send each message once. */
 import { BAG } from "./bag.ts";
 import type { UnorderedRules } from "./rules.ts";
 

@@ -1,4 +1,4 @@
-/** A repeat of a message in flight is the same message; a delivery removes it. */
+/** Sending a message that is already in flight changes nothing. A delivery removes the message. */
 import type { UnorderedRules } from "./rules.ts";
 
 export const SET: UnorderedRules = {

@@ -1,22 +1,22 @@
 /**
  * The `m.ignore` rules of one network, and the reasons for which a check switches them off.
  *
- * Dropping ignored messages preserves the reachable values of all variables except two kinds: the network itself, and the
- * budgets that its losses and duplicates spend. It does not preserve steps or fairness. A check that depends on any of these
+ * Dropping ignored messages preserves the reachable values of all variables, except the network itself and the budgets
+ * that its losses and duplicates spend. It does not preserve steps or fairness. A check that depends on any of these
  * keeps the messages (engine/ignore/ignore-off.ts).
  */
 
 export interface Ignoring<Variable> {
-  /** The variable of each receiver that decides. */
+  /** The per-node variable whose value the tests get as `receiver`. */
   readonly by: Variable;
   readonly tests: readonly ((receiver: unknown, message: unknown) => boolean)[];
-  /** Whether the states that properties are given lack the ignored messages. */
+  /** Whether ignored messages are already dropped from the states that properties see. */
   isApplied: boolean;
 }
 
 /** A network on which `m.ignore` is switched off for one check. */
 export interface IgnoreOff {
   readonly network: string;
-  /** The end of a sentence: `invariant Quiet reads the network`. */
+  /** The reason, as the end of a sentence: `invariant Quiet reads the network`. */
   readonly because: string;
 }

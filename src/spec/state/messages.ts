@@ -18,7 +18,7 @@ export function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
     : [sent as Addressed];
 }
 
-/** The link on which a message stands; see part-kind.ts. */
+/** Returns the slot of the link that holds a message (see state-variable.ts). */
 export function locateMessage(variable: StateVariable, message: Addressed): number {
   if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no "to"`);
   const { from } = message;
@@ -31,12 +31,12 @@ export function locateMessage(variable: StateVariable, message: Addressed): numb
 }
 
 /**
- * Messages whose look-ups, by name, take a literal for the value object that `send` made of it. Without that they would
- * find none, ever, and the compiler does not see it.
+ * Wraps a collection of messages so that the methods in `lookUps` convert an object literal to a value object, as
+ * `send` does. Otherwise a look-up with a literal would compile, but never find a message.
  */
 export function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
   const known = finding.get(messages);
-  // Each look gives another object, so that `===` does not depend on which values a worker has kept.
+  // Each call returns a new object, so that `===` does not depend on which values a worker has cached.
   if (known !== undefined) return Object.create(known) as C;
   const find =
     (name: keyof C) =>
@@ -54,10 +54,10 @@ export function findingLiterals<C extends object>(messages: C, lookUps: readonly
   return Object.create(made) as C;
 }
 
-/** Prototypes for `findingLiterals`: the same links are read again and again, and an object with a new prototype is slow to make. */
+/** Caches the prototypes of `findingLiterals`. The same links are read often, and new prototypes are slow. */
 const finding = new WeakMap<object, object>();
 
-/** `{ type: "Ask", term: undefined }` is another message than `{ type: "Ask" }`, and no look-up with one can mean that. */
+/** Refuses a look-up that fails only because `{ type: "Ask", term: undefined }` differs from `{ type: "Ask" }`. */
 function refuseUndefinedField(messages: object, wanted: unknown): void {
   const isMap = ImmutableMap.isMap(messages);
   const all = isMap ? messages.keys() : (messages as Iterable<unknown>);
@@ -77,7 +77,7 @@ function withoutUndefined(message: object): unknown {
   return value(Object.fromEntries(Object.entries(message).filter(([, field]) => field !== undefined)));
 }
 
-/** All messages for a receiver, from the mailboxes of its links. */
+/** Merges the mailboxes of all links to one receiver. */
 export function mailboxOf<M>(links: readonly ImmutableMap<M, number>[]): ImmutableMap<M, number> {
   const held = links.filter((link) => !link.isEmpty());
   if (held.length <= 1) return held[0] ?? ImmutableMap();

@@ -1,10 +1,10 @@
-/** Crash and restart: what a node keeps on disk and what it forgets. */
+/** Computes the value of a variable after its node has crashed and restarted. */
 import type { Record as ImmutableRecord } from "immutable";
 import type { Id } from "../values/ids.ts";
 import type { StateVariable } from "./state-variable.ts";
 import type { PerNode } from "./variables.ts";
 
-/** What any record has. From a type with fields, TypeScript would infer those that hold collections as unknown. */
+/** Matches any record. From a type with fields, TypeScript would infer fields that hold collections as unknown. */
 interface AnyRecord {
   has(key: string): boolean;
   toSeq(): unknown;
@@ -12,9 +12,9 @@ interface AnyRecord {
 }
 
 /**
- * The record of a node after a crash and restart: persistent fields as they were, all others as they are
- * at the start. The option `persistent` of the variable (`perNode`) may also say that all of it survives, or give a function
- * that makes the new value. The node is needed only where nodes start differently.
+ * Returns a node's record after a crash and restart: persistent fields keep their values, and the others are reset. The
+ * option `persistent` of `m.perNode` may also keep the whole record, or give a function that computes the new one.
+ * `node` is needed only if nodes have different initial values.
  */
 export function restarted<Owner extends Id, T extends AnyRecord>(
   variable: PerNode<Owner, T>,
@@ -22,15 +22,12 @@ export function restarted<Owner extends Id, T extends AnyRecord>(
   node?: NoInfer<Owner>,
 ): T {
   const { kind } = variable;
-  // Only what is lost asks how the node starts: that may not be known.
+  // The initial value may be ambiguous, so it is requested only if fields are lost.
   const start = kind.survives === true || kind.afterCrash !== null ? null : variable.initialOf(node);
   return persistentPart(kind, record, start) as T;
 }
 
-/**
- * What is left of a value after a crash: what is persistent as it was, and all else as in `start`, a value with which the
- * variable may start there.
- */
+/** Returns a value after a crash: its persistent data comes from `before`, the rest from the initial value `start`. */
 export function persistentPart(variable: StateVariable, before: unknown, start: unknown): unknown {
   if (variable.survives === true) return before;
   if (variable.afterCrash !== null) return variable.afterCrash(before);

@@ -1,14 +1,13 @@
 /**
- * Part kinds: what a state consists of, and the operations on it.
+ * State variables, and the operations on them.
  *
- * A state is a fixed list of parts, one for each location. A declared variable (a cell, a record per node,
- * a budget, a mailbox per receiver, ...) is one part kind with one location for each owner. An operation
- * changes a part without the action reading it, so that sending a message or spending a budget does not
- * make the action depend on everything that was sent or spent before.
+ * A state is a fixed list of parts, one in each slot. A variable (a cell, a record per node, a budget, a network) has
+ * one slot for each owner. An operation changes a part without the action reading it, so sending a message or spending
+ * a budget does not make the action depend on earlier messages or spending.
  *
- * A network is kept by link: a mailbox or channel for each sender and receiver, because what one node has sent to
- * another varies far less than all that a node has been sent. Messages without a sender, or whose sender is no node of
- * the network, stand on the link from the receiver to itself.
+ * A network has a mailbox or channel for each link from a sender to a receiver, because one link has far fewer
+ * different values than all messages to a node. A message whose sender is missing, or is not a node of the network, is
+ * stored on the link from the receiver to itself.
  */
 import { Map as ImmutableMap, is, List } from "immutable";
 import type { SourceLocation } from "../call-site.ts";
@@ -25,7 +24,7 @@ import type { Ignoring } from "./ignoring.ts";
 
 export type Role = "cell" | "perNode" | "budget" | "history" | "mailbox" | "channel";
 
-/** The operations, by code. `assign` works on every kind. */
+/** `assign` applies to every variable; the other operations depend on its role. */
 export type OperationCode =
   | "assign"
   | "spend"
@@ -39,7 +38,7 @@ export type OperationCode =
 /** The operations that put a message on a network. */
 export const SENDING: ReadonlySet<string> = new Set<OperationCode>(["send", "sendOnce", "sendIfNew"]);
 
-/** The answer of an operation that cannot be done: the outcome does not exist. */
+/** The result of an operation that is impossible. The outcome that contains the operation is dropped. */
 export class Disabled {
   /** The exhausted budget that disabled the outcome, or null when a rule of the protocol did. */
   readonly budget: StateVariable | null;
@@ -50,7 +49,7 @@ export class Disabled {
 
 const NOT_POSSIBLE = new Disabled(null);
 
-/** The mailbox of a link as a value: messages with their count. A channel as a value: messages in order. */
+/** A Mailbox maps the messages on a link to their counts. A Channel lists them in order. */
 export type Mailbox = ImmutableMap<unknown, number>;
 export type Channel = List<unknown>;
 
@@ -59,26 +58,23 @@ export interface StateVariableOptions {
   readonly role: Role;
   readonly owners: readonly IdSet[];
   readonly initial: (owners: readonly Id[]) => unknown;
-  /** All that it may start as, where that may be several values. */
+  /** Returns all initial values. Needed only if there can be several. */
   readonly starts?: ((owners: readonly Id[]) => readonly unknown[]) | undefined;
-  /** Fields that survive a crash; whether all of it does; or what a restart makes of it. Not said for most. */
+  /** See `PerNodeOptions.persistent`. */
   readonly persistent?: readonly string[] | boolean | ((before: unknown) => unknown) | undefined;
-  /** Whether a power loss leaves only what was synced. */
   readonly synced?: boolean | undefined;
   readonly network?: NetworkKind | undefined;
   readonly append?: ((history: unknown, event: unknown) => unknown) | undefined;
-  /** For budgets: the limit; and whether it counts faults. */
+  /** For a budget: its limit, and whether it counts faults. */
   readonly limit?: number | undefined;
   readonly fault?: boolean | undefined;
-  /** The variable of which a search has split it off. */
   readonly partOf?: StateVariable | undefined;
-  /** The feature that declared it, or null. */
+  /** The feature that declared the variable, or null. */
   readonly feature: string | null;
-  /** Where it is declared. */
   readonly place: SourceLocation | null;
 }
 
-/** What is recorded in a variable that is no history: the number of a declared change, and what it was given. */
+/** The operand of `record` for a variable that is not a history: the number of an `m.change`, and its argument. */
 export interface ChangeEvent {
   readonly change: number;
   readonly given: unknown;
@@ -88,37 +84,37 @@ export class StateVariable {
   readonly name: string;
   readonly role: Role;
   readonly owners: readonly IdSet[];
-  /** Position among the part kinds of the model. */
+  /** The position among the variables of the model. */
   readonly ordinal: number;
-  /** Location of the first owner; the others follow in the order of their ids. */
+  /** The slot of the first owner. The other owners follow in the order of their ids. */
   readonly firstSlot: number;
   readonly slotCount: number;
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
-  /** Whether all of it survives a crash, or nothing; null if fields or a function are given, or if it is not said. */
+  /** True if the whole value survives a crash, false if nothing does. Null for fields, a function, or no option. */
   readonly survives: boolean | null;
-  /** What a restart makes of the value before the crash, if a function says that; else null. */
+  /** Computes the value after a restart, if the option `persistent` is a function; otherwise null. */
   readonly afterCrash: ((before: unknown) => unknown) | null;
   readonly synced: boolean;
-  /** What was synced, where power can be lost. */
+  /** The variable that holds the last synced values; null unless the model has the fault `powerLoss`. */
   disk: StateVariable | null = null;
   readonly network: NetworkKind | null;
-  /** How a network holds messages; null for others. */
+  /** Null unless the variable is a network. */
   readonly rules: NetworkRules | null;
-  /** Of a network: what `m.ignore` declares about it, once the model is sealed; null if nothing. */
+  /** For a network: its `m.ignore` rules, set when the model is sealed; null if it has none. */
   ignoring: Ignoring<StateVariable> | null = null;
-  /** Of a network: the budgets that its losses and duplicates spend. */
+  /** For a network: the budgets that its losses and duplicates spend. */
   readonly faultBudgets: StateVariable[] = [];
   readonly limit: number;
-  /** Whether a budget counts on below 0, as it does where a log is checked. */
+  /** Whether a budget may fall below 0, as it may while `dscheck conform` checks a log. */
   isLifted = false;
   readonly fault: boolean;
   readonly feature: string | null;
   readonly place: SourceLocation | null;
-  /** The variable of which a search has split it off (engine/split); null if it is declared. */
+  /** The variable from which the search has split this one (engine/split); null for a declared variable. */
   readonly partOf: StateVariable | null;
-  /** Whether its parts hold entries of a Set or Map that is split. They are stored as the links of a network are. */
+  /** Whether the variable holds entries of a split Set or Map. They are stored like messages on a link. */
   readonly isBucket: boolean;
   readonly #append: ((history: unknown, event: unknown) => unknown) | null;
   readonly #changes: {
@@ -126,7 +122,7 @@ export class StateVariable {
     readonly place: SourceLocation | null;
   }[] = [];
   readonly #starts: (owners: readonly Id[]) => readonly unknown[];
-  /** The members of each set of owners: the sets themselves are proxies, and slow to ask. */
+  /** The members of each set of owners, copied because the sets are slow proxies. */
   readonly #members: readonly (readonly Id[])[];
   #holdsUndefined: boolean | null = null;
 
@@ -143,7 +139,7 @@ export class StateVariable {
     this.persistent = typeof persistent === "object" ? persistent : [];
     this.afterCrash = typeof persistent === "function" ? persistent : null;
     this.synced = options.synced ?? false;
-    // No field is nothing: it is said, too.
+    // An empty list of fields means the same as false.
     this.survives =
       typeof persistent === "object"
         ? persistent.length === 0
@@ -168,12 +164,12 @@ export class StateVariable {
     return Array.from({ length: this.slotCount }, (_, offset) => this.firstSlot + offset);
   }
 
-  /** Whether events are recorded in it: it is a history, or changes were declared that do not read it. */
+  /** Whether the operation `record` applies: the variable is a history, or has an `m.change`. */
   get takesEvents(): boolean {
     return this.#append !== null || this.#changes.length > 0;
   }
 
-  /** What records events in it, and what that makes of it, for messages. */
+  /** The names, in error messages, of the function that `record` calls and of its result. */
   get eventNames(): { readonly change: string; readonly result: string } {
     const { name } = this;
     return this.role === "history"
@@ -181,14 +177,14 @@ export class StateVariable {
       : { change: `change of ${name}`, result: `change of ${name}: what it returns` };
   }
 
-  /** Declares a change that an action makes without reading the part; its number. */
+  /** Adds the function of an `m.change`, and returns its number. */
   addChange(make: (part: unknown, operand: unknown) => unknown, place: SourceLocation | null): number {
     return this.#changes.push({ make, place }) - 1;
   }
 
   /**
-   * Whether `undefined` may be a value of it: if it may start so. Elsewhere it comes of a function that forgets `return`,
-   * and every comparison with it is false, so that properties hold.
+   * Whether `undefined` is a legal value, which it is only if it is an initial value. Otherwise it comes from a missing
+   * `return`, and would make comparisons false, so that properties hold wrongly.
    */
   get holdsUndefined(): boolean {
     this.#holdsUndefined ??= Array.from({ length: this.slotCount }).some((_, n) =>
@@ -197,17 +193,17 @@ export class StateVariable {
     return this.#holdsUndefined;
   }
 
-  /** Where the function stands that an operation `record` calls. */
+  /** Returns the source location of the function that `record` calls for this operand. */
   placeOfRecorder(operand: unknown): SourceLocation | null {
     return this.#append === null ? this.#changes[(operand as ChangeEvent).change].place : this.place;
   }
 
-  /** Whose members a printed state has it for: all that is for a receiver is told together. */
+  /** The id sets that index the variable in a printed state. All mailboxes of a receiver are printed together. */
   get printedFor(): readonly IdSet[] {
     return this.role === "mailbox" ? this.owners.slice(1) : this.owners;
   }
 
-  /** The location of the part that belongs to these owners (none for a global part). */
+  /** Returns the slot of the part that belongs to these owners. A global variable has no owners. */
   locate(owners: readonly Id[]): number {
     let offset = 0;
     for (let at = 0; at < this.owners.length; at++) {
@@ -223,7 +219,7 @@ export class StateVariable {
     return this.firstSlot + offset;
   }
 
-  /** The owners of a location, as positions in their sets. */
+  /** Returns the owners of a slot, as positions in their sets. */
   ownersAt(slot: number): number[] {
     let offset = slot - this.firstSlot;
     const positions: number[] = [];
@@ -239,14 +235,14 @@ export class StateVariable {
     return this.ownersAt(slot).map((position, at) => membersOf(this.owners[at])[position]);
   }
 
-  /** `server[n1]`, `net[n1->n2]`, `elections`; a mailbox of messages without a sender is `net[n2]`. */
+  /** Returns a slot's name: `server[n1]`, `net[n1->n2]`, `elections`, or `net[n2]` for messages without a sender. */
   describe(slot: number): string {
     const all = this.ownerIds(slot).map(nameOfId);
     const names = this.role === "mailbox" && all[0] === all[1] ? all.slice(1) : all;
     return names.length === 0 ? this.name : `${this.name}[${names.join("->")}]`;
   }
 
-  /** The part after an operation, or Disabled. Pure; never reads anything but the part. */
+  /** Returns the part after an operation, or a Disabled. It is pure, and reads no other part. */
   apply(part: unknown, code: OperationCode, operand: unknown): unknown {
     switch (code) {
       case "assign":
@@ -289,7 +285,7 @@ function applyToMailbox(
 
 function applyToChannel(channel: Channel, code: OperationCode, message: unknown, rules: FifoRules): unknown {
   if (code === "remove") {
-    // A delivery takes the head, which comes first; `discard` takes a message from wherever it is queued.
+    // Removes the first equal message: the head for a delivery, and any position for `discard`.
     const at = channel.findIndex((queued) => is(queued, message));
     return at === -1 ? NOT_POSSIBLE : channel.delete(at);
   }
@@ -318,7 +314,7 @@ const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
   channel: "a FIFO network: send, sendOnce, discard, clear, channel",
 };
 
-/** Types are not checked when a spec runs; what no type allows would break what the engine relies on. */
+/** Refuses a method that does not suit the variable. The engine relies on this, and specs are not type-checked. */
 export function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
   if (!roles.includes(variable.role))
     throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);

@@ -1,9 +1,8 @@
 /**
- * State: what an action reads and returns.
+ * State: the argument and the result of an action.
  *
- * A State is an immutable value. Reading a part of it is observed by the caller of the action (that is how
- * the engine knows what a transition depends on); changing it returns a new State. An action returns the
- * states it leads to, and nothing when it is disabled. Reads after a write see the write.
+ * A State is immutable: a change returns a new State, and later reads see the change. The engine observes each read, to
+ * learn what a transition depends on. An action returns its successors, or nothing if it is disabled.
  */
 import { type Map as ImmutableMap, isList, type List } from "immutable";
 import { RuleError } from "../errors.ts";
@@ -41,27 +40,27 @@ export interface Operation {
   readonly operand: unknown;
 }
 
-/** Where a State's parts come from, and who is told of reads. One for each run of a spec function. */
+/** Supplies the parts of a State, and observes the reads. Each evaluation has its own Source. */
 export interface Source {
-  /** The value of a whole part. */
+  /** Returns the whole part in a slot. */
   read(slot: number): unknown;
   /** Called when a function asks for the messages of a network, ignored ones included. */
   noteListed?(network: StateVariable): void;
-  /** Called when a state-derived bound refused something. */
+  /** Called when `within` returns false. */
   hitBound(bound: Bound): void;
-  /** Throws when the run is over. */
+  /** Throws if the evaluation has ended. */
   assertOpen(): void;
-  /** Properties can read histories, and cannot change the state; actions the other way round. */
+  /** A property can read histories but not change the state. An action can change the state but not read histories. */
   readonly isProperty: boolean;
-  /** The states that calls returned to code which ignores the result; null if there are none. */
+  /** The calls whose resulting state the spec ignored; null if there are none. */
   discarded: readonly Call[] | null;
-  /** Told where a part is read, while `readsOf` runs. */
+  /** Called with each slot that is read, while `readsOf` is active. */
   onRead: ((slot: number) => void) | null;
-  /** The calls that made states, by the operation that each added, in a run that looks for the line of a mistake: it is slow. */
+  /** Maps each operation to the call that added it. This is slow, so it is null except when locating a mistake. */
   readonly calls: Map<Operation, Call> | null;
-  /** The message that the run handles; it has left the network. Null where it is none, or stays there. */
+  /** The message that this evaluation handles, if the delivery removed it from the network; otherwise null. */
   received: { readonly network: StateVariable; readonly message: Addressed } | null;
-  /** Whether the run asked for the messages among which that one was. */
+  /** Whether the evaluation read the mailbox or channel from which `received` was removed. */
   looksForReceived: boolean;
 }
 
@@ -71,7 +70,6 @@ export interface Call {
   readonly stack: Error;
 }
 
-/** The most that can be spent at once. */
 const AMOUNT_MAX = 1_000_000;
 
 interface Made {
@@ -79,7 +77,7 @@ interface Made {
   readonly before: Made | null;
 }
 
-/** Properties, constraints and final-state tests see a state through this. */
+/** The read-only state that properties, constraints and final-state tests get. */
 export interface StateView {
   get<T>(variable: Cell<T>): T;
   get<T, Event>(variable: History<T, Event>): T;
@@ -88,21 +86,21 @@ export interface StateView {
   /** Returns how much of a budget is left. */
   left(budget: Budget): number;
   /**
-   * The messages for a receiver that can be delivered, and how many copies of each, on any network. With a sender, those
-   * from it alone: what reads one link depends on less than what reads all.
+   * Returns the deliverable messages for a receiver, with the number of copies of each, on any kind of network. With
+   * `from`, it reads only the link from that sender, so the caller depends on less of the state.
    */
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
-   * As `mailbox`, without the messages that the receiver ignores by `m.ignore`. A property that reads a network only in this
-   * way keeps that reduction on. It is meant for properties: the audit treats it as `mailbox` in an action.
+   * Returns `mailbox` without the messages that the receiver ignores by `m.ignore`. A property that reads a network
+   * only by this method keeps that reduction on. In an action, the audit treats it like `mailbox`.
    */
   unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
-   * The messages that a receiver was ever sent, on a network that remembers them (`sent-bag`, `sent-set`), with how many
-   * copies can still be delivered: 0 if all were.
+   * Returns all messages ever sent to a receiver, on a network that keeps them (`sent-bag`, `sent-set`). Each count is
+   * the number of copies that can still be delivered, and may be 0.
    */
   sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
-  /** The messages queued from one node to another (FIFO networks). */
+  /** Returns the queue from one node to another, on a FIFO network. */
   channel<M extends Addressed>(network: Network<M>, from: End<M>, to: M["to"]): List<M>;
 }
 
@@ -122,7 +120,7 @@ export class State implements StateView {
   }
 
   get<T>(variable: Cell<T>): T;
-  /** Histories are for properties: they see a StateView. */
+  /** Only properties can read a history. */
   get<T, Event>(variable: History<T, Event>): never;
   get<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): T;
   get<A extends Id, B extends Id, T>(variable: PerPair<A, B, T>, first: NoInfer<A>, second: NoInfer<B>): T;
@@ -179,7 +177,7 @@ export class State implements StateView {
     if (from === undefined || from === received.message.from) this.#source.looksForReceived = true;
   }
 
-  /** `delivered`: also those of which no copy is left, where the network remembers them. */
+  /** With `delivered`, the result includes messages with count 0, if the network keeps them. */
   #messages<M extends Addressed>(
     { kind }: Network<M>,
     to: M["to"],
@@ -195,7 +193,7 @@ export class State implements StateView {
     if (from === undefined)
       return findingLiterals(mailboxOf(membersOf(kind.owners[0]).map(linkFrom)), ["has", "get"]);
     const link = linkFrom(from);
-    // Messages without a sender stand on the link from the receiver to itself.
+    // The link from the receiver to itself also holds the messages without a sender.
     const messages = from === to ? link.filter((_, message) => message.from === from) : link;
     return findingLiterals(messages, ["has", "get"]);
   }
@@ -210,7 +208,7 @@ export class State implements StateView {
     return findingLiterals(queue, ["includes", "contains", "indexOf", "lastIndexOf"]);
   }
 
-  /** The state with a variable changed. */
+  /** Returns the state with a variable set to a value. */
   set<T>(variable: Cell<T>, value: NoInfer<T>): State;
   set<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>, value: NoInfer<T>): State;
   set<A extends Id, B extends Id, T>(
@@ -224,7 +222,7 @@ export class State implements StateView {
     return this.#with(kind, kind.locate(rest.slice(0, -1) as Id[]), "assign", rest.at(-1));
   }
 
-  /** The state with a variable replaced by a function of its value. */
+  /** Returns the state with a variable replaced by a function of its value. */
   update<T>(variable: Cell<T>, change: (value: T) => NoInfer<T>): State;
   update<Owner extends Id, T>(
     variable: PerNode<Owner, T>,
@@ -248,8 +246,8 @@ export class State implements StateView {
   }
 
   /**
-   * Makes a declared change (`m.change`), without reading the variable: for whom, if it has a value for each member of an
-   * id set, and what the change is given. A literal is made a value object.
+   * Applies an `m.change` without reading the variable. The arguments are the owner, for a per-node variable, and then
+   * the argument of the change. An object literal is converted to a value object.
    */
   apply<Owners extends readonly Id[], Given>(
     change: Change<Owners, Given>,
@@ -261,8 +259,8 @@ export class State implements StateView {
   }
 
   /**
-   * Puts on disk what is persistent of a variable of a node, which is declared `synced`: a power loss leaves what was put
-   * there last. Where no power is lost, nothing happens.
+   * Writes the persistent data of a `synced` variable to the node's disk. A power loss keeps only the data written
+   * last. Without the fault `powerLoss`, the call has no effect.
    */
   sync<Owner extends Id, T>(variable: PerNode<Owner, T>, owner: NoInfer<Owner>): State;
   sync<A extends Id, B extends Id, T>(
@@ -278,28 +276,28 @@ export class State implements StateView {
     return this.#with(kind.disk, kind.disk.locate(owners), "assign", now);
   }
 
-  /** Sends messages: `nodes.others(i).map((to) => ({ type: "Ask", to }))` are some. A literal is made a value object. */
+  /** Sends messages, or collections of messages. An object literal is converted to a value object. */
   send<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
     return this.#sendAll(network.kind, "send", messages);
   }
 
-  /** Sends messages; the outcome does not exist if the network holds (or, if it remembers, held) one of them. */
+  /** Sends messages. The outcome is dropped if the network holds one of them, or held it (`sent-bag`, `sent-set`). */
   sendOnce<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
     return this.#sendAll(network.kind, "sendOnce", messages);
   }
 
-  /** Sends messages, but none that the network holds (or, if it remembers, held) already. */
+  /** Sends the messages, except those that the network holds, or held (`sent-bag`, `sent-set`). */
   sendIfNew<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
     return this.#sendAll(network.kind, "sendIfNew", messages);
   }
 
-  /** Takes a message out of the network. `receive` does this by itself unless it is told to keep it. */
+  /** Removes a message from the network. `m.receive` does this itself, unless its option `keep` is set. */
   discard<M extends Addressed>(network: Network<M>, message: NoInfer<M>): State {
     expectRole(network.kind, NETWORKS, "discard");
     return this.#with(network.kind, locateMessage(network.kind, message), "remove", asValue(message));
   }
 
-  /** Empties the link from one node to another (a broken connection), or all that leads to a receiver. */
+  /** Empties the link from one node to another. Given only a receiver, empties all links to that node. */
   clear<M extends Addressed>(network: Network<M>, ...owners: readonly (M["to"] | End<M>)[]): State {
     const { kind } = network;
     expectRole(kind, NETWORKS, "clear");
@@ -312,8 +310,8 @@ export class State implements StateView {
   }
 
   /**
-   * Breaks the connection of two nodes: what is under way between them, both ways, is gone. On a network between two id
-   * sets, on which messages go one way, that is what the sender has sent.
+   * Breaks the connection between two nodes, which drops the messages in flight in both directions. A network between
+   * two id sets has only one direction.
    */
   disconnect<M extends Addressed>(
     network: Network<M>,
@@ -327,7 +325,7 @@ export class State implements StateView {
     return senders.has(one) ? this.clear(network, one, other) : this.clear(network, other, one);
   }
 
-  /** Uses up some of a budget; the outcome does not exist if too little is left. */
+  /** Spends part of a budget. The outcome is dropped if too little is left. */
   spend(budget: Budget, amount = 1): State {
     expectRole(budget.kind, BUDGETS, "spend");
     if (!Number.isInteger(amount) || amount < 0 || amount > AMOUNT_MAX)
@@ -337,13 +335,13 @@ export class State implements StateView {
     return this.#with(budget.kind, budget.kind.firstSlot, "spend", amount);
   }
 
-  /** Appends to a history, without reading it. A literal is made a value object. */
+  /** Appends to a history without reading it. An object literal is converted to a value object. */
   record<T, Event>(history: History<T, Event>, event: NoInfer<Event>): State {
     expectRole(history.kind, HISTORIES, "record");
     return this.#with(history.kind, history.kind.firstSlot, "record", asValue(event));
   }
 
-  /** Whether a value is within a bound. A false answer is noted: the bound then cut the search off here. */
+  /** Returns whether `amount` is within a bound. If it is not, the report says that the bound limited the search. */
   within(bound: Bound, amount: number): boolean {
     this.#source.assertOpen();
     this.#use();
@@ -359,7 +357,7 @@ export class State implements StateView {
     return this.#last === null ? new State(this.#source, null, kind) : this.#make(this.#last, kind);
   }
 
-  /** In a console. All of it would be much, and a read of everything. @internal */
+  /** Prints a hint, because printing the state would read all of it. @internal */
   [INSPECT](): string {
     return "(a state: print what you want to see of it, such as s.get(variable))";
   }
@@ -416,20 +414,20 @@ export class State implements StateView {
         throw new RuleError(
           `reads ${variable.name} after a change of it whose function returns nothing; did you forget return?`,
         );
-      // A disabled operation removes the outcome when the run ends; until then reads see the part as it was.
+      // An impossible operation drops the outcome when the evaluation ends. Until then, reads see the old part.
       if (!(next instanceof Disabled)) part = next;
     }
     return part;
   }
 
-  /** The changes of an outcome in the order in which they were made, for the caller of the action. @internal */
+  /** Returns the operations of an outcome, in the order in which the action made them. @internal */
   static operationsOf(state: State): Operation[] {
     const operations: Operation[] = [];
     for (let change = state.#last; change !== null; change = change.before) operations.push(change.operation);
     return operations.reverse();
   }
 
-  /** Makes a run with a state, and tells where it read what was there before. @internal */
+  /** Calls `run`. Returns its result, and the slots that it read from the source of `state`. @internal */
   static readsOf<T>(state: State, run: () => T): { readonly made: T; readonly read: ReadonlySet<number> } {
     const source = state.#source;
     const read = new Set<number>();
@@ -446,18 +444,18 @@ export class State implements StateView {
     return state.#fault;
   }
 
-  /** The state in which a message that is received has left the network. @internal */
+  /** Returns the state after one operation, such as the removal of a received message. @internal */
   static after(source: Source, operation: Operation): State {
     return new State(source, { operation, before: null });
   }
 
-  /** Where the parts of a state that a function returned come from. @internal */
+  /** Returns the source of a state that a function has returned, and marks the state as used. @internal */
   static sourceOfReturned(state: State): Source {
     state.#use();
     return state.#source;
   }
 
-  /** Notes that the caller ignores this state. That is a mistake unless the state is read, changed or returned later. @internal */
+  /** Notes that the spec ignored this result, which is a mistake unless the state is used later. @internal */
   static noteDiscarded(state: State): void {
     if (!state.#isLatest) return;
     state.#isUsed = false;
@@ -474,7 +472,7 @@ export class State implements StateView {
 export type Outcome = OneOutcome | Iterable<OneOutcome>;
 type OneOutcome = State | null | undefined | false;
 
-/** Who sends messages of a type. */
+/** The type of a message's sender. */
 type End<M extends Addressed> = NonNullable<M["from"]>;
 
 const VARIABLES_READ: readonly Role[] = ["cell", "perNode", "history"];

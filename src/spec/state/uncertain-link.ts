@@ -1,10 +1,9 @@
 /**
- * The messages on a link that may hold more than is known: what an action is given when it is tried whether it can tell
- * that there are messages which their receiver ignores (guard/audit/ignored-looks.ts).
+ * A stand-in for a link that may hold further messages besides the known ones. The audit gives it to an action, to test
+ * whether the action can detect ignored messages (guard/audit/ignored-looks.ts).
  *
- * A question that has one answer, whatever else the link holds, is answered. Where both answers are possible `decide`
- * chooses, and whoever runs the action has it run for both. Any other question is refused with `giveUp`. A message that is
- * not known may be there more than once; of counts up to three are tried.
+ * A query whose answer does not depend on the further messages is answered. If both true and false are possible,
+ * `decide` chooses, and the audit evaluates the action with each answer. Any other query calls `giveUp`.
  */
 import { type Collection, Map as ImmutableMap, isList, type List } from "immutable";
 
@@ -12,20 +11,20 @@ type Messages = ImmutableMap<unknown, number> | List<unknown>;
 type Test = (first: unknown, second: unknown) => unknown;
 
 export interface Doubts {
-  /** Chooses an answer; `because`: the message on which it depends, or null if that is not known. */
+  /** Chooses an answer. `because` is the message on which the answer depends, or null if that is unknown. */
   readonly decide: (because: unknown) => boolean;
-  /** Throws. */
+  /** Ends the evaluation by throwing. */
   readonly giveUp: () => never;
 }
 
-/** How often a message may be there, or (in a queue) where. */
+/** The counts that are tried for a further message, or its positions in a queue. */
 const COUNTS = [1, 2, 3];
 
 const contents = new WeakMap<object, Contents>();
 
 class Contents {
   readonly known: Messages;
-  /** The messages of which some may be there; null if it may be any. */
+  /** The further messages that the link may hold; null if it may hold any. */
   readonly others: readonly unknown[] | null;
   readonly doubts: Doubts;
   #isEmpty: boolean | null;
@@ -37,13 +36,13 @@ class Contents {
     this.#isEmpty = isEmpty;
   }
 
-  /** The same answer however often it is asked. */
+  /** Returns the same answer on every call. */
   isEmpty(): boolean {
     this.#isEmpty ??= this.known.isEmpty() && !this.#isPossible(() => true);
     return this.#isEmpty;
   }
 
-  /** Whether there is another message that passes a test, where there may be one. */
+  /** Returns whether a further message passes a test. If one may pass, `decide` chooses the answer. */
   #isPossible(test: Test): boolean {
     const { others, doubts } = this;
     if (others === null) return doubts.decide(null);
@@ -74,14 +73,14 @@ class Contents {
     return isKnown || this.#isPossible(isList(this.known) ? sameFirst(message) : sameSecond(message));
   }
 
-  /** How often a message is there, if it is none of the others. */
+  /** Returns the count of a message. Gives up if the message may be among the further ones. */
   get(message: unknown): unknown {
     const { known, others, doubts } = this;
     if (isList(known) || others === null || others.some((other) => isSame(other, message))) doubts.giveUp();
     return (known as ImmutableMap<unknown, number>).get(message);
   }
 
-  /** With other known messages, or other counts of them. */
+  /** Returns the link with different known messages. */
   with(known: Messages): unknown {
     return linkOf(new Contents(known, this.others, this.doubts));
   }
@@ -99,7 +98,7 @@ function sameSecond(message: unknown): Test {
   return (_, other) => isSame(other, message);
 }
 
-/** `others`: the messages of which some may be there; null if it may be any. */
+/** Returns a link that holds `known`, and perhaps some of `others`. If `others` is null, it may hold any message. */
 export function uncertainLink(known: Messages, others: readonly unknown[] | null, doubts: Doubts): unknown {
   return linkOf(new Contents(known, others, doubts));
 }
@@ -117,7 +116,7 @@ function linkOf(made: Contents): unknown {
       ? {
           includes: (message: unknown) => made.holds(message),
           contains: (message: unknown) => made.holds(message),
-          // Only to count equal messages: what State.mailbox makes of a queue.
+          // Supports only the call with which State.mailbox counts the messages in a queue.
           countBy: (of: (message: unknown) => unknown) => ({
             toMap: () => {
               const counted = (known as List<unknown>).countBy(of).toMap();
@@ -134,7 +133,7 @@ function linkOf(made: Contents): unknown {
   };
   const link = new Proxy(Object.create(null) as object, {
     get: (_, key) => {
-      // By these Immutable.js tells its collections apart.
+      // Immutable.js detects the type of a collection by these keys.
       if (typeof key === "string" && key.startsWith("@@__IMMUTABLE_")) return Reflect.get(known, key);
       return typeof key === "string" && Object.hasOwn(methods, key) ? methods[key] : doubts.giveUp();
     },
@@ -149,7 +148,7 @@ export function isUncertain(link: object): boolean {
   return contents.has(link);
 }
 
-/** All that links to one receiver hold, if there is one among them that may hold more than is known; else null. */
+/** Merges the links to one receiver into an uncertain link. Returns null if none of them is uncertain. */
 export function joinedUncertain(links: readonly ImmutableMap<unknown, number>[]): unknown {
   const all = links.map((link) => contents.get(link));
   const uncertain = all.filter((one) => one !== undefined);
@@ -160,6 +159,6 @@ export function joinedUncertain(links: readonly ImmutableMap<unknown, number>[])
   const others = uncertain.some((one) => one.others === null)
     ? null
     : uncertain.flatMap((one) => one.others!);
-  // Only what is not empty is joined.
+  // The caller passes only links that are not empty.
   return linkOf(new Contents(known, others, uncertain[0].doubts, false));
 }

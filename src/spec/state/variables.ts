@@ -1,4 +1,4 @@
-/** What a model declares of its state: handles by which actions and properties name it. */
+/** The handles by which actions and properties refer to the declared variables. */
 import type { Id } from "../values/ids.ts";
 import type { StateVariable } from "./state-variable.ts";
 
@@ -6,7 +6,7 @@ import type { StateVariable } from "./state-variable.ts";
 export interface Cell<T> {
   readonly kind: StateVariable;
   readonly initialValue: T;
-  /** Never set: what the compiler tells variables apart by. */
+  /** Never set. `role` lets the compiler distinguish the types of handle. */
   readonly role?: "cell";
 }
 
@@ -14,9 +14,8 @@ export interface Cell<T> {
 export interface PerNode<Owner extends Id, T> {
   readonly kind: StateVariable;
   readonly owner: Owner["set"];
-  /** The value at the start; of which member must be said if they start differently. */
+  /** Returns the initial value. `owner` is required if the members have different initial values. */
   readonly initialOf: (owner?: Id) => T;
-  /** Never set. */
   readonly role?: "perNode";
 }
 
@@ -24,7 +23,6 @@ export interface PerNode<Owner extends Id, T> {
 export interface PerPair<First extends Id, Second extends Id, T> {
   readonly kind: StateVariable;
   readonly owners: readonly [First["set"], Second["set"]];
-  /** Never set. */
   readonly role?: "perPair";
   /** Never set: carries the type of the values. */
   readonly value?: T;
@@ -34,7 +32,7 @@ export interface PerPair<First extends Id, Second extends Id, T> {
 export interface Change<Owners extends readonly Id[], Given> {
   readonly kind: StateVariable;
   readonly ordinal: number;
-  /** Never set: what the change is made of. */
+  /** Never set: carries the types of the arguments. */
   readonly takes?: readonly [...Owners, Given];
 }
 
@@ -44,19 +42,18 @@ export interface Budget {
   readonly limit: number;
 }
 
-/** A limit on something that the state itself tells, such as a term or the length of a log. */
+/** A limit on a quantity in the state, such as a term or the length of a log. */
 export interface Bound {
   readonly name: string;
   readonly ordinal: number;
   readonly limit: number;
 }
 
-/** What happened so far, for properties: actions append to it and cannot read it. */
+/** A history variable. Actions append to it, and only properties can read it. */
 export interface History<T, Event> {
   readonly kind: StateVariable;
   readonly initialValue: T;
   readonly append: (history: T, event: Event) => T;
-  /** Never set. */
   readonly role?: "history";
 }
 
@@ -80,6 +77,5 @@ export interface Network<M extends Addressed> {
   readonly kind: StateVariable;
   /** Never set: carries the message type. */
   readonly message?: M;
-  /** Never set. */
   readonly role?: "network";
 }

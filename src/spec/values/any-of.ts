@@ -1,4 +1,4 @@
-/** What a variable may start as, when that is not one value: as TLA+'s `x \in S` in an initial predicate. */
+/** Several initial values for a variable, like `x \in S` in an initial predicate of TLA+. */
 import { SpecError } from "../errors.ts";
 import { Unordered } from "./unordered.ts";
 
@@ -10,14 +10,14 @@ export class AnyOf<T> {
   }
 }
 
-/** Any of these values at the start: one initial state for each, and for each member that the variable belongs to. */
+/** Gives a variable several initial values. Each value, chosen separately for each owner, makes an initial state. */
 export function anyOf<T>(values: Iterable<T>): AnyOf<T> {
   const all = Unordered.itemsOf(values);
   if (all.length === 0) throw new SpecError("anyOf() is given no value; a variable starts as one");
   return new AnyOf(all);
 }
 
-/** The values that a variable may start with, at a member of its id set if it has one for each. */
+/** Returns the possible initial values of a variable. `owner` is the node, if the variable has a value per node. */
 export function startsOf(initial: unknown, owner: unknown): readonly unknown[] {
   const start = typeof initial === "function" ? (initial as (owner: unknown) => unknown)(owner) : initial;
   return start instanceof AnyOf ? start.values : [start];

@@ -11,7 +11,7 @@ interface Node {
 const root: Node = { sorted: null, next: new Map() };
 let nodeCount = 0;
 
-/** Returns the sorted names. Objects that were written alike mostly get the same array. */
+/** Returns the sorted names. Objects with the same keys in the same order usually share the array. */
 export function fieldNamesOf(value: object): readonly string[] {
   if (nodeCount > NODES_MAX) {
     root.next.clear();

@@ -1,22 +1,21 @@
 /**
- * Model values: the identities a spec talks about (servers, client values, addresses).
+ * Ids: the identities in a spec, such as servers, client values and addresses.
  *
- * A scalarset holds interchangeable model values: they can be compared with `===`, put in an Immutable
- * Set and used as Map keys, and nothing else. Order, arithmetic and string conversion throw, because a
- * spec that orders interchangeable values makes symmetry reduction wrong without a sign. Ids that need
- * an order are declared as an ordered id set and get no symmetry. The sets themselves single out no interchangeable
- * member (see unordered.ts).
+ * A scalarset holds interchangeable model values. A spec can compare them with `===` and use them in Sets and as Map
+ * keys. Ordering, arithmetic and string conversion throw, because they would silently make symmetry reduction unsound.
+ * The sets single out no member either (unordered.ts). Ids that need an order form an ordered id set, which has no
+ * symmetry.
  */
 import { ModelValueMisuse, SpecError } from "../errors.ts";
 import { INSPECT, printedId } from "./printing.ts";
 import { NoSubsets, Unordered } from "./unordered.ts";
 
-/** Whether members of scalarsets turn into their names now; see `withNames`. */
+/** Whether model values convert to their names at the moment (see `withNames`). */
 let isNamed = false;
 
 /**
- * Runs what a person asks of one state, where `server[n1]` may mean the server n1. For functions of a spec this would
- * order interchangeable values; they are called without it, also from here.
+ * Calls `run` with string conversion of model values on or off. It is on for a user's expression about one state, in
+ * which `server[n1]` means the server n1. It must be off in functions of the spec, even if the expression calls them.
  */
 export function withNames<T>(named: boolean, run: () => T): T {
   const before = isNamed;
@@ -28,7 +27,7 @@ export function withNames<T>(named: boolean, run: () => T): T {
   }
 }
 
-/** Whether a person is told of a state now, and no function of a spec runs. */
+/** Returns whether a user's expression is being evaluated, and not a function of the spec. */
 export function areIdsNamed(): boolean {
   return isNamed;
 }
@@ -47,7 +46,7 @@ export class ModelValue<Name extends string = string> {
     Object.freeze(this);
   }
 
-  /** Immutable's value protocol: a model value equals itself alone. */
+  /** Implements Immutable's value protocol. A model value equals only itself. */
   equals(other: unknown): boolean {
     return this === other;
   }
@@ -79,12 +78,12 @@ export class ModelValue<Name extends string = string> {
     return printedId(this.#name, this.set);
   }
 
-  /** The position of a model value in its set, for the engine; a spec must not depend on it. @internal */
+  /** Returns the position of a model value in its set. A spec must not depend on it. @internal */
   static indexOf(value: ModelValue): number {
     return value.#index;
   }
 
-  /** The printed name of a model value, for reports; a spec must not depend on it. @internal */
+  /** Returns the name of a model value in reports. A spec must not depend on it. @internal */
   static nameOf(value: ModelValue): string {
     return value.#name;
   }
@@ -113,7 +112,7 @@ export class OrderedId<Name extends string = string> {
     return this.number * 0x85ebca6b;
   }
 
-  /** For `<` and templates. Not `valueOf`, by which Immutable would call ids of two sets, and numbers, equal. */
+  /** Supports `<` and templates. With `valueOf`, Immutable.js would equate an id with a number or another set's id. */
   [Symbol.toPrimitive](hint: string): number | string {
     return hint === "string" ? this.name : this.number;
   }
@@ -167,19 +166,19 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
   }
 
   override subsets(size?: number): Unordered<Unordered<Member>> {
-    // Pairs are no quorum: of a single node there are none, and what is said of all pairs is true.
+    // Size 2 is exempt, because pairs are not quorums: a single node has no pairs, and a claim about all pairs holds.
     return size !== undefined && Number.isInteger(size) && size > Math.max(this.size, 2)
       ? new NoSubsets(`the subsets of ${this.name} with ${size} members, which has ${this.size}`)
       : super.subsets(size);
   }
 
-  /** For the engine: the members by their positions. A spec must not depend on them. @internal */
+  /** Returns the members in the order of their positions. A spec must not depend on that order. @internal */
   static membersOf<Member extends Id>(set: IdSet<Member>): readonly Member[] {
     return set.#members;
   }
 }
 
-/** A declared set of ids that have an order, and may be picked by it. */
+/** A declared set of ids that have an order. A spec may choose members by that order. */
 export class OrderedIdSet<Member extends OrderedId = OrderedId> extends IdSet<Member> {
   /** @internal */
   constructor(name: Member["set"], ordinal: number, members: readonly Member[]) {
@@ -191,7 +190,7 @@ export class OrderedIdSet<Member extends OrderedId = OrderedId> extends IdSet<Me
     return membersOf<Member>(this);
   }
 
-  /** The members in every order: for rings, chains and the like, each of which is an initial state. */
+  /** Returns the members in every order, for example to make an initial state for each ring or chain. */
   permutations(): readonly (readonly Member[])[] {
     if (this.size > PERMUTED_MAX)
       throw new SpecError(
@@ -201,17 +200,17 @@ export class OrderedIdSet<Member extends OrderedId = OrderedId> extends IdSet<Me
   }
 }
 
-/** What is made of ids that have an order: an array like any other. */
+/** A collection derived from ordered ids, which is an ordinary array. */
 type InOrder<T> = T[] & Unordered<T>;
 
-/** The same set; the types of what is made of it mark nothing as deprecated. */
+/** An OrderedIdSet whose derived arrays have no methods marked as deprecated. */
 export type OrderedIds<Member extends OrderedId> = {
   others(one: Member): InOrder<Member>;
   filter(test: (one: Member, position: number, all: Member[]) => boolean): InOrder<Member>;
   map<const U>(make: (one: Member, position: number, all: Member[]) => U): InOrder<U>;
 } & OrderedIdSet<Member>;
 
-/** 5,040 orders. */
+/** Seven members have 5,040 permutations. */
 const PERMUTED_MAX = 7;
 
 function permutationsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
@@ -221,7 +220,7 @@ function permutationsOf<Item>(items: readonly Item[]): readonly (readonly Item[]
   );
 }
 
-/** For the engine: the members of an id set by their positions. A spec must not depend on them. */
+/** Returns the members in the order of their positions. A spec must not depend on that order. */
 export function membersOf<Member extends Id>(set: IdSet<Member>): readonly Member[] {
   return IdSet.membersOf(set);
 }

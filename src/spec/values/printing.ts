@@ -1,14 +1,14 @@
 /**
- * What `console.log` of a spec prints. Names of interchangeable ids are for readers: a spec that could read them would
- * treat its ids differently. So they are told while the console prints, and at no other time.
+ * Controls how `console.log` in a spec prints ids. The names of interchangeable ids are available only while the
+ * console prints, because a spec that could read them could treat its ids differently.
  */
 
-/** The name under which Node.js looks for how an object wants to be printed. */
+/** The key of an object's custom print method in Node.js. */
 export const INSPECT: unique symbol = Symbol.for("nodejs.util.inspect.custom") as never;
 
 let isPrinting = false;
 
-/** Prints something of a spec, with the names of ids. */
+/** Calls `print` with the names of ids available. */
 export function printing<T>(print: () => T): T {
   const before = isPrinting;
   isPrinting = true;
@@ -19,7 +19,7 @@ export function printing<T>(print: () => T): T {
   }
 }
 
-/** The name of an id for a reader, or else what anybody may know. */
+/** Returns the name of an id while the console prints, and otherwise a text that is the same for all ids of the set. */
 export function printedId(name: string, set: string): string {
   return isPrinting ? name : `(one of ${set})`;
 }

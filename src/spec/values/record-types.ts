@@ -1,7 +1,7 @@
 /**
- * The Immutable record types of a spec, so that a record can be rebuilt from its canonical encoding in a
- * thread that never saw an instance. A type is known by its name and fields; a spec's `Record` is wrapped
- * (see immutable.ts) so that every type is registered when it is made.
+ * The registry of a spec's record types. It lets a thread decode a record of a type that it has seen no instance of. A
+ * type is identified by its name and fields. The wrapped `Record` (immutable.ts) registers each type when it is
+ * created.
  */
 import { Record as ImmutableRecord, List, type RecordOf } from "immutable";
 import { SpecError, ValueError } from "../errors.ts";
@@ -12,14 +12,14 @@ type Factory = (fields: Record<string, unknown>) => AnyRecord;
 export interface RecordType {
   readonly name: string;
   readonly fields: readonly string[];
-  /** The same fields; none has the name of a method. */
+  /** `fields` as a set. No field has the name of a method. */
   readonly fieldSet: ReadonlySet<string>;
   readonly make: Factory;
   /** An instance with the default values. */
   readonly sample: AnyRecord;
 }
 
-/** Has the members that every record has beside its fields. */
+/** A record without fields, which has only the members that all records share. */
 const ANY_RECORD = ImmutableRecord({})();
 
 const byKey = new Map<string, RecordType>();
@@ -29,15 +29,15 @@ const allFields = new Set<string>();
 
 let isCopying = false;
 
-/** The factories that the second copy of a spec has made. */
+/** The factories of the second copy of the spec's module, which the cross-check loads. */
 const copies = new Map<RecordType, Factory>();
 
-/** Returns the factory of a type in the second copy: `instanceof` asks for it, and its default values have that copy's ids. */
+/** Returns the second copy's factory for a type. `instanceof` needs it, and its defaults hold that copy's ids. */
 export function factoryOfCopy(type: RecordType): Factory {
   return copies.get(type) ?? type.make;
 }
 
-/** Loads a second copy of a spec, whose record types are those of the first. */
+/** Loads a second copy of a spec. Its record types count as the same types as those of the first copy. */
 export async function copyingTypes<T>(load: () => Promise<T>): Promise<T> {
   isCopying = true;
   try {
@@ -47,7 +47,7 @@ export async function copyingTypes<T>(load: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Runs functions of the second copy, which may make record types too. */
+/** Calls functions of the second copy, which may also create record types. */
 export function runningCopy<T>(run: () => T): T {
   isCopying = true;
   try {
@@ -61,7 +61,7 @@ function keyOf(name: string, fields: readonly string[]): string {
   return JSON.stringify([name, ...fields]);
 }
 
-/** Registers a type by a sample instance; the same name with the same fields is the same type. */
+/** Registers the type of `sample`. Types with the same name and the same fields are one type. */
 export function registerRecordType(sample: AnyRecord): RecordType {
   const known = byConstructor.get(sample.constructor);
   if (known !== undefined) return known;
@@ -96,13 +96,13 @@ export function registerRecordType(sample: AnyRecord): RecordType {
 
 function sameDefaults(type: RecordType, sample: AnyRecord): boolean {
   const ours = type.sample;
-  // Called as a method of the sample, the factory would make the sample anew.
+  // Called as `sample.constructor(...)`, the factory would reinitialize the sample.
   const make = sample.constructor as unknown as Factory;
   const theirs = make({});
   return List(ours.toSeq().valueSeq()).equals(List(theirs.toSeq().valueSeq()));
 }
 
-/** The type of a record instance. Refuses subclasses, whose methods an encoding cannot bring back. */
+/** Returns the type of a record. Refuses subclasses, because decoding cannot restore their methods. */
 export function recordTypeOf(record: AnyRecord): RecordType {
   const known = byConstructor.get(record.constructor);
   if (known !== undefined) return known;
@@ -113,7 +113,7 @@ export function recordTypeOf(record: AnyRecord): RecordType {
   return registerRecordType(record);
 }
 
-/** Whether any record type has a field. What reads it may be given records of several types. */
+/** Returns whether any record type has this field. A function that reads it may get records of several types. */
 export function isFieldOfAny(field: string): boolean {
   return allFields.has(field);
 }

@@ -1,13 +1,12 @@
 /**
- * Arrays of interchangeable ids, and of what a spec makes of them.
+ * Arrays of interchangeable ids, and of the values that a spec derives from them.
  *
- * States that differ only in the names of interchangeable ids are treated as one. That is right as long as no function
- * of the spec singles an id out: the first, the last, the one at a position. The quantifiers, counts and whole collections
- * here cannot. All else that an array has can; an editor shows it as deprecated. It works, and notes that an order was read
- * (see order-reads.ts), so that each run of the function that did so is audited.
+ * Symmetry reduction is sound only if no function of the spec singles out an id by its position. The quantifiers,
+ * counts and conversions of Unordered cannot do that. The other array methods can, so an editor shows them as
+ * deprecated. They work, but note an order read (order-reads.ts), and the audit then checks the evaluation.
  *
- * A proxy around the array notes it. So nothing that finds an item by its position goes unseen, be it a loop, a destructuring,
- * a method of arrays or JSON.stringify(). Quantifiers go round the proxy. Ids that have an order are arrays without a proxy.
+ * A proxy around the array notes every access by position: a loop, destructuring, an array method or JSON.stringify().
+ * The quantifiers bypass the proxy. Arrays of ordered ids have no proxy.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is } from "immutable";
 import { RuleError } from "../errors.ts";
@@ -16,19 +15,19 @@ import { INSPECT } from "./printing.ts";
 
 let isDeclaring = false;
 
-/** Says whether a spec declares its model now. */
+/** Sets whether a spec is declaring its model. */
 export function noteDeclaring(now: boolean): void {
   isDeclaring = now;
 }
 
-/** Under this name a proxy gives the array behind it. */
+/** The key under which a proxy returns its underlying array. */
 const BEHIND = Symbol("the array behind the proxy");
 
 function isPosition(key: string | symbol): boolean {
   return typeof key === "string" && key >= "0" && key < ":";
 }
 
-/** An array of one item has no order to tell. */
+/** Notes an order read, unless the array is too short to have an order. */
 function noteUseOf(items: readonly unknown[]): void {
   if (items.length > 1) noteOrderRead();
 }
@@ -43,7 +42,7 @@ const NOTING: ProxyHandler<unknown[]> = {
     if (isPosition(key)) noteUseOf(items);
     return Reflect.getOwnPropertyDescriptor(items, key);
   },
-  // An array that was made shorter has lost some items, and not others.
+  // Setting `length` drops items by their position.
   defineProperty(items, key, descriptor) {
     if (isPosition(key) || key === "length") noteUseOf(items);
     return Reflect.defineProperty(items, key, descriptor);
@@ -54,9 +53,9 @@ const NOTING: ProxyHandler<unknown[]> = {
   },
 };
 
-/** An array; the constructor gives the proxy around it, unless its items have an order. */
+/** An array whose constructor returns a proxy around it, unless its items are ordered. */
 class Guarded<T> extends Array<T> {
-  /** Methods of arrays make plain arrays: they have read the order by then. */
+  /** Inherited array methods return plain arrays, because they have already noted the order read. */
   static override get [Symbol.species](): ArrayConstructor {
     return Array;
   }
@@ -69,17 +68,17 @@ class Guarded<T> extends Array<T> {
   }
 }
 
-/** Where items come from: an id set, what a spec made of one, or ids that have an order. */
+/** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
 export type Origin = "declared" | "made" | "ordered";
 
-/** A function as methods of arrays call it. */
+/** The callback of an array method. */
 type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
 export class Unordered<T> extends Guarded<T> {
   /** The array behind the proxy. */
   readonly #items: T[];
   readonly #origin: Origin;
-  /** The same items as a plain array, if they cannot change. */
+  /** The items as a plain array if they are frozen, otherwise null. */
   #plain: readonly T[] | null = null;
 
   /** @internal */
@@ -98,7 +97,7 @@ export class Unordered<T> extends Guarded<T> {
     return new Set(Unordered.itemsOf(this));
   }
 
-  /** How many make a strict majority. */
+  /** The size of the smallest strict majority. */
   get majority(): number {
     return Math.floor(this.#items.length / 2) + 1;
   }
@@ -108,7 +107,7 @@ export class Unordered<T> extends Guarded<T> {
     return false;
   }
 
-  /** For all. The position tells an order that ids do not have, and so it is in the functions below. */
+  /** Returns whether all items pass. Here and below, a callback that takes the position counts as reading the order. */
   override every<S extends T>(
     test: (one: T, position: number, all: T[]) => one is S,
     self?: unknown,
@@ -124,7 +123,7 @@ export class Unordered<T> extends Guarded<T> {
     return Unordered.itemsOf(this).some((item, at) => isYes(ask(item, at), "some", test));
   }
 
-  /** How many pass the test. */
+  /** Returns the number of items that pass the test. */
   count(test: (one: T) => boolean): number {
     return Unordered.itemsOf(this).reduce((n, item) => (isYes(test(item), "count", test) ? n + 1 : n), 0);
   }
@@ -139,24 +138,21 @@ export class Unordered<T> extends Guarded<T> {
     return this.#made(Unordered.itemsOf(this).filter((item, at) => isYes(ask(item, at), "filter", test)));
   }
 
-  /** All but one. */
+  /** Returns all items except `one`. */
   others(one: T): Unordered<T> {
     return this.#made(Unordered.itemsOf(this).filter((item) => !is(item, one)));
   }
 
-  /** What is made of each; equal results stay as many: messages to send, outcomes of an action. */
+  /** Returns the result for each item, such as messages to send or outcomes of an action. Duplicates are kept. */
   override map<const U>(make: Called<T, U>, self?: unknown): Unordered<U> {
     const ask = Unordered.#caller(this, make, self);
     return this.#made(Unordered.itemsOf(this).map((item, at) => ask(item, at)));
   }
 
-  // The last signature is the one that the compiler infers T from, where an array is asked for.
+  // The compiler infers T from the last signature when it expects an array.
   /** @deprecated No interchangeable id is the first one; give the value to begin with. */
   override reduce(step: (value: T, one: T, position: number, all: T[]) => T): T;
-  /**
-   * One value made from all: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. The order in which they
-   * come must not matter.
-   */
+  /** Folds the items, whose order must not matter: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. */
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, initial: U): U;
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, ...given: [initial?: U]): U {
     noteUseOf(this.#items);
@@ -171,7 +167,7 @@ export class Unordered<T> extends Guarded<T> {
     }, initial);
   }
 
-  /** All subsets, or those with `size` members: quorums to quantify over, or as a range. */
+  /** Returns all subsets, or those with `size` members, for example quorums to quantify or range over. */
   subsets(size?: number): Unordered<Unordered<T>> {
     if (size !== undefined && (!Number.isInteger(size) || size < 0))
       throw new RuleError(
@@ -188,15 +184,15 @@ export class Unordered<T> extends Guarded<T> {
     return this.#made(found);
   }
 
-  /** As a Set, which can be part of a state. */
+  /** Returns the items as a Set, which can be part of a state. */
   toSet(): ImmutableSet<T> {
     return ImmutableSet(Unordered.itemsOf(this));
   }
 
-  /** A Map with a value for each, which can be part of a state. */
+  /** Returns a Map with a value for each item, which can be part of a state. */
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
     const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
-    // Without a state to look at, only what counts its calls tells one id from another: it numbers them.
+    // During declaration there is no state, so different values mean that `make` numbers the ids by its calls.
     if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }
@@ -207,7 +203,7 @@ export class Unordered<T> extends Guarded<T> {
     return this.#items.indexOf(one, from) >= 0;
   }
 
-  // The rest is what every array has.
+  // These redeclare inherited array members, to mark them as deprecated.
 
   /** @deprecated Use `size`. */
   declare length: number;
@@ -256,7 +252,7 @@ export class Unordered<T> extends Guarded<T> {
   /** @deprecated Interchangeable ids have no position. Use `filter`. */
   declare splice: T[]["splice"];
 
-  /** The items in the order in which they were made, as a plain array that notes nothing. @internal */
+  /** Returns the items in their stored order, as a plain array that notes no order reads. @internal */
   static itemsOf<T>(range: Iterable<T>): readonly T[] {
     if (!(range instanceof Unordered)) return [...range];
     if (range.#plain !== null) return range.#plain as readonly T[];
@@ -266,7 +262,7 @@ export class Unordered<T> extends Guarded<T> {
     return items;
   }
 
-  /** A declared set stays as it is; the arrays that a spec makes of it are its own to change. @internal */
+  /** Freezes a declared set. A spec may still change the arrays that it derives from the set. @internal */
   static freeze(all: Unordered<unknown>): void {
     Object.freeze(all.#items);
     all.#plain = Object.freeze([...Unordered.itemsOf(all)]);
@@ -276,7 +272,7 @@ export class Unordered<T> extends Guarded<T> {
     return new Unordered(items, this.#origin === "ordered" ? "ordered" : "made");
   }
 
-  /** Calls a function as methods of arrays do. One that can see positions has read the order. */
+  /** Returns a function that calls `run` as an array method would. Notes an order read if `run` can see positions. */
   static #caller<T, Answer>(
     all: Unordered<T>,
     run: Called<T, Answer>,
@@ -290,10 +286,10 @@ export class Unordered<T> extends Guarded<T> {
   }
 }
 
-/** `(i) =>`, `i =>`, `() =>`, and with the parameter taken apart. No default value: it may stand for a position. */
+/** Matches an arrow function with at most one parameter, which may be destructured but has no default value. */
 const SEES_ONE = /^(?:\(\s*(?:[\w$]+|\{[^{}()=]*\}|\[[^[\]()=]*\])?\s*\)|[\w$]+)\s*=>/;
 
-/** Whether a function may look at more than the first thing that it is given. */
+/** Returns whether a function may read more than its first argument. */
 export function seesPositions(run: unknown): boolean {
   return (
     typeof run === "function" && (run.length > 1 || !SEES_ONE.test(Function.prototype.toString.call(run)))
@@ -301,8 +297,8 @@ export function seesPositions(run: unknown): boolean {
 }
 
 /**
- * Whether a function says that it wants more than the first thing. A declared set gives others that alone: a second parameter with
- * a default value is then no position, `const isUp = (i, strict = false) => ...` and `nodes.every(isUp)`.
+ * Returns whether a function explicitly takes more than one argument. A declared set passes only the item to any other
+ * function, so `nodes.every(isUp)` passes no position to `const isUp = (i, strict = false) => ...`.
  */
 function asksForPositions(run: unknown): boolean {
   if (typeof run !== "function" || !seesPositions(run)) return false;
@@ -310,8 +306,8 @@ function asksForPositions(run: unknown): boolean {
 }
 
 /**
- * The subsets of a declared set with more members than it has. There are none, so that whatever is asked of all of them is
- * true, and of one of them false: a quorum that is too large. As a range of a property they are told as vacuous.
+ * The empty result of asking a declared set for subsets larger than itself. Its methods throw, because a quorum that is
+ * too large would make `every` true and `some` false. As the range of a property, it is reported as vacuous.
  */
 export class NoSubsets<T> extends Unordered<T> {
   readonly #what: string;
@@ -339,8 +335,8 @@ export class NoSubsets<T> extends Unordered<T> {
 }
 
 /**
- * The answer of a test: a promise or an object must not pass for yes, nor nothing for no. A test that asks something of
- * what may not be there, `(i) => leases.get(i)?.held`, says no by `undefined`.
+ * Converts the result of a test to a boolean. Refuses promises, objects and `undefined`, except that a test with
+ * optional chaining, such as `(i) => leases.get(i)?.held`, may return `undefined` for false.
  */
 function isYes(answer: unknown, method: string, test: unknown): boolean {
   if (answer === true || answer === false) return answer;

@@ -1,9 +1,9 @@
 /**
  * Value objects: plain fields with equality by content.
  *
- * A TypeScript object literal is compared by identity, which is never what a spec means. `value({...})`
- * gives a frozen object with the same fields and Immutable's value protocol, so that `is`, Set members and
- * Map keys compare fields. Literals are refused as parts of a state, except as messages given to `send`.
+ * An object literal is compared by identity, which a spec never intends. `value({...})` returns a frozen object with
+ * the same fields and Immutable's value protocol, so that `is`, Sets and Maps compare the fields. Literals are refused
+ * as parts of a state, except as messages given to `send`.
  */
 import { hash, is, isImmutable, type ValueObject } from "immutable";
 import { didYouMean, isProbe } from "../did-you-mean.ts";
@@ -43,7 +43,7 @@ const PROTOTYPE: ValueObject = Object.freeze(
         return "[value object]";
       },
     },
-    // All of them would have the same text, and so be equal, and none less than another.
+    // All value objects have the same text, so `==` and `<` would treat them all as equal.
     [Symbol.toPrimitive]: {
       value(hint: string): string {
         if (areIdsNamed()) return "[value object]";
@@ -65,13 +65,13 @@ export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
   if (isImmutable(fields))
     throw new RuleError("gives value() a record or collection, which is a value already; leave value() out");
-  // A stored value has its fields in this order. A new one must not differ from it in JSON.stringify or Object.values.
+  // A decoded value has its fields sorted. A new value must match it in JSON.stringify and Object.values.
   const made = unfinishedValue();
   for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
   return Object.freeze(Object.assign(made, fields)) as Value<T>;
 }
 
-/** A value object with some fields changed: `changed(entry, { term: 3 })`. */
+/** Returns a value object with some fields changed: `changed(entry, { term: 3 })`. */
 export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): Value<T> {
   if (isImmutable(old))
     throw new RuleError("gives changed() a record or collection; write old.merge({ ... })");
@@ -95,11 +95,11 @@ export function isPlainObject(candidate: unknown): candidate is Record<string, u
   return prototype === Object.prototype || prototype === null || prototype === ARGUMENTS;
 }
 
-/** Stands behind the arguments of a function of a spec: a name that is none of theirs would be `undefined`. */
+/** The prototype of the argument object of a spec's function. It throws on an unknown name, in place of `undefined`. */
 const ARGUMENTS: object = new Proxy(Object.prototype, {
   get(target, name, given) {
     if (typeof name === "symbol" || name in target || isProbe(name)) return Reflect.get(target, name, given);
-    // Immutable.js asks by these whether it is given a collection: Entry(given).
+    // Immutable.js reads `size` and `length` to detect a collection, as in `Entry(given)`.
     if (name === "size" || name === "length" || isOptional(name)) return;
     throw new RuleError(
       `reads the argument ${name}, which it is not given${didYouMean(name, Object.keys(given))}`,
@@ -107,8 +107,8 @@ const ARGUMENTS: object = new Proxy(Object.prototype, {
   },
 });
 
-/** An object with these fields, for a function of a spec; it refuses to be asked for others. */
+/** Returns the argument object for a function of a spec. Reading a field that it does not have throws. */
 export function argumentsOf(fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  // To assign a field would ask the proxy, which takes six times as long.
+  // Assigning the fields would go through the proxy, which takes six times as long.
   return { __proto__: ARGUMENTS, ...fields };
 }
