@@ -68,7 +68,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   withoutRemoved(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const { removed = {}, replaced = {} } = this.#definition;
     const isRemoved = (name: string): boolean => Object.hasOwn(removed, name);
-    const kept = Object.fromEntries(Object.entries(given).filter(([name]) => !isRemoved(name)));
+    const current = Object.fromEntries(Object.entries(given).filter(([name]) => !isRemoved(name)));
     for (const [name, value] of Object.entries(given)) {
       if (!isRemoved(name) || String(value) === String(removed[name])) continue;
       const replacements = replaced[`${name}=${value}`];
@@ -77,14 +77,14 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
           `${this.name} has no parameter ${name} any more, and does what ${name}=${removed[name]} did, not ${name}=${value}; remove it`,
         );
       for (const [other, now] of Object.entries(replacements)) {
-        if (String(kept[other] ?? now) !== String(now))
+        if (String(current[other] ?? now) !== String(now))
           throw new ParameterError(
-            `${this.name}: ${name}=${value} stands for ${other}=${now}, which conflicts with ${other}=${kept[other]}; remove one`,
+            `${this.name}: ${name}=${value} stands for ${other}=${now}, which conflicts with ${other}=${current[other]}; remove one`,
           );
-        kept[other] = now;
+        current[other] = now;
       }
     }
-    return kept;
+    return current;
   }
 
   /** Returns all parameter values: the given ones, validated, and the defaults of the others. */

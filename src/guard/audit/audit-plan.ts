@@ -16,17 +16,17 @@ import { avalanche } from "../../engine/parts/part-store.ts";
 import { AUDITED_SLOTS, CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
 /** The plan chooses this many first evaluations of all actions, and as many of all other functions together. */
-const FREE_RUNS = 500;
-const FREE_RUNS_EACH = 16;
+const FIRST_AUDITED = 500;
+const FIRST_AUDITED_EACH = 16;
 
 /** After the first evaluations, one in this many is chosen, by content. */
-const RUNS_PER_AUDITED = 32;
+const SAMPLE_INTERVAL = 32;
 
 /**
  * `of` is the function's position. `places` and `content` are the hashes of `RepeatableEvaluation`. `readsOrder` is
  * true if the evaluation read the order of interchangeable ids.
  */
-export interface PlannedRun {
+export interface PlannedEvaluation {
   readonly of: number;
   readonly places: number;
   readonly content: number;
@@ -49,7 +49,7 @@ const COUNTED_MAX = Math.floor(AUDITED_SLOTS * 0.75);
  * Layout of the table: the number of counted evaluations; then the numbers of audited evaluations of all actions, of
  * all other functions, and of each function; then a copy of the audited numbers from the start of the level.
  */
-const RUNS = 0;
+const COUNTED = 0;
 const AUDITED = 1;
 const TOTALS = 2;
 
@@ -110,19 +110,19 @@ export class AuditPlan {
   /** Read it in the serial section at the end of the search. */
   get share(): AuditedShare {
     const { tables } = this.#memory;
-    const runs = tables[this.#tableAt + RUNS];
+    const runs = tables[this.#tableAt + COUNTED];
     return { runs, audited: this.isSample ? tables[this.#tableAt + AUDITED] : runs };
   }
 
   /** Counts an evaluation, unless one with the same content was counted. Returns whether it gets the full audit. */
-  isChosen(run: PlannedRun): boolean {
+  isChosen(evaluation: PlannedEvaluation): boolean {
     const { tables } = this.#memory;
-    const { of, content } = run;
-    const hasRoom = tables[this.#tableAt + RUNS] < COUNTED_MAX;
+    const { of, content } = evaluation;
+    const hasRoom = tables[this.#tableAt + COUNTED] < COUNTED_MAX;
     const isCounted = hasRoom && this.#isCounted(of);
     if (isCounted && this.#isNew(content ^ Math.imul(of + 1, 0x9e3779b1)))
-      Atomics.add(tables, this.#tableAt + RUNS, 1);
-    if (!this.#isFull && !run.readsOrder && !this.#isInShare(run)) return false;
+      Atomics.add(tables, this.#tableAt + COUNTED, 1);
+    if (!this.#isFull && !evaluation.readsOrder && !this.#isInShare(evaluation)) return false;
     if (hasRoom && this.#isNew(content ^ Math.imul(of + 1, 0x85ebca6b) ^ 1)) {
       Atomics.add(tables, this.#tableAt + AUDITED + (isCounted ? 0 : 1), 1);
       Atomics.add(tables, this.#tableAt + AUDITED + TOTALS + of, 1);
@@ -130,7 +130,7 @@ export class AuditPlan {
     return true;
   }
 
-  #isInShare({ of, places, content }: PlannedRun): boolean {
+  #isInShare({ of, places, content }: PlannedEvaluation): boolean {
     const level = this.#memory.control[CONTROL.depth] + 2;
     const before = this.#firstSeen(of, places, level);
     const { tables } = this.#memory;
@@ -138,9 +138,9 @@ export class AuditPlan {
     return (
       before === 0 ||
       before === level ||
-      tables[known + (this.#isCounted(of) ? 0 : 1)] < FREE_RUNS ||
-      tables[known + TOTALS + of] < FREE_RUNS_EACH ||
-      (content >>> 0) % RUNS_PER_AUDITED === 0
+      tables[known + (this.#isCounted(of) ? 0 : 1)] < FIRST_AUDITED ||
+      tables[known + TOTALS + of] < FIRST_AUDITED_EACH ||
+      (content >>> 0) % SAMPLE_INTERVAL === 0
     );
   }
 

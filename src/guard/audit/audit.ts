@@ -41,8 +41,8 @@ import { AuditedAppend } from "./audited-append.ts";
 import type {
   AuditContext,
   AuditedEvaluation,
-  RenamedRun,
-  RepeatableRun,
+  RenamedEvaluation,
+  RepeatableEvaluation,
   Whole,
 } from "./audited-evaluation.ts";
 import { AuditedIgnoring } from "./audited-ignoring.ts";
@@ -55,11 +55,11 @@ const ORDER_MAX = 24;
 const ORDER_MAX_OF_PICKED = 720;
 
 /** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
-const KEPT_FIRST = 8;
-const KEPT_LEAST = 8;
+const SAVED_FIRST = 8;
+const SAVED_LEAST = 8;
 
 /** The most inputs that a worker keeps in `#verified` for one function. A full map is emptied. */
-const SHOWN_MAX = 2 ** 21;
+const VERIFIED_MAX = 2 ** 21;
 
 const NOTHING: readonly Read[] = [];
 
@@ -101,12 +101,12 @@ export class Audit {
   readonly #reversal: Renaming | null;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
   /** By function: the evaluations to repeat at the end of the search. */
-  readonly #kept: RepeatableRun[][];
+  readonly #saved: RepeatableEvaluation[][];
   /**
    * By function: maps the hash of an input to the hash of its result. It holds each audited evaluation for which no
    * renaming read another slot, and all its renamings.
    */
-  readonly #shown: Map<number, number>[];
+  readonly #verified: Map<number, number>[];
 
   static functionCount(model: Model): number {
     return model.actions.length + Checks.count(model) + model.variables.length;
@@ -126,8 +126,8 @@ export class Audit {
     this.#reversal = names.order > 1 ? new Renaming(model, names, { rank: names.rank(to), to }) : null;
     this.#plan = plan;
     this.#specErrors = specErrors;
-    this.#kept = Array.from({ length: Audit.functionCount(model) }, () => []);
-    this.#shown = this.#kept.map(() => new Map());
+    this.#saved = Array.from({ length: Audit.functionCount(model) }, () => []);
+    this.#verified = this.#saved.map(() => new Map());
     this.#renamedInstances = model.actions.map((action) => {
       const instances = transitions.instances.filter((instance) => instance.action === action);
       return new RenamedInstances(`action ${action.name}`, instances, parts);
@@ -135,26 +135,29 @@ export class Audit {
   }
 
   /** Audits an evaluation of an action. Returns further reads that the key of the memoized result must include. */
-  afterRun(instance: Instance, message: number, ids: Int32Array, run: Run): readonly Read[] {
+  afterRun(instance: Instance, message: number, ids: Int32Array, evaluation: Run): readonly Read[] {
     if (!this.isActive) return NOTHING;
     const renamed = this.#renamedInstances[instance.action.ordinal];
-    return this.#look(new AuditedAction(this.#context, renamed, instance, message, ids, run), run.readsOrder);
+    return this.#audit(
+      new AuditedAction(this.#context, renamed, instance, message, ids, evaluation),
+      evaluation.readsOrder,
+    );
   }
 
   /** Audits an evaluation of a property, premise, constraint or final-state test. Returns further reads, as above. */
-  afterAnswer(run: CheckRun): readonly Read[] {
-    return this.isActive ? this.#look(new AuditedAnswer(this.#context, run), readsOrder()) : NOTHING;
+  afterAnswer(evaluation: CheckRun): readonly Read[] {
+    return this.isActive ? this.#audit(new AuditedAnswer(this.#context, evaluation), readsOrder()) : NOTHING;
   }
 
   /** Audits an event that was appended to a history. */
   afterAppend(operation: number, slot: number, part: number, history: number): void {
     if (this.isActive)
-      this.#look(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
+      this.#audit(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
   }
 
   /** Audits an evaluation of an `m.ignore` test. Returns further reads that the memoized result depends on. */
   afterIgnoring(asked: Asked): readonly Read[] {
-    return this.isActive ? this.#look(new AuditedIgnoring(this.#context, asked), readsOrder()) : NOTHING;
+    return this.isActive ? this.#audit(new AuditedIgnoring(this.#context, asked), readsOrder()) : NOTHING;
   }
 
   /** Evaluates all actions and checks in one state, and audits each evaluation. */
@@ -175,74 +178,76 @@ export class Audit {
    * differs. No renaming is tried, because a trace uses one naming throughout. `expectAnswer` does the same for a
    * check.
    */
-  expectStep(instance: Instance, message: number, ids: Int32Array, run: Run): void {
+  expectStep(instance: Instance, message: number, ids: Int32Array, evaluation: Run): void {
     const renamed = this.#renamedInstances[instance.action.ordinal];
-    expectRepeatable(new AuditedAction(this.#context, renamed, instance, message, ids, run));
+    expectRepeatable(new AuditedAction(this.#context, renamed, instance, message, ids, evaluation));
   }
 
-  expectAnswer(run: CheckRun): void {
-    expectRepeatable(new AuditedAnswer(this.#context, run));
+  expectAnswer(evaluation: CheckRun): void {
+    expectRepeatable(new AuditedAnswer(this.#context, evaluation));
   }
 
   /** Repeats the saved evaluations at the end of the search, because module variables may have changed since. */
   repeat(): void {
     this.isActive = false;
-    for (const runs of this.#kept) for (const run of runs) if (!run.isRepeatable()) this.#refuseImpure(run);
+    for (const evaluations of this.#saved)
+      for (const evaluation of evaluations) if (!evaluation.isRepeatable()) this.#refuseImpure(evaluation);
   }
 
-  #look<Made>(run: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
-    const { of, places, content } = run;
+  #audit<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
+    const { of, places, content } = evaluation;
     const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
-    if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(run))) return NOTHING;
+    if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(evaluation))) return NOTHING;
     const renamings = readsOrder ? this.#renamingsForOrder : this.#renamings;
-    const renamed: RenamedRun<Made>[] = [];
-    if (this.#isShown(run, renamings, renamed)) return NOTHING;
-    if (!run.isRepeatable()) {
-      this.#refuseImpure(run);
+    const renamed: RenamedEvaluation<Made>[] = [];
+    if (this.#isVerified(evaluation, renamings, renamed)) return NOTHING;
+    if (!evaluation.isRepeatable()) {
+      this.#refuseImpure(evaluation);
       return NOTHING;
     }
-    this.#keep(run);
-    const beyond = this.#lookBeyond(run, renamings, renamed, readsOrder);
+    this.#save(evaluation);
+    const beyond = this.#auditRenamed(evaluation, renamings, renamed, readsOrder);
     if (beyond === null || beyond.length > 0) return beyond ?? NOTHING;
-    const shown = this.#shown[of];
-    if (shown.size >= SHOWN_MAX) shown.clear();
+    const verified = this.#verified[of];
+    if (verified.size >= VERIFIED_MAX) verified.clear();
     for (const [at, one] of renamed.entries())
-      shown.set(one.input(), hashOfText(run.toldUnder(renamings[at])));
+      verified.set(one.input(), hashOfText(evaluation.describeUnder(renamings[at])));
     return NOTHING;
   }
 
-  #passesShortAudit<Made>(run: AuditedEvaluation<Made>): boolean {
+  #passesShortAudit<Made>(evaluation: AuditedEvaluation<Made>): boolean {
     if (this.#reversal !== null) {
-      const renamed = run.under(this.#reversal);
+      const renamed = evaluation.under(this.#reversal);
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
-      if (again === null || renamed.told(again.made) !== run.toldUnder(this.#renamings[0])) return false;
+      if (again === null || renamed.describe(again.made) !== evaluation.describeUnder(this.#renamings[0]))
+        return false;
       // The renamed evaluation also tested purity, and reversed collections matter only if it traversed one. Traversals
       // of split variables are not counted, so a split model cannot take this shortcut.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
     }
-    return run.hasSameEffectAgain?.() ?? run.isRepeatable();
+    return evaluation.hasSameEffectAgain?.() ?? evaluation.isRepeatable();
   }
 
   /**
    * Returns whether some renaming of the evaluation is in `#verified`, with the same result. Appends each renamed
    * evaluation that it tries to `renamed`. If the result is false, `renamed` has one for every renaming.
    */
-  #isShown<Made>(
-    run: AuditedEvaluation<Made>,
+  #isVerified<Made>(
+    evaluation: AuditedEvaluation<Made>,
     renamings: readonly Renaming[],
-    renamed: RenamedRun<Made>[],
+    renamed: RenamedEvaluation<Made>[],
   ): boolean {
-    const shown = this.#shown[run.of];
+    const verified = this.#verified[evaluation.of];
     for (const [at, renaming] of renamings.entries()) {
-      const one = run.under(renaming);
+      const one = evaluation.under(renaming);
       renamed.push(one);
-      const known = shown.size === 0 ? undefined : shown.get(one.input());
+      const known = verified.size === 0 ? undefined : verified.get(one.input());
       if (known === undefined) continue;
-      if (known === hashOfText(run.toldUnder(renaming))) {
-        if (at > 0) shown.set(renamed[0].input(), hashOfText(run.toldUnder(renamings[0])));
+      if (known === hashOfText(evaluation.describeUnder(renaming))) {
+        if (at > 0) verified.set(renamed[0].input(), hashOfText(evaluation.describeUnder(renamings[0])));
         return true;
       }
-      for (const other of renamings.slice(at + 1)) renamed.push(run.under(other));
+      for (const other of renamings.slice(at + 1)) renamed.push(evaluation.under(other));
       return false;
     }
     return false;
@@ -255,35 +260,35 @@ export class Audit {
   }
 
   /** Saves an evaluation for `repeat`. A full list keeps its first entries, and those with the least hashes. */
-  #keep(run: RepeatableRun): void {
-    const kept = this.#kept[run.of];
-    if (kept.length === KEPT_FIRST + KEPT_LEAST) {
-      const greatest = kept.reduce(
-        (most, one, at) => (at >= KEPT_FIRST && one.content > kept[most].content ? at : most),
-        KEPT_FIRST,
+  #save(evaluation: RepeatableEvaluation): void {
+    const saved = this.#saved[evaluation.of];
+    if (saved.length === SAVED_FIRST + SAVED_LEAST) {
+      const greatest = saved.reduce(
+        (most, one, at) => (at >= SAVED_FIRST && one.content > saved[most].content ? at : most),
+        SAVED_FIRST,
       );
-      if (run.content >= kept[greatest].content) return;
-      kept.splice(greatest, 1);
+      if (evaluation.content >= saved[greatest].content) return;
+      saved.splice(greatest, 1);
     }
-    run.keep();
-    kept.push(run);
+    evaluation.save();
+    saved.push(evaluation);
   }
 
   /**
    * Repeats the evaluation under each renaming. Returns the reads that only the renamed evaluations made, mapped back
    * to the original's ids; or null if the spec was refused.
    */
-  #lookBeyond<Made>(
-    run: AuditedEvaluation<Made>,
+  #auditRenamed<Made>(
+    evaluation: AuditedEvaluation<Made>,
     renamings: readonly Renaming[],
-    renamed: readonly RenamedRun<Made>[],
+    renamed: readonly RenamedEvaluation<Made>[],
     readsOrder: boolean,
   ): readonly Read[] | null {
-    const [same, ...others] = renamed as [RenamedRun<Made>, ...RenamedRun<Made>[]];
-    const own = same.told(run.made);
-    const known = new Map([[same.input(), run.made]]);
+    const [same, ...others] = renamed as [RenamedEvaluation<Made>, ...RenamedEvaluation<Made>[]];
+    const own = same.describe(evaluation.made);
+    const known = new Map([[same.input(), evaluation.made]]);
     const read = new Recorder();
-    for (const { side, slot, field } of run.reads) read.note(side, slot, field);
+    for (const { side, slot, field } of evaluation.reads) read.note(side, slot, field);
     const beyond = new Recorder();
     /** Notes the reads of a renamed evaluation that the original did not make. Returns whether there were any. */
     const noteUnread = (reads: readonly Read[], renaming: Renaming): boolean => {
@@ -300,7 +305,7 @@ export class Audit {
     };
     // A loop over a split Map may end before it reads the entries that the opposite order would meet first.
     if (this.#context.transitions.values.isSplit && (readsOrder || memoizesCalls(this.#context.model)))
-      noteUnread(run.reversedReads?.() ?? [], renamings[0]);
+      noteUnread(evaluation.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
       const { inverse } = renamings[at + 1];
@@ -312,10 +317,10 @@ export class Audit {
         made = again?.made;
         if (made !== undefined && !readMore) known.set(input, made);
       }
-      if (made !== undefined && other.told(made) === own) continue;
+      if (made !== undefined && other.describe(made) === own) continue;
       ownWhole ??= same.whole();
       const whole = other.whole();
-      if (whole !== null && ownWhole !== null && whole.told === ownWhole.told) {
+      if (whole !== null && ownWhole !== null && whole.text === ownWhole.text) {
         // One instance differs, but all instances together agree, here and wherever they read the same values.
         noteUnread(ownWhole.reads, renamings[0]);
         noteUnread(whole.reads, inverse);
@@ -323,22 +328,25 @@ export class Audit {
       }
       // An impure function also gives different results under renamings, so purity is tested first.
       const sites = new Set<OrderSite>();
-      const different = run.isRepeatable()
-        ? collectingOrderSites(sites, () => this.#treatedDifferently(run, renamings))
+      const different = evaluation.isRepeatable()
+        ? collectingOrderSites(sites, () => this.#treatedDifferently(evaluation, renamings))
         : null;
-      if (different === null) this.#refuseImpure(run);
-      else this.#refuseAsymmetric(run, different, [...sites]);
+      if (different === null) this.#refuseImpure(evaluation);
+      else this.#refuseAsymmetric(evaluation, different, [...sites]);
       return null;
     }
     return beyond.reads;
   }
 
-  #refuseImpure(run: RepeatableRun): void {
-    this.#specErrors.note(2 * run.of, impure(run.name, run.impurity, run.culprit));
+  #refuseImpure(evaluation: RepeatableEvaluation): void {
+    this.#specErrors.note(
+      2 * evaluation.of,
+      impure(evaluation.name, evaluation.impurity, evaluation.culprit),
+    );
   }
 
   #refuseAsymmetric(
-    { of, name, culprit }: RepeatableRun,
+    { of, name, culprit }: RepeatableEvaluation,
     { set, members }: Different,
     sites: readonly OrderSite[],
   ): void {
@@ -358,13 +366,16 @@ export class Audit {
    * Returns the first two members that the function treats differently in this state, or null if there are none. If all
    * renamings are tried, the result does not depend on which of the symmetric evaluations was audited first.
    */
-  #treatedDifferently<Made>(run: AuditedEvaluation<Made>, renamings: readonly Renaming[]): Different | null {
+  #treatedDifferently<Made>(
+    evaluation: AuditedEvaluation<Made>,
+    renamings: readonly Renaming[],
+  ): Different | null {
     const { names } = this.#context.parts;
-    const told = new Map(
+    const texts = new Map(
       renamings.map((renaming) => {
-        const renamed = run.under(renaming);
+        const renamed = evaluation.under(renaming);
         const again = renamed.make();
-        return [renaming.rank, again === null ? "nothing" : renamed.told(again.made)];
+        return [renaming.rank, again === null ? "nothing" : renamed.describe(again.made)];
       }),
     );
     for (const set of names.sets) {
@@ -373,8 +384,8 @@ export class Audit {
         for (const b of members.slice(at + 1)) {
           const swap = names.swap(names.nameOf(a), names.nameOf(b));
           for (const renaming of renamings) {
-            const swapped = told.get(names.composed(renaming, swap).rank);
-            if (swapped !== undefined && swapped !== told.get(renaming.rank))
+            const swapped = texts.get(names.composed(renaming, swap).rank);
+            if (swapped !== undefined && swapped !== texts.get(renaming.rank))
               return { set: set.name, members: [a, b] };
           }
         }
@@ -383,8 +394,8 @@ export class Audit {
   }
 }
 
-function expectRepeatable(run: RepeatableRun): void {
-  if (!run.isRepeatable()) throw impure(run.name, run.impurity, run.culprit);
+function expectRepeatable(evaluation: RepeatableEvaluation): void {
+  if (!evaluation.isRepeatable()) throw impure(evaluation.name, evaluation.impurity, evaluation.culprit);
 }
 
 function hashOfText(text: string): number {

@@ -14,7 +14,7 @@ import {
   Inputs,
   placeOf,
   placesOf,
-  type RenamedRun,
+  type RenamedEvaluation,
   type Whole,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -43,7 +43,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     instance: Instance,
     message: number,
     ids: Int32Array,
-    run: Run,
+    evaluation: Run,
   ) {
     const { parts } = context;
     this.#context = context;
@@ -51,15 +51,15 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     this.#instance = instance;
     this.#message = message;
     this.#ids = ids;
-    this.made = run;
-    this.reads = run.reads;
+    this.made = evaluation;
+    this.reads = evaluation.reads;
     this.culprit = instance.action.name;
     this.name = `action ${this.culprit}`;
     const fairness = context.model.fairness.find(({ actions }) => actions.includes(this.culprit));
     this.#isFairAlone = fairness?.per === "instance";
     this.of = instance.action.ordinal;
     const pattern = new NamePattern(parts);
-    this.places = (placesOf(parts, run.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
+    this.places = (placesOf(parts, evaluation.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
     pattern.addBound(instance.bound);
     const { slot } = instance;
     if (message >= 0) pattern.addPart(parts.messageKindAt(slot), message, slot, 1);
@@ -76,7 +76,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return hash;
   }
 
-  keep(): void {
+  save(): void {
     this.#ids = this.#ids.slice();
   }
 
@@ -87,7 +87,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   isRepeatable(): boolean {
     return (
       this.hasSameEffectAgain() &&
-      this.#told(this.#again("reversed"), this.#ids, null) === this.#told(this.made, this.#ids, null)
+      this.#describe(this.#again("reversed"), this.#ids, null) === this.#describe(this.made, this.#ids, null)
     );
   }
 
@@ -107,7 +107,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   #effectOf({ outcomes, boundsHit, error }: Run): string {
     const { parts } = this.#context;
     const ids = this.#ids;
-    const told = mapped(outcomes, ({ steps, fault }) => {
+    const texts = mapped(outcomes, ({ steps, fault }) => {
       const after = new Map<number, number>();
       const refused: number[] = [];
       for (let n = 0; n < steps.length; n += 2) {
@@ -120,10 +120,10 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       const changed = [...after].filter(([at, part]) => part !== ids[at]).sort(([a], [b]) => a - b);
       return `${fault} ${changed.join()} ${refused.join()}`;
     });
-    return `${boundsHit} ${error === null} ${told.sort().join(";")}`;
+    return `${boundsHit} ${error === null} ${texts.sort().join(";")}`;
   }
 
-  under(renaming: Renaming): RenamedRun<Run> {
+  under(renaming: Renaming): RenamedEvaluation<Run> {
     const { parts, transitions, renamedStates } = this.#context;
     const instance = this.#instanceUnder(renaming);
     const { slot } = this.#instance;
@@ -139,14 +139,14 @@ export class AuditedAction implements AuditedEvaluation<Run> {
         const made = transitions.observe(instance, message, ids());
         return { made, reads: made.reads };
       },
-      told: (made) => this.#told(made, ids(), renaming.inverse),
+      describe: (made) => this.#describe(made, ids(), renaming.inverse),
       // With fairness per instance, each instance must be symmetric by itself.
       whole: () => (this.#isFairAlone ? null : this.#wholeIn(ids(), renaming.inverse)),
     };
   }
 
-  toldUnder(renaming: Renaming): string {
-    return this.#told(this.made, this.#ids, renaming);
+  describeUnder(renaming: Renaming): string {
+    return this.#describe(this.made, this.#ids, renaming);
   }
 
   #inputs(): Inputs {
@@ -168,10 +168,10 @@ export class AuditedAction implements AuditedEvaluation<Run> {
    * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists
    * operations, because the cache also applies them to parts that the evaluation did not read.
    */
-  #told(run: Run, ids: Int32Array, renaming: Renaming | null): string {
-    const { boundsHit, error, bounded } = run;
+  #describe(evaluation: Run, ids: Int32Array, renaming: Renaming | null): string {
+    const { boundsHit, error, bounded } = evaluation;
     const refused = mapped(bounded, (argument) => this.#processUnder(argument, renaming)).sort();
-    return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([run], ids, renaming)}`;
+    return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([evaluation], ids, renaming)}`;
   }
 
   /** Describes the computed arguments of a step if fairness is per instance. Otherwise returns "". */
@@ -182,15 +182,15 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return this.#context.parts.encodeRenamed(boundValue(given), renaming).join();
   }
 
-  #outcomesUnder(runs: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
-    const told = runs.flatMap(({ outcomes, readsOrder }) =>
+  #outcomesUnder(evaluations: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
+    const texts = evaluations.flatMap(({ outcomes, readsOrder }) =>
       mapped(
         outcomes,
         ({ steps, fault, argument }) =>
           `${fault} ${this.#processUnder(argument, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
       ),
     );
-    return told.sort().join(";");
+    return texts.sort().join(";");
   }
 
   #stepsUnder(steps: Int32Array, readsOrder: boolean, ids: Int32Array, renaming: Renaming | null): string {
@@ -203,7 +203,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       if (codes === undefined) bySlot.set(slot, [steps[n + 1]]);
       else codes.push(steps[n + 1]);
     }
-    const told = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
+    const texts = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
       const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
@@ -215,7 +215,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       });
       return [to, this.#inAnyOrder(slot, renamed).join()];
     });
-    return told
+    return texts
       .sort(([a], [b]) => a - b)
       .map(([slot, what]) => `${slot}:${what}`)
       .join(" ");
@@ -261,16 +261,16 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
     const { transitions } = this.#context;
     const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
-    const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
+    const evaluations = instances.flatMap((instance) => transitions.runsOf(instance, ids));
     // The set of evaluations depends on the messages of each link, or the members of each bucket.
     const links = instances
       .filter(({ slot }) => slot >= 0)
       .map(({ slot }): Read => ({ side: 0, slot, field: null }));
-    const boundsHit = runs.reduce((hit, run) => hit | run.boundsHit, 0);
-    const errors = runs.filter(({ error }) => error !== null).length;
+    const boundsHit = evaluations.reduce((hit, evaluation) => hit | evaluation.boundsHit, 0);
+    const errors = evaluations.filter(({ error }) => error !== null).length;
     return {
-      told: `${boundsHit} ${errors} ${this.#outcomesUnder(runs, ids, renaming)}`,
-      reads: [...links, ...runs.flatMap(({ reads }) => reads)],
+      text: `${boundsHit} ${errors} ${this.#outcomesUnder(evaluations, ids, renaming)}`,
+      reads: [...links, ...evaluations.flatMap(({ reads }) => reads)],
     };
   }
 }

@@ -11,7 +11,7 @@ import {
   type AuditedEvaluation,
   Inputs,
   placesOf,
-  type RenamedRun,
+  type RenamedEvaluation,
   type Whole,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -26,14 +26,14 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
   readonly places: number;
   readonly content: number;
   readonly #context: AuditContext;
-  readonly #run: CheckRun;
+  readonly #evaluation: CheckRun;
   #states: readonly [Int32Array, Int32Array];
   #read: Inputs | null = null;
 
-  constructor(context: AuditContext, run: CheckRun) {
-    const { check, reads, before, after, answer } = run;
+  constructor(context: AuditContext, evaluation: CheckRun) {
+    const { check, reads, before, after, answer } = evaluation;
     this.#context = context;
-    this.#run = run;
+    this.#evaluation = evaluation;
     this.#states = [before, after];
     this.reads = reads;
     this.made = answer;
@@ -43,30 +43,30 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
     const pattern = new NamePattern(context.parts);
     const places = placesOf(context.parts, reads, this.#states, pattern);
     this.places = avalanche(places ^ textOf(answer).length);
-    pattern.addBound(run.instance.bound);
+    pattern.addBound(evaluation.instance.bound);
     this.content = pattern.hash;
   }
 
-  keep(): void {
+  save(): void {
     const [before, after] = this.#states;
-    const kept = before.slice();
-    this.#states = [kept, before === after ? kept : after.slice()];
+    const saved = before.slice();
+    this.#states = [saved, before === after ? saved : after.slice()];
   }
 
   reversedReads(): readonly Read[] {
-    const { check, instance } = this.#run;
+    const { check, instance } = this.#evaluation;
     return this.#context.checks.observe(check, instance.bound, ...this.#states, true).reads;
   }
 
   isRepeatable(): boolean {
-    const { check, instance, answer } = this.#run;
+    const { check, instance, answer } = this.#evaluation;
     const again = this.#context.checks.answerUnobserved(check, instance.bound, ...this.#states);
     return textOf(again) === textOf(answer);
   }
 
-  under(renaming: Renaming): RenamedRun<CheckAnswer> {
+  under(renaming: Renaming): RenamedEvaluation<CheckAnswer> {
     const { checks, canonicalizer, renamedStates } = this.#context;
-    const { check, instance: own } = this.#run;
+    const { check, instance: own } = this.#evaluation;
     const instance = check.renamed.of(own, renaming);
     const states = (): readonly [Int32Array, Int32Array] => {
       const [before, after] = this.#states;
@@ -80,13 +80,13 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
         const { answer, reads } = checks.observe(check, instance.bound, ...states());
         return { made: answer, reads };
       },
-      told: textOf,
+      describe: textOf,
       // A temporal property tracks each instance separately, so each instance must be symmetric by itself.
       whole: () => (isTemporal(check.property?.kind ?? "") ? null : this.#wholeIn(states())),
     };
   }
 
-  toldUnder(): string {
+  describeUnder(): string {
     return textOf(this.made);
   }
 
@@ -97,15 +97,17 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
 
   /** Describes the answers of all instances as the search combines them: whether all are true, or whether any is. */
   #wholeIn(states: readonly [Int32Array, Int32Array]): Whole {
-    const { check } = this.#run;
-    const runs = check.instances.map(({ bound }) => this.#context.checks.observe(check, bound, ...states));
-    const answers = new Set(runs.map(({ answer }) => textOf(answer)));
+    const { check } = this.#evaluation;
+    const evaluations = check.instances.map(({ bound }) =>
+      this.#context.checks.observe(check, bound, ...states),
+    );
+    const answers = new Set(evaluations.map(({ answer }) => textOf(answer)));
     const isOneEnough = check.kind === "reachable" || check.kind === "premise" || check.kind === "final";
-    const told =
+    const text =
       isOneEnough && answers.has("true")
         ? "true"
         : ["false", "error"].filter((one) => answers.has(one)).join();
-    return { told, reads: runs.flatMap(({ reads }) => reads) };
+    return { text, reads: evaluations.flatMap(({ reads }) => reads) };
   }
 }
 

@@ -7,7 +7,7 @@ import { EvaluationError } from "../../spec/errors.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,
-  type RenamedRun,
+  type RenamedEvaluation,
   wideHash,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -56,25 +56,25 @@ export class AuditedAppend implements AuditedEvaluation<number> {
     this.content = pattern.hash;
   }
 
-  keep(): void {}
+  save(): void {}
 
   isRepeatable(): boolean {
     return this.#parts.apply(this.#operation, this.#part, true) === this.made;
   }
 
-  under(renaming: Renaming): RenamedRun<number> {
+  under(renaming: Renaming): RenamedEvaluation<number> {
     const parts = this.#parts;
     const operation = parts.renameOperation(this.#operation, renaming, renaming.slots);
     const part = parts.rename(this.#kind, this.#part, renaming);
     return {
       input: () => wideHash(operation, part),
       make: () => ({ made: orThrew(() => parts.apply(operation, part)), reads: [] }),
-      told: (history) =>
+      describe: (history) =>
         history === THREW ? "error" : `${parts.rename(this.#kind, history, renaming.inverse)}`,
       whole: () => null,
     };
   }
-  toldUnder(renaming: Renaming): string {
+  describeUnder(renaming: Renaming): string {
     return `${this.#parts.rename(this.#kind, this.made, renaming)}`;
   }
 }

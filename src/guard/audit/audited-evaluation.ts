@@ -55,7 +55,7 @@ function isSame(a: Int32Array, b: Int32Array): boolean {
   return true;
 }
 
-export interface RepeatableRun {
+export interface RepeatableEvaluation {
   /** The position of the function among all functions of the spec. `name` is its name in messages. */
   readonly of: number;
   readonly name: string;
@@ -67,39 +67,39 @@ export interface RepeatableRun {
   readonly places: number;
   readonly content: number;
   /** Copies the states, which the caller will overwrite, so that the evaluation can be repeated later. */
-  keep(): void;
+  save(): void;
   /** Repeats the evaluation on values that were built in another order. Returns whether the result is the same. */
   isRepeatable(): boolean;
 }
 
 /** `Made`: the type of the function's result in the search. */
-export interface AuditedEvaluation<Made> extends RepeatableRun {
+export interface AuditedEvaluation<Made> extends RepeatableEvaluation {
   readonly reads: readonly Read[];
   readonly made: Made;
   /** A cheaper subset of the tests in `isRepeatable`, if the function has one. */
   hasSameEffectAgain?(): boolean;
   /** Returns the reads of the evaluation when unordered collections are filled in the opposite order. */
   reversedReads?(): readonly Read[];
-  under(renaming: Renaming): RenamedRun<Made>;
+  under(renaming: Renaming): RenamedEvaluation<Made>;
   /** Describes the result of the evaluation, renamed. */
-  toldUnder(renaming: Renaming): string;
+  describeUnder(renaming: Renaming): string;
 }
 
 /** The evaluations of all instances of a function in one state. */
 export interface Whole {
   /** Describes their results with the original evaluation's ids, regardless of which instance gave which result. */
-  readonly told: string;
+  readonly text: string;
   readonly reads: readonly Read[];
 }
 
 /** An evaluation whose arguments and state are renamed. */
-export interface RenamedRun<Made> {
+export interface RenamedEvaluation<Made> {
   /** Returns a 53-bit hash of the input that the original has read, renamed. A collision only skips one audit. */
   readonly input: () => number;
   /** Evaluates the function. Returns null if it has no instance for the renamed arguments. */
   readonly make: () => { readonly made: Made; readonly reads: readonly Read[] } | null;
   /** Describes a result of `make`, mapped back to the ids of the original evaluation. */
-  readonly told: (made: Made) => string;
+  readonly describe: (made: Made) => string;
   /** Evaluates all instances in the renamed state. Returns null if each instance must be symmetric by itself. */
   readonly whole: () => Whole | null;
 }

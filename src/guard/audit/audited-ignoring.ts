@@ -8,7 +8,7 @@ import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,
-  type RenamedRun,
+  type RenamedEvaluation,
   wideHash,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -48,13 +48,13 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
     this.content = pattern.hash;
   }
 
-  keep(): void {}
+  save(): void {}
 
   isRepeatable(): boolean {
     return this.#ignored.askAgain(this.#link, this.#message, this.#receiver) === this.made;
   }
 
-  under(renaming: Renaming): RenamedRun<boolean> {
+  under(renaming: Renaming): RenamedEvaluation<boolean> {
     const parts = this.#parts;
     const message = parts.renameMessage(this.#link, this.#message, renaming);
     const receiver = parts.rename(
@@ -72,11 +72,11 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
         const at = (slot: number): number => renaming.slots[slot];
         return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },
-      told: String,
+      describe: String,
       whole: () => null,
     };
   }
-  toldUnder(): string {
+  describeUnder(): string {
     return String(this.made);
   }
 }

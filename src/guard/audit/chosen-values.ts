@@ -29,7 +29,7 @@ export class ChosenValues {
   readonly #swaps: readonly Permutation[];
   /** The variables whose stored values have been closed under renaming. */
   readonly #closed = new Set<number>();
-  readonly #views = new Map<string, PartViews>();
+  readonly #projections = new Map<string, PartViews>();
 
   /** `swaps` generate all renamings. */
   constructor(variables: readonly StateVariable[], parts: PartStore, swaps: readonly Permutation[]) {
@@ -60,14 +60,14 @@ export class ChosenValues {
     }
     const before = chosen.get(slot) ?? 0;
     const part = ids[slot];
-    const fixed = this.viewsOf(kind, before);
-    const views = this.viewsOf(kind, before | looked);
+    const fixed = this.projectionsOf(kind, before);
+    const projections = this.projectionsOf(kind, before | looked);
     const tried = new Set<number>();
     chosen.set(slot, before | looked);
     for (let other = 0; other < this.#parts.countOf(kind); other++) {
-      if (fixed.of(other) !== fixed.of(part) || tried.has(views.of(other))) continue;
+      if (fixed.of(other) !== fixed.of(part) || tried.has(projections.of(other))) continue;
       if (!this.#canStand(slot, other)) continue;
-      tried.add(views.of(other));
+      tried.add(projections.of(other));
       ids[slot] = other;
       const found = then();
       if (found !== null) return found;
@@ -88,13 +88,13 @@ export class ChosenValues {
   }
 
   /** Returns the projections of a variable's parts onto the fields in the bit mask `seen`. */
-  viewsOf(kind: number, seen: number): PartViews {
+  projectionsOf(kind: number, seen: number): PartViews {
     const key = `${kind} ${seen}`;
-    let views = this.#views.get(key);
-    if (views === undefined) {
-      views = PartViews.seenBy(this.#parts, kind, seen);
-      this.#views.set(key, views);
+    let projections = this.#projections.get(key);
+    if (projections === undefined) {
+      projections = PartViews.seenBy(this.#parts, kind, seen);
+      this.#projections.set(key, projections);
     }
-    return views;
+    return projections;
   }
 }

@@ -215,7 +215,7 @@ export class CrossCheck {
       if (inside.length === 0) break;
       if (step === 0) successors = inside.map(({ state }) => state);
       const next = inside[this.#below(inside.length)];
-      const broken = this.#brokenBy(next, from, ids);
+      const broken = this.#violatedBy(next, from, ids);
       if (broken !== null) return broken;
       ids = next.ids;
     }
@@ -223,7 +223,7 @@ export class CrossCheck {
   }
 
   /** Returns a disagreement if a step violates a step property that the search did not report. */
-  #brokenBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
+  #violatedBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
     if (!this.#stepper.model.properties.some(({ kind }) => kind === "step")) return null;
     const reached = { ...next.successor, parts: this.#stored(next.ids) };
     const failed = this.#stepper.violatedSteps(this.#stored(ids), reached, this.#isAsked);
@@ -323,7 +323,7 @@ export class CrossCheck {
       const reached = this.#expand(from, ids);
       if ("what" in reached) return reached;
       for (const next of reached) {
-        const broken = next.isInside ? this.#brokenBy(next, from, ids) : null;
+        const broken = next.isInside ? this.#violatedBy(next, from, ids) : null;
         if (broken !== null) return broken;
         const key = next.ids.join();
         if (!next.isInside || seen.has(key)) continue;

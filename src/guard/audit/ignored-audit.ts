@@ -43,7 +43,7 @@ interface Change {
 const ASKED_EVERY = 64;
 
 export class IgnoredAudit {
-  readonly #tell: (error: RuleError) => void;
+  readonly #report: (error: RuleError) => void;
   readonly #mustEnd: () => boolean;
   readonly #model: Model;
   readonly #parts: PartStore;
@@ -71,7 +71,7 @@ export class IgnoredAudit {
   readonly #sent = new Map<StateVariable, Map<number, readonly Sent[]>>();
   /** The ordinals of the networks with an ignored message that no action consumes. */
   readonly #untaken = new Set<number>();
-  readonly #isKept: boolean;
+  readonly #isPersisted: boolean;
   #asked = 0;
 
   /**
@@ -86,14 +86,14 @@ export class IgnoredAudit {
       readonly ignored: IgnoredMessages;
       readonly findings: Findings;
     },
-    tell: (error: RuleError) => void,
+    report: (error: RuleError) => void,
     mustEnd: () => boolean,
-    isKept: boolean,
+    isPersisted: boolean,
   ) {
     const { model, parts, transitions, ignored, findings } = context;
     this.#findings = findings;
-    this.#isKept = isKept;
-    this.#tell = tell;
+    this.#isPersisted = isPersisted;
+    this.#report = report;
     this.#mustEnd = mustEnd;
     this.#model = model;
     this.#parts = parts;
@@ -120,7 +120,7 @@ export class IgnoredAudit {
     if (isKnown && (before === after || changes.has(key))) return;
     values.add(after);
     if (before !== after) changes.set(key, { before, after, action });
-    if (!this.#isKept) return;
+    if (!this.#isPersisted) return;
     const by = this.#model.actions.findIndex(({ name }) => name === action);
     this.#parts.keepNote([slot, before, after, by]);
   }
@@ -147,15 +147,15 @@ export class IgnoredAudit {
   #noteState(ids: Int32Array): void {
     if (this.#state !== null) return;
     this.#state = ids.slice();
-    if (this.#isKept) this.#parts.keepNote([NOTE.state, ...ids]);
+    if (this.#isPersisted) this.#parts.keepNote([NOTE.state, ...ids]);
   }
 
-  noteRun(instance: Look["instance"], message: number, ids: Int32Array, run: Run): void {
+  noteRun(instance: Look["instance"], message: number, ids: Int32Array, evaluation: Run): void {
     if (!isOfFaults(instance))
-      for (const { slot } of run.reads)
+      for (const { slot } of evaluation.reads)
         if (this.#ignored.receiverAt[slot] >= 0) this.#noteNetwork(this.#parts.kindAt[slot]);
-    for (const { steps } of run.outcomes) if (steps.length > 2) this.#noteSentOnce(steps);
-    if (this.#looks.note(instance, message, ids, run) && this.#isKept)
+    for (const { steps } of evaluation.outcomes) if (steps.length > 2) this.#noteSentOnce(steps);
+    if (this.#looks.note(instance, message, ids, evaluation) && this.#isPersisted)
       this.#parts.keepNote([NOTE.look, instance.ordinal, message, ...ids]);
   }
 
@@ -192,9 +192,9 @@ export class IgnoredAudit {
     for (const network of reducedNetworks(this.#model)) {
       const found = this.#firstWrong(network, deliveries);
       if (found === "unknown") return false;
-      if (found !== null) this.#tell(found);
+      if (found !== null) this.#report(found);
       else if (hasDeadlock && this.#untaken.has(network.ordinal))
-        this.#tell(new IgnoreOffWanted(offForDeadlock(network)));
+        this.#report(new IgnoreOffWanted(offForDeadlock(network)));
     }
     return this.#tryLooks();
   }
@@ -208,12 +208,12 @@ export class IgnoredAudit {
     for (const [receiver, sent] of this.#sentTo(network)) {
       for (const one of sent) {
         const texts: string[] = [];
-        const idle = this.#expectIdle(receiver, one, deliveries);
-        if (idle === "unknown") return idle;
-        if (idle !== null) texts.push(idle);
-        const lasting = this.#expectLasting(receiver, one);
-        if (lasting === "unknown") return lasting;
-        if (lasting !== null) texts.push(lasting);
+        const noEffect = this.#expectNoEffect(receiver, one, deliveries);
+        if (noEffect === "unknown") return noEffect;
+        if (noEffect !== null) texts.push(noEffect);
+        const stays = this.#expectStaysIgnored(receiver, one);
+        if (stays === "unknown") return stays;
+        if (stays !== null) texts.push(stays);
         const [first] = texts.sort();
         if (first !== undefined) return this.#refusal(network, receiver, one.message, first);
       }
@@ -233,24 +233,24 @@ export class IgnoredAudit {
    * Delivers a message to each value of its receiver for which it is ignored. Values that agree on all fields that
    * affect the delivery are tried once. Returns the fault in the claim, "unknown" if a limit ended the test, or null.
    */
-  #expectIdle(receiver: number, one: Sent, deliveries: IgnoredDeliveries): string | "unknown" | null {
+  #expectNoEffect(receiver: number, one: Sent, deliveries: IgnoredDeliveries): string | "unknown" | null {
     const { message, link } = one;
     // By mask of the fields that a delivery read: the projections for which the delivery had no effect.
-    const idle = new Map<number, Set<number>>();
-    const viewOf = (looked: number, value: number): number =>
-      this.#chosen.viewsOf(this.#parts.kindAt[receiver], looked).of(value);
-    const isIdle = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
+    const noEffect = new Map<number, Set<number>>();
+    const project = (looked: number, value: number): number =>
+      this.#chosen.projectionsOf(this.#parts.kindAt[receiver], looked).of(value);
+    const tryValue = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
       const isIgnored = this.#ignored.isIgnored(link, message, value);
       // `isIgnored` may have read new fields, so the mask is fetched after the call.
       const asked = this.#ignored.positionsAsked(link);
       if (!isIgnored) return { trial: null, seen: asked };
-      for (const [looked, views] of idle)
-        if (views.has(viewOf(looked, value))) return { trial: null, seen: asked | looked };
+      for (const [looked, projections] of noEffect)
+        if (projections.has(project(looked, value))) return { trial: null, seen: asked | looked };
       const trial = deliveries.try(link, message, receiver, value);
       if (!trial.isTaken) this.#untaken.add(this.#parts.kindAt[link]);
       if (wrongWith(trial, one) === null) {
-        const views = idle.get(trial.seen) ?? new Set();
-        idle.set(trial.seen, views.add(viewOf(trial.seen, value)));
+        const projections = noEffect.get(trial.seen) ?? new Set();
+        noEffect.set(trial.seen, projections.add(project(trial.seen, value)));
       }
       return { trial, seen: asked | trial.seen };
     };
@@ -259,13 +259,15 @@ export class IgnoredAudit {
       tried = seen;
       for (const value of this.#differentIn(receiver, seen)) {
         if (this.#isOver) return "unknown";
-        const found = isIdle(value);
+        const found = tryValue(value);
         if (found.trial !== null && wrongWith(found.trial, one) !== null)
           // The order of the values depends on the workers, so the least text is reported, to be deterministic.
           return this.#least(this.#values[receiver]!, (each) => {
-            const { trial } = isIdle(each);
+            const { trial } = tryValue(each);
             const wrong = trial === null ? null : wrongWith(trial, one);
-            return wrong === null ? null : `${wrong}; it does where ${this.#told(receiver, each, trial!)}`;
+            return wrong === null
+              ? null
+              : `${wrong}; it does where ${this.#describe(receiver, each, trial!)}`;
           });
         seen |= found.seen;
         if (seen !== tried) break;
@@ -274,7 +276,7 @@ export class IgnoredAudit {
     return null;
   }
 
-  #told(receiver: number, value: number, { where }: Trial): string {
+  #describe(receiver: number, value: number, { where }: Trial): string {
     const all = [[receiver, value] as const, ...where];
     return all
       .map(([slot, part]) => {
@@ -300,9 +302,9 @@ export class IgnoredAudit {
     const key = `${receiver} ${seen}`;
     let different = this.#different.get(key);
     if (different === undefined) {
-      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver], seen);
+      const projections = this.#chosen.projectionsOf(this.#parts.kindAt[receiver], seen);
       different = [
-        ...new Map([...this.#values[receiver]!].map((value) => [views.of(value), value])).values(),
+        ...new Map([...this.#values[receiver]!].map((value) => [projections.of(value), value])).values(),
       ];
       this.#different.set(key, different);
     }
@@ -310,7 +312,7 @@ export class IgnoredAudit {
   }
 
   /** Tests that an ignored message stays ignored after each change of its receiver. Returns as the test above. */
-  #expectLasting(receiver: number, { message, link }: Sent): string | "unknown" | null {
+  #expectStaysIgnored(receiver: number, { message, link }: Sent): string | "unknown" | null {
     const isForgotten = ({ before, after }: Change): boolean =>
       this.#ignored.isIgnored(link, message, before) && !this.#ignored.isIgnored(link, message, after);
     for (let asked: number | null = null; asked !== this.#ignored.positionsAsked(link); ) {
@@ -319,14 +321,14 @@ export class IgnoredAudit {
         if (this.#isOver) return "unknown";
         if (isForgotten(change))
           return this.#least(this.#changes[receiver]!.values(), (each) =>
-            isForgotten(each) ? this.#toldChange(receiver, each) : null,
+            isForgotten(each) ? this.#describeChange(receiver, each) : null,
           );
       }
     }
     return null;
   }
 
-  #toldChange(receiver: number, { before, after, action }: Change): string {
+  #describeChange(receiver: number, { before, after, action }: Change): string {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]];
     const [from, to] = [before, after].map((part) => textOf(this.#parts.value(variable.ordinal, part)));
     return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
@@ -337,13 +339,13 @@ export class IgnoredAudit {
     const key = `${receiver} ${seen}`;
     let different = this.#differentChanges.get(key);
     if (different === undefined) {
-      const views = this.#chosen.viewsOf(this.#parts.kindAt[receiver], seen);
-      const byViews = new Map<string, Change>();
+      const projections = this.#chosen.projectionsOf(this.#parts.kindAt[receiver], seen);
+      const byProjections = new Map<string, Change>();
       for (const change of this.#changes[receiver]!.values()) {
-        const [before, after] = [views.of(change.before), views.of(change.after)];
-        if (before !== after) byViews.set(`${before} ${after}`, change);
+        const [before, after] = [projections.of(change.before), projections.of(change.after)];
+        if (before !== after) byProjections.set(`${before} ${after}`, change);
       }
-      different = [...byViews.values()];
+      different = [...byProjections.values()];
       this.#differentChanges.set(key, different);
     }
     return different;
@@ -359,12 +361,12 @@ export class IgnoredAudit {
       const receiver = this.#ignored.receiverAt[missing.link];
       const variable = this.#model.variables[this.#parts.kindAt[receiver]];
       const value = textOf(this.#parts.value(variable.ordinal, missing.value));
-      const told = `but ${what}; so it is where ${variable.describe(receiver)} is ${value}`;
-      return this.#refusal(network, receiver, missing.message, told).message;
+      const reason = `but ${what}; so it is where ${variable.describe(receiver)} is ${value}`;
+      return this.#refusal(network, receiver, missing.message, reason).message;
     };
     const first = this.#least(this.#looks.pending, text);
     if (first === "unknown") return false;
-    if (first !== null) this.#tell(new RuleError(first));
+    if (first !== null) this.#report(new RuleError(first));
     return true;
   }
 
@@ -373,18 +375,19 @@ export class IgnoredAudit {
     const receiver = this.#ignored.receiverAt[link];
     const kind = this.#parts.kindAt[receiver];
     const read = chosen.get(receiver) ?? 0;
-    const known = this.#chosen.viewsOf(kind, read);
-    const view = known.of(ids[receiver]);
+    const known = this.#chosen.projectionsOf(kind, read);
+    const projection = known.of(ids[receiver]);
     const sent = this.#sentTo(this.#model.variables[this.#parts.kindAt[link]]).get(receiver) ?? [];
     for (;;) {
       const asked = this.#ignored.positionsAsked(link);
-      const key = `${link} ${read} ${view} ${asked}`;
+      const key = `${link} ${read} ${projection} ${asked}`;
       let missing = this.#missing.get(key);
       if (missing === undefined) {
-        const views = this.#chosen.viewsOf(kind, read | asked);
+        const projections = this.#chosen.projectionsOf(kind, read | asked);
         const values = new Map<number, number>();
         for (let value = 0; value < this.#parts.countOf(kind); value++)
-          if (known.of(value) === view && !values.has(views.of(value))) values.set(views.of(value), value);
+          if (known.of(value) === projection && !values.has(projections.of(value)))
+            values.set(projections.of(value), value);
         missing = sent
           .filter((one) => one.link === link)
           .flatMap(({ message }) => {

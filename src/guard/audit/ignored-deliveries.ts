@@ -19,7 +19,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 
 /** The most evaluations of one delivery for one value of the receiver. */
-const RUNS_MAX = 10_000;
+const EVALUATIONS_MAX = 10_000;
 
 export interface Trial {
   /** The end of a sentence that says what the delivery does, or why that is unknown; null if it does nothing. */
@@ -40,7 +40,7 @@ interface Attempt extends Choice {
   readonly message: number;
   readonly receiver: number;
   seen: number;
-  runCount: number;
+  count: number;
   isTaken: boolean;
 }
 
@@ -84,7 +84,7 @@ export class IgnoredDeliveries {
     let isAlwaysTaken = false;
     for (const instance of this.#transitions.receiversOf(link, message)) {
       const chosen = new Map<number, number>();
-      const start = { message, receiver, ids, chosen, runCount: 0, isTaken: true };
+      const start = { message, receiver, ids, chosen, count: 0, isTaken: true };
       const attempt = { ...start, instance: withoutFaults(instance), seen };
       const what = this.#explore(attempt);
       seen = attempt.seen;
@@ -96,9 +96,9 @@ export class IgnoredDeliveries {
       if (!attempt.isTaken || isAlwaysTaken) continue;
       isAlwaysTaken = instance.action.withoutFaults === undefined;
       if (isAlwaysTaken) continue;
-      const hindered = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
-      isAlwaysTaken = this.#explore(hindered) === null && hindered.isTaken;
-      seen = hindered.seen;
+      const withFaults = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
+      isAlwaysTaken = this.#explore(withFaults) === null && withFaults.isTaken;
+      seen = withFaults.seen;
     }
     return { effect: null, seen, isTaken, isAlwaysTaken, where: [] };
   }
@@ -110,10 +110,10 @@ export class IgnoredDeliveries {
   #explore(attempt: Attempt): string | null {
     const { instance, message, receiver, ids } = attempt;
     const { network } = instance.action.receive!;
-    if (++attempt.runCount > RUNS_MAX) return "depends on too many values of other variables";
-    const run = attempted(() => this.#transitions.observe(instance, message, ids));
-    if (run === null) return "breaks a rule of specs with it";
-    for (const read of run.reads) {
+    if (++attempt.count > EVALUATIONS_MAX) return "depends on too many values of other variables";
+    const evaluation = attempted(() => this.#transitions.observe(instance, message, ids));
+    if (evaluation === null) return "breaks a rule of specs with it";
+    for (const read of evaluation.reads) {
       const { slot } = read;
       const kind = this.#parts.kindAt[slot];
       if (this.#ignored.receiverAt[slot] >= 0)
@@ -123,10 +123,10 @@ export class IgnoredDeliveries {
       else if (!this.#values.isChosen(attempt, slot, looked))
         return this.#values.forAll(attempt, slot, looked, () => this.#explore(attempt));
     }
-    if (run.error !== null) return "throws an error";
+    if (evaluation.error !== null) return "throws an error";
     let isTaken = false;
     const untried: [location: number, changed: number][] = [];
-    for (const { steps } of run.outcomes) {
+    for (const { steps } of evaluation.outcomes) {
       const after = this.#after(attempt, steps, untried);
       if (after === "does something") return `does something with it in ${network.name}`;
       if (after.isPossible && [...after.parts].some(([slot, part]) => part !== ids[slot]))

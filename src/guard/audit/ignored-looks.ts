@@ -19,7 +19,7 @@ import { uncertainLink } from "../../spec/state/uncertain-link.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";
 
 /** The most evaluations of one action for one state. */
-const RUNS_MAX = 10_000;
+const EVALUATIONS_MAX = 10_000;
 
 /** An evaluation of an action that may depend on ignored messages. */
 export interface Look {
@@ -56,10 +56,10 @@ interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
   /** The evaluation in the same state without further messages. */
-  readonly run: Run;
+  readonly evaluation: Run;
   /** Returns the further messages that a link may hold. If null, a link may hold any. */
   readonly others: ((link: number) => readonly unknown[]) | null;
-  runCount: number;
+  count: number;
 }
 
 class NotKnown extends Error {
@@ -82,22 +82,22 @@ export class IgnoredLooks {
   }
 
   /** Notes an evaluation of an action. Returns whether it must be tried at the end. */
-  note(instance: Instance, message: number, ids: Int32Array, run: Run): boolean {
+  note(instance: Instance, message: number, ids: Int32Array, evaluation: Run): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
-    const looks = run.reads.some(({ slot }) => receiverAt[slot] >= 0);
+    const looks = evaluation.reads.some(({ slot }) => receiverAt[slot] >= 0);
     const look = { instance, message, ids };
-    const isHarmless = !looks || this.#more(this.#attempt(look, run, null)) === null;
-    if (isHarmless && this.#takenBy(run, message).length === 0) return false;
+    const isHarmless = !looks || this.#more(this.#attempt(look, evaluation, null)) === null;
+    if (isHarmless && this.#takenBy(evaluation, message).length === 0) return false;
     this.pending.push({ ...look, ids: ids.slice() });
     return true;
   }
 
-  #attempt({ instance, message, ids }: Look, run: Run, others: Attempt["others"]): Attempt {
+  #attempt({ instance, message, ids }: Look, evaluation: Run, others: Attempt["others"]): Attempt {
     const chosen = new Map<number, number>();
-    for (const read of run.reads)
+    for (const read of evaluation.reads)
       chosen.set(read.slot, (chosen.get(read.slot) ?? 0) | this.#values.lookedAt(read, ids));
-    return { instance, message, ids: ids.slice(), chosen, run, others, runCount: 0 };
+    return { instance, message, ids: ids.slice(), chosen, evaluation, others, count: 0 };
   }
 
   /** Returns the messages, other than the received one, that are removed by outcomes that also do something else. */
@@ -117,8 +117,8 @@ export class IgnoredLooks {
   /** Evaluates an action with ignored messages in the network. Returns a message that it reacts to, or null. */
   try(look: Look, missingAt: MissingAt): Noticed | null {
     const { instance, message, ids } = look;
-    const run = attempted(() => this.#transitions.observe(instance, message, ids));
-    if (run === null) return null;
+    const evaluation = attempted(() => this.#transitions.observe(instance, message, ids));
+    if (evaluation === null) return null;
     const { name } = instance.action;
     const missing = new Map<unknown, Missing>();
     const others = (link: number): readonly unknown[] =>
@@ -127,8 +127,8 @@ export class IgnoredLooks {
         missing.set(value, one);
         return value;
       });
-    const attempt = this.#attempt(look, run, others);
-    for (const { link, message: taken } of this.#takenBy(run, message)) {
+    const attempt = this.#attempt(look, evaluation, others);
+    for (const { link, message: taken } of this.#takenBy(evaluation, message)) {
       const one = missingAt(link, attempt).find((other) => other.message === taken);
       if (one !== undefined)
         return { missing: one, what: `${name} takes it out of the network and does something` };
@@ -149,11 +149,11 @@ export class IgnoredLooks {
    * give. Returns null if no repetition has a new outcome.
    */
   #more(attempt: Attempt): More | null {
-    const { run, others } = attempt;
-    const known = new Set(toldOf(run));
+    const { evaluation, others } = attempt;
+    const known = new Set(describeOutcomes(evaluation));
     const answers: { isYes: boolean; because: unknown }[] = [];
-    while (++attempt.runCount < RUNS_MAX) {
-      const { made, isKnown } = this.#runWith(attempt, answers);
+    while (++attempt.count < EVALUATIONS_MAX) {
+      const { made, isKnown } = this.#evaluateWith(attempt, answers);
       const because = answers.findLast(({ isYes }) => isYes)?.because ?? null;
       // After `giveUp`, the function may catch the error and continue, but its result then proves nothing.
       if (!isKnown) return { because, isKnown };
@@ -162,8 +162,8 @@ export class IgnoredLooks {
       );
       if (unchosen !== undefined)
         return others === null ? { because, isKnown: false } : this.#moreForAll(attempt, unchosen);
-      const throws = made !== null && made.error !== null && run.error === null;
-      if (made === null || throws || toldOf(made).some((outcome) => !known.has(outcome)))
+      const throws = made !== null && made.error !== null && evaluation.error === null;
+      if (made === null || throws || describeOutcomes(made).some((outcome) => !known.has(outcome)))
         return { because, isKnown };
       while (answers.at(-1)?.isYes === true) answers.pop();
       const last = answers.at(-1);
@@ -179,7 +179,7 @@ export class IgnoredLooks {
   }
 
   /** Evaluates the action once. The links give `answers` in order; further queries are answered no, and appended. */
-  #runWith(
+  #evaluateWith(
     { instance, message, ids, others }: Attempt,
     answers: { isYes: boolean; because: unknown }[],
   ): { readonly made: Run | null; readonly isKnown: boolean } {
@@ -221,6 +221,6 @@ export function isOfFaults({ action }: Instance): boolean {
 }
 
 /** Describes the outcomes of an evaluation, for comparison. */
-function toldOf({ outcomes }: Run): string[] {
+function describeOutcomes({ outcomes }: Run): string[] {
   return outcomes.map(({ steps, fault }) => `${fault} ${steps.join()}`);
 }

@@ -8,7 +8,7 @@ import { beginLoading } from "./clocks.ts";
 export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promise<T>): Promise<T> {
   const end = begin(bundle);
   try {
-    return unbroken(await load());
+    return withoutSpecError(await load());
   } finally {
     end();
   }
@@ -18,16 +18,16 @@ export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promi
 export function withoutNondeterminismNow<T>(bundle: Bundle, load: () => T): T {
   const end = begin(bundle);
   try {
-    return unbroken(load());
+    return withoutSpecError(load());
   } finally {
     end();
   }
 }
 
 /** Throws the spec error of the load, if there was one, even if a `try` in the spec caught it. */
-function unbroken<T>(loaded: T): T {
-  const broken = specErrorWhileLoading();
-  if (broken !== null) throw broken;
+function withoutSpecError<T>(loaded: T): T {
+  const specError = specErrorWhileLoading();
+  if (specError !== null) throw specError;
   return loaded;
 }
 

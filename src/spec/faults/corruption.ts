@@ -22,7 +22,7 @@ import { downOf } from "./crash.ts";
 import type { Declares } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment, FaultContext } from "./environment.ts";
-import { at, type Crashed, partOf, partsOf, scopeOfRestart, waysToRestart, whatPersists } from "./restart.ts";
+import { at, type Crashed, partOf, partsOf, persistentValue, restartsOf, scopeOfRestart } from "./restart.ts";
 
 /** A persistent field of a variable, or a variable that is persistent as a whole. */
 interface Item {
@@ -69,15 +69,15 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
       const after = (part: Crashed): unknown =>
         chosen.some(({ kind, field }) => kind === part.kind && field === null)
           ? part.before
-          : whatPersists(part);
+          : persistentValue(part);
       return [...s.get(copies, i)].flatMap((copy, position) => {
         if (chosen.every((one) => is(stored(s, one, i), copy.get(one.name)))) return [];
         const old = chosen.reduce(
           (next, one) => putBack(next, one, i, copy.get(one.name)),
           s.update(copies, i, (all) => all.delete(position)),
         );
-        return waysToRestart(old, i, environment, after).map((way) =>
-          way.reduce((next, each) => each(next), old),
+        return restartsOf(old, i, environment, after).map((changes) =>
+          changes.reduce((next, each) => each(next), old),
         );
       });
     },

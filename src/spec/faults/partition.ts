@@ -31,7 +31,7 @@ export function declarePartition(m: Declares, environment: Environment, budget: 
     },
     { fault: "partition" },
   );
-  tell(environment, budget);
+  noteScope(environment, budget);
 }
 
 export function declareIsolation(m: Declares, environment: Environment, budget: Budget): void {
@@ -41,7 +41,7 @@ export function declareIsolation(m: Declares, environment: Environment, budget: 
   m.action("Isolate", { i: nodes }, (s, { i }) => split(s, ends, (j) => j === i, cut, budget), {
     fault: "partition",
   });
-  tell(environment, budget);
+  noteScope(environment, budget);
 }
 
 export function declareOneWayPartition(m: Declares, environment: Environment, budget: Budget): void {
@@ -67,7 +67,7 @@ export function declareOneWayPartition(m: Declares, environment: Environment, bu
     );
   }
   m.action("HealLinks", {}, (s) => !s.get(cut).isEmpty() && s.set(cut, ImmutableSet()));
-  tell(environment, budget);
+  noteScope(environment, budget);
 }
 
 /** Starts a partition. Both sides are stored, so equal halves give one state, whichever half the action named. */
@@ -93,7 +93,7 @@ function sidesOf(m: Declares, environment: Environment): Cell<ImmutableSet<Immut
   return sides;
 }
 
-function tell({ applied, context }: Environment, { kind, limit }: Budget): void {
+function noteScope({ applied, context }: Environment, { kind, limit }: Budget): void {
   applied.push({
     name: kind.name,
     limit,

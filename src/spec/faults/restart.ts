@@ -17,7 +17,7 @@ import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
 export function declareRestart(m: Declares, environment: Environment, budget: Budget): void {
-  declare(m, environment, budget, "Restart", whatPersists);
+  declare(m, environment, budget, "Restart", persistentValue);
 }
 
 export function declareAmnesia(m: Declares, environment: Environment, budget: Budget): void {
@@ -69,7 +69,7 @@ export function declaresPersistence({ persistent, survives, afterCrash }: StateV
   return persistent.length > 0 || survives !== null || afterCrash !== null;
 }
 
-export function whatPersists({ kind, before, start }: Crashed): unknown {
+export function persistentValue({ kind, before, start }: Crashed): unknown {
   return persistentPart(kind, before, start);
 }
 
@@ -86,9 +86,9 @@ function declare(
     { i: nodes },
     (s, { i }) => {
       if (name !== "LoseDisk" && environment.isDamaged(s, i)) return;
-      return waysToRestart(s, i, environment, after, name === "LoseDisk")
-        .filter((way) => way.length > 0)
-        .map((way) => way.reduce((next, each) => each(next), s.spend(budget)));
+      return restartsOf(s, i, environment, after, name === "LoseDisk")
+        .filter((changes) => changes.length > 0)
+        .map((changes) => changes.reduce((next, each) => each(next), s.spend(budget)));
     },
     {
       fault: name === "LoseDisk" ? "amnesia" : "restart",
@@ -102,17 +102,17 @@ function declare(
 }
 
 /** Returns the list of changes for each possible result of a node's restart. */
-export function waysToRestart(
+export function restartsOf(
   s: State,
   i: Id,
   environment: Environment,
-  after = whatPersists,
+  after = persistentValue,
   isDiskLost = false,
 ): readonly (readonly Change[])[] {
   const { variables } = environment.context;
-  let ways: readonly (readonly Change[])[] = [[]];
+  let restarts: readonly (readonly Change[])[] = [[]];
   const change = (...choices: readonly Change[]): void => {
-    ways = ways.flatMap((way) => choices.map((choice) => [...way, choice]));
+    restarts = restarts.flatMap((changes) => choices.map((choice) => [...changes, choice]));
   };
   for (const { kind, startsOf } of variables)
     for (const owners of partsOf(kind, i)) {
@@ -140,7 +140,7 @@ export function waysToRestart(
   for (const kind of channelsOf(environment))
     for (const [from, to] of linksOf(kind, i))
       if (!s.channel({ kind }, from, to).isEmpty()) change((next) => next.clear({ kind }, from, to));
-  return ways;
+  return restarts;
 }
 
 function channelsOf({ context: { nodes, networks } }: Environment): readonly StateVariable[] {
@@ -163,7 +163,8 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
         ({ survives, afterCrash }) => name === "LoseDisk" || (survives !== true && afterCrash === null),
       ),
     ),
-    keeps: name === "LoseDisk" ? [] : kinds.flatMap((variable) => kept(variable, name === "LosePower")),
+    keeps:
+      name === "LoseDisk" ? [] : kinds.flatMap((variable) => survivorsOf(variable, name === "LosePower")),
     networks: namesOf(channelsOf(environment)),
     ...(spares.length === 0 ? {} : { spares }),
     ...(clocks === null ? {} : { instant: true }),
@@ -171,7 +172,7 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
 }
 
 /** Returns the names, for reports, of the data in a variable that survives. */
-function kept(
+function survivorsOf(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
 ): string[] {
