@@ -42,9 +42,7 @@ export type ParameterValues<P extends Parameters> = {
   readonly [K in keyof P]: P[K]["default"];
 };
 
-interface IntegerOptions {
-  readonly default: number;
-  readonly meaning: string;
+interface IntegerOptions extends Common<number> {
   readonly min?: number;
   readonly max?: number;
 }

@@ -68,11 +68,10 @@ export function isOptional(name: string): boolean {
 
 /** Returns whether the call at this location has a literal `undefined` among its arguments. */
 export function saysUndefined(place: SourceLocation | null): boolean {
-  return place !== null && isAmong(factsAt(place)?.callsWithUndefined, place);
-}
-
-function isAmong(calls: readonly CallRange[] | undefined, { line, column }: SourceLocation): boolean {
-  return calls?.some(([at, first, last]) => at === line && first <= column && column <= last) ?? false;
+  if (place === null) return false;
+  const { line, column } = place;
+  const calls = factsAt(place)?.callsWithUndefined ?? [];
+  return calls.some(([at, first, last]) => at === line && first <= column && column <= last);
 }
 
 /** Returns the first location of a word in the bundle that contains `inBundle`; null if the word is not there. */

@@ -53,14 +53,19 @@ const COUNTED = 0;
 const AUDITED = 1;
 const TOTALS = 2;
 
+interface PlanOptions {
+  readonly functionCount: number;
+  readonly isCounted: (of: number) => boolean;
+  readonly isFull: boolean;
+  readonly isSample: boolean;
+}
+
 export class AuditPlan {
   readonly #tree: DecisionTree;
   readonly #root: number;
   readonly #memory: SharedMemory;
   readonly #tableAt: number;
-  readonly #functionCount: number;
-  readonly #isCounted: (of: number) => boolean;
-  readonly #isFull: boolean;
+  readonly #options: PlanOptions;
   /** Whether evaluations that are not chosen go unaudited. */
   readonly isSample: boolean;
 
@@ -73,20 +78,13 @@ export class AuditPlan {
     trees: { readonly tree: DecisionTree; readonly root: number },
     memory: SharedMemory,
     tableAt: number,
-    options: {
-      readonly functionCount: number;
-      readonly isCounted: (of: number) => boolean;
-      readonly isFull: boolean;
-      readonly isSample: boolean;
-    },
+    options: PlanOptions,
   ) {
     this.#tree = trees.tree;
     this.#root = trees.root;
     this.#memory = memory;
     this.#tableAt = tableAt;
-    this.#functionCount = options.functionCount;
-    this.#isCounted = options.isCounted;
-    this.#isFull = options.isFull;
+    this.#options = options;
     this.isSample = options.isSample;
   }
 
@@ -95,14 +93,14 @@ export class AuditPlan {
    * audited, so it starts over, and skips none that the first process would have audited.
    */
   restart(): void {
-    const end = this.#tableAt + AuditPlan.tableWords(this.#functionCount);
+    const end = this.#tableAt + AuditPlan.tableWords(this.#options.functionCount);
     this.#memory.tables.fill(0, this.#tableAt, end);
     this.#memory.audited.fill(0);
   }
 
   /** Copies the audited counts on which this level's choices depend. Runs in the serial section before a level. */
   beginLevel(): void {
-    const words = TOTALS + this.#functionCount;
+    const words = TOTALS + this.#options.functionCount;
     const from = this.#tableAt + AUDITED;
     this.#memory.tables.copyWithin(from + words, from, from + words);
   }
@@ -119,10 +117,10 @@ export class AuditPlan {
     const { tables } = this.#memory;
     const { of, content } = evaluation;
     const hasRoom = tables[this.#tableAt + COUNTED] < COUNTED_MAX;
-    const isCounted = hasRoom && this.#isCounted(of);
+    const isCounted = hasRoom && this.#options.isCounted(of);
     if (isCounted && this.#isNew(content ^ Math.imul(of + 1, 0x9e3779b1)))
       Atomics.add(tables, this.#tableAt + COUNTED, 1);
-    if (!this.#isFull && !evaluation.readsOrder && !this.#isInShare(evaluation)) return false;
+    if (!this.#options.isFull && !evaluation.readsOrder && !this.#isInShare(evaluation)) return false;
     if (hasRoom && this.#isNew(content ^ Math.imul(of + 1, 0x85ebca6b) ^ 1)) {
       Atomics.add(tables, this.#tableAt + AUDITED + (isCounted ? 0 : 1), 1);
       Atomics.add(tables, this.#tableAt + AUDITED + TOTALS + of, 1);
@@ -134,11 +132,11 @@ export class AuditPlan {
     const level = this.#memory.control[CONTROL.depth] + 2;
     const before = this.#firstSeen(of, places, level);
     const { tables } = this.#memory;
-    const known = this.#tableAt + AUDITED + TOTALS + this.#functionCount;
+    const known = this.#tableAt + AUDITED + TOTALS + this.#options.functionCount;
     return (
       before === 0 ||
       before === level ||
-      tables[known + (this.#isCounted(of) ? 0 : 1)] < FIRST_AUDITED ||
+      tables[known + (this.#options.isCounted(of) ? 0 : 1)] < FIRST_AUDITED ||
       tables[known + TOTALS + of] < FIRST_AUDITED_EACH ||
       (content >>> 0) % SAMPLE_INTERVAL === 0
     );

@@ -132,7 +132,8 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return {
       input: () => {
         const given = avalanche(((instance?.ordinal ?? -1) + 1) ^ Math.imul(message + 2, 0x9e3779b1));
-        return this.#inputs().under(renaming, given);
+        this.#read ??= new Inputs(parts, this.reads, [this.#ids]);
+        return this.#read.under(renaming, given);
       },
       make: () => {
         if (instance === null) return null;
@@ -147,11 +148,6 @@ export class AuditedAction implements AuditedEvaluation<Run> {
 
   describeUnder(renaming: Renaming): string {
     return this.#describe(this.made, this.#ids, renaming);
-  }
-
-  #inputs(): Inputs {
-    this.#read ??= new Inputs(this.#context.parts, this.reads, [this.#ids]);
-    return this.#read;
   }
 
   #instanceUnder(renaming: Renaming): Instance | null {

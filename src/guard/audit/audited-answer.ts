@@ -74,7 +74,10 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
       return [from, before === after ? from : canonicalizer.permute(after, renaming)];
     };
     return {
-      input: () => this.#inputs().under(renaming, avalanche((instance?.ordinal ?? -1) + 1)),
+      input: () => {
+        this.#read ??= new Inputs(this.#context.parts, this.reads, this.#states);
+        return this.#read.under(renaming, avalanche((instance?.ordinal ?? -1) + 1));
+      },
       make: () => {
         if (instance === null) return null;
         const { answer, reads } = checks.observe(check, instance.bound, ...states());
@@ -88,11 +91,6 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
 
   describeUnder(): string {
     return textOf(this.made);
-  }
-
-  #inputs(): Inputs {
-    this.#read ??= new Inputs(this.#context.parts, this.reads, this.#states);
-    return this.#read;
   }
 
   /** Describes the answers of all instances as the search combines them: whether all are true, or whether any is. */

@@ -57,11 +57,8 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
   under(renaming: Renaming): RenamedEvaluation<boolean> {
     const parts = this.#parts;
     const message = parts.renameMessage(this.#link, this.#message, renaming);
-    const receiver = parts.rename(
-      parts.kindAt[this.#ignored.receiverAt[this.#link]],
-      this.#receiver,
-      renaming,
-    );
+    const variable = parts.kindAt[this.#ignored.receiverAt[this.#link]];
+    const receiver = parts.rename(variable, this.#receiver, renaming);
     return {
       input: () => wideHash(message, receiver),
       make: () => {

@@ -81,17 +81,13 @@ export class CrossCheck {
   constructor(
     engine: Engine,
     copy: Model,
-    {
-      deadlock,
-      isComplete,
-      mustEnd,
-    }: { readonly deadlock: boolean; readonly isComplete: boolean; readonly mustEnd: () => boolean },
+    options: { readonly deadlock: boolean; readonly isComplete: boolean; readonly mustEnd: () => boolean },
   ) {
     this.#engine = engine;
     this.#stepper = new Stepper(copy, { isPlain: true });
-    this.#deadlock = deadlock;
-    this.#isComplete = isComplete;
-    this.#mustEnd = mustEnd;
+    this.#deadlock = options.deadlock;
+    this.#isComplete = options.isComplete;
+    this.#mustEnd = options.mustEnd;
     this.#failed = new Set(engine.findings.violations().map(({ kind, name }) => `${kind} ${name}`));
     this.#open = new Set(
       engine.checks.all
@@ -229,32 +225,27 @@ export class CrossCheck {
     const failed = this.#stepper.violatedSteps(this.#stored(ids), reached, this.#isAsked);
     const wrong = this.#unreported(failed, "step");
     if (wrong === null) return null;
-    return {
-      what: `${wrong} fails in the step ${next.successor.text}, ${UNREPORTED}`,
-      ...this.#at(from, ids),
-    };
+    return this.#disagreement(`${wrong} fails in the step ${next.successor.text}, ${UNREPORTED}`, from, ids);
   }
 
-  /**
-   * Returns all successors of a state. Returns a disagreement instead if a successor is not stored, or if the state has
-   * an unreported violation, error, goal or deadlock.
-   */
+  /** Returns all successors, or a disagreement: an unstored successor, or a finding that the search did not report. */
   #expand(from: Parts, ids: Int32Array): Reached[] | Disagreement {
     const stepper = this.#stepper;
     const settled = this.#stored(ids);
     const failed = this.#unreported(stepper.violatedInvariants(settled, this.#isAsked), "invariant");
-    if (failed !== null) return { what: `${failed} fails in a state, ${UNREPORTED}`, ...this.#at(from, ids) };
+    if (failed !== null) return this.#disagreement(`${failed} fails in a state, ${UNREPORTED}`, from, ids);
     const goal = stepper
       .reachedIn(settled, this.#isAsked)
       .find(({ property }) => !this.#failed.has(`property-error ${property.name}`));
     if (goal !== undefined)
-      return {
-        what: `${goal.property.name} is reached, and the search says that it is not`,
-        ...this.#at(from, ids),
-      };
+      return this.#disagreement(
+        `${goal.property.name} is reached, and the search says that it is not`,
+        from,
+        ids,
+      );
     const { successors, errors, cut } = stepper.expand(from);
     const error = errors.find(({ action }) => !this.#failed.has(`action-error ${action}`));
-    if (error !== undefined) return { what: `${error.text} throws, ${UNREPORTED}`, ...this.#at(from, ids) };
+    if (error !== undefined) return this.#disagreement(`${error.text} throws, ${UNREPORTED}`, from, ids);
     if (
       this.#deadlock &&
       successors.length === 0 &&
@@ -263,17 +254,18 @@ export class CrossCheck {
       !this.#failed.has("deadlock deadlock") &&
       !stepper.isFinal(settled)
     )
-      return { what: `a state is a deadlock, ${UNREPORTED}`, ...this.#at(from, ids) };
+      return this.#disagreement(`a state is a deadlock, ${UNREPORTED}`, from, ids);
     const reached: Reached[] = [];
     for (const successor of this.#withFaultsOf(settled, from, successors)) {
       const next = this.#idsOf(successor.parts, from, ids);
       const isInside = this.#isInside(next);
       const state = isInside ? this.#find(next) : -1;
       if (isInside && state < 0)
-        return {
-          what: `${successor.text} leads to a state that the search does not know`,
-          ...this.#at(from, ids),
-        };
+        return this.#disagreement(
+          `${successor.text} leads to a state that the search does not know`,
+          from,
+          ids,
+        );
       reached.push({ successor, ids: next, isInside, state });
     }
     return reached;
@@ -289,8 +281,8 @@ export class CrossCheck {
     ];
   }
 
-  #at(from: Parts, ids: Int32Array): Pick<Disagreement, "state" | "ids"> {
-    return { state: JSON.stringify(this.#stepper.stateOf(from)), ids };
+  #disagreement(what: string, from: Parts, ids: Int32Array): Disagreement {
+    return { what, state: JSON.stringify(this.#stepper.stateOf(from)), ids };
   }
 
   #unreported(failed: readonly PropertyInstance[], kind: "invariant" | "step"): string | null {
@@ -336,7 +328,7 @@ export class CrossCheck {
     if (stored.size === distinct) return null;
     const [first] = begun as [Int32Array];
     const what = `${stored.size} states can be reached, and the search says ${distinct}`;
-    return { what, ...this.#at(this.#valuesOf(first), first) };
+    return this.#disagreement(what, this.#valuesOf(first), first);
   }
 
   /** Returns the values of parts for the copy of the model, which has its own id objects. */

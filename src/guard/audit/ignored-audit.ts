@@ -28,7 +28,7 @@ import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Choice, ChosenValues } from "./chosen-values.ts";
-import { IgnoredDeliveries, type Trial } from "./ignored-deliveries.ts";
+import { type IgnoreContext, IgnoredDeliveries, type Trial } from "./ignored-deliveries.ts";
 import { IgnoredLooks, isOfFaults, type Look, type Missing } from "./ignored-looks.ts";
 import { NOTE, type Sent, sentOn, textOf, wrongWith } from "./ignored-sent.ts";
 
@@ -79,13 +79,7 @@ export class IgnoredAudit {
    * the search. `isPersisted` says whether to store the notes for `restore` in another process.
    */
   constructor(
-    context: {
-      readonly model: Model;
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly ignored: IgnoredMessages;
-      readonly findings: Findings;
-    },
+    context: IgnoreContext & { readonly findings: Findings },
     report: (error: RuleError) => void,
     mustEnd: () => boolean,
     isPersisted: boolean,

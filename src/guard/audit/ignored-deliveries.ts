@@ -16,10 +16,13 @@ import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
 import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { AuditContext } from "./audited-evaluation.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 
 /** The most evaluations of one delivery for one value of the receiver. */
 const EVALUATIONS_MAX = 10_000;
+
+export type IgnoreContext = Pick<AuditContext, "model" | "parts" | "transitions" | "ignored">;
 
 export interface Trial {
   /** The end of a sentence that says what the delivery does, or why that is unknown; null if it does nothing. */
@@ -53,26 +56,15 @@ export class IgnoredDeliveries {
   /** A state with a value for each variable, and empty links. Trials start from it. */
   readonly #base: Int32Array;
 
-  constructor(
-    context: {
-      readonly model: Model;
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly ignored: IgnoredMessages;
-    },
-    values: ChosenValues,
-    state: Int32Array,
-  ) {
+  constructor(context: IgnoreContext, values: ChosenValues, state: Int32Array) {
     this.#model = context.model;
     this.#parts = context.parts;
     this.#transitions = context.transitions;
     this.#ignored = context.ignored;
     this.#values = values;
-    this.#base = state.map((part, at) => (this.#kindAt(at).rules === null ? part : EMPTY_LINK));
-  }
-
-  #kindAt(slot: number): Model["variables"][number] {
-    return this.#model.variables[this.#parts.kindAt[slot]];
+    this.#base = state.map((part, at) =>
+      context.model.variables[context.parts.kindAt[at]].rules === null ? part : EMPTY_LINK,
+    );
   }
 
   /** Tries the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` is its part. */

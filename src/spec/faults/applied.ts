@@ -29,6 +29,8 @@ export interface AppliedFault {
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
+export type FaultScope = Omit<AppliedFault, "name" | "limit">;
+
 export function namesOf(variables: readonly StateVariable[]): string[] {
   return variables.map(({ name }) => name);
 }

@@ -15,5 +15,5 @@ export function declareClockJump(m: Declares, environment: Environment, budget: 
     },
     { fault: "clock-jump", meaning: "its clock jumps, and it does not notice" },
   );
-  environment.applied.push({ name: budget.kind.name, limit: budget.limit, nodes: owners.name, jump });
+  environment.noteScope(budget, { nodes: owners.name, jump });
 }

@@ -83,7 +83,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
     },
     { fault: "corruption", meaning: "it restarts with older data, and does not notice" },
   );
-  environment.applied.push({ ...scopeOfRestart(environment, budget, "Restart"), corrupts: names });
+  environment.noteScope(budget, { ...scopeOfRestart(environment, "Restart"), corrupts: names });
 }
 
 export function declareDetectedCorruption(m: Declares, environment: Environment, budget: Budget): void {
@@ -105,13 +105,7 @@ export function declareDetectedCorruption(m: Declares, environment: Environment,
       meaning: "it finds its stored data damaged, stops, and cannot start with that disk",
     },
   );
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
-    nodes: nodes.name,
-    status: "damaged",
-    ...stoppedBy(environment.context),
-  });
+  environment.noteScope(budget, { nodes: nodes.name, status: "damaged", ...stoppedBy(environment.context) });
 }
 
 /** Returns the value of an item as a restart would find it. */

@@ -18,12 +18,7 @@ export function declareCrash(m: Declares, environment: Environment, budget: Budg
     },
     { fault: "crash" },
   );
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
-    nodes: nodes.name,
-    ...stoppedBy(environment.context),
-  });
+  environment.noteScope(budget, { nodes: nodes.name, ...stoppedBy(environment.context) });
 }
 
 /** Returns the variable that holds the nodes that are down; the first fault that needs it declares it. */

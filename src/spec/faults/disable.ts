@@ -142,10 +142,7 @@ function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError
   );
 }
 
-/**
- * Returns the actions that a crash stops, and those that it spares because no argument can be a node. A computed range
- * is assumed to contain nodes.
- */
+/** Returns the actions that a crash stops, and those that it spares. Computed ranges are assumed to hold nodes. */
 export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
   const { actions, nodes } = context;
   const ends = endsOf(context);

@@ -11,6 +11,8 @@ import { namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
+type Link = readonly [network: StateVariable, from: Id, to: Id];
+
 export function declareDisconnect(m: Declares, environment: Environment, budget: Budget): void {
   const { nodes, networks } = environment.context;
   const among = networks.filter(({ owners }) => owners.every((set) => set === nodes));
@@ -26,7 +28,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
         name,
         { ends: one.subsets(2) },
         (s, { ends }) => {
-          const links: [StateVariable, Id, Id][] = [];
+          const links: Link[] = [];
           for (const i of membersOf(one))
             for (const j of membersOf(one))
               if (i !== j && ends.has(i) && ends.has(j)) links.push([variables[0], i, j]);
@@ -34,26 +36,18 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
         },
         fault,
       );
-    else
+    else {
+      const linksAt = (ends: Readonly<Record<string, Id>>): Link[] =>
+        variables.map((variable) => [variable, ends[variable.owners[0].name], ends[variable.owners[1].name]]);
       m.action(
         name,
         { [one.name]: one, [other.name]: other },
-        (s, ends) =>
-          broken(
-            s,
-            budget,
-            variables.map((variable) => [
-              variable,
-              ends[variable.owners[0].name],
-              ends[variable.owners[1].name],
-            ]),
-          ),
+        (s, ends) => broken(s, budget, linksAt(ends)),
         fault,
       );
+    }
   }
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
+  environment.noteScope(budget, {
     networks: namesOf(networks.filter(({ role }) => role === "channel")),
     spares: networks
       .filter(({ role }) => role !== "channel")
@@ -76,11 +70,7 @@ function connectionsIn(networks: readonly StateVariable[]): readonly (readonly S
   return connections;
 }
 
-function broken(
-  s: State,
-  budget: Budget,
-  links: readonly (readonly [StateVariable, Id, Id])[],
-): State | undefined {
+function broken(s: State, budget: Budget, links: readonly Link[]): State | undefined {
   if (links.every(([kind, from, to]) => s.channel({ kind }, from, to).isEmpty())) return;
   return links.reduce((next, [kind, from, to]) => next.clear({ kind }, from, to), s.spend(budget));
 }

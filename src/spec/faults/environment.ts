@@ -6,7 +6,7 @@ import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
-import type { AppliedFault } from "./applied.ts";
+import type { AppliedFault, FaultScope } from "./applied.ts";
 
 /** A variable that belongs to nodes: a per-node variable, or a per-pair variable, which the first member owns. */
 export interface OwnVariable {
@@ -87,6 +87,11 @@ export class Environment {
   /** Whether links can be cut. */
   get cuts(): boolean {
     return this.sides !== null || this.cut !== null;
+  }
+
+  /** Adds the scope of the fault with this budget to `applied`. @internal */
+  noteScope({ kind, limit }: Budget, scope: FaultScope): void {
+    this.applied.push({ name: kind.name, limit, ...scope });
   }
 
   /** Whether a node has crashed and not come back. */

@@ -176,9 +176,7 @@ function transport(
       const { networks } = environment.context;
       const concerned = networks.filter(({ rules }) => rules![refusal] === null);
       for (const network of concerned) environment.transport(does, network, budget);
-      environment.applied.push({
-        name: budget.kind.name,
-        limit: budget.limit,
+      environment.noteScope(budget, {
         networks: namesOf(concerned),
         spares: networks
           .filter((network) => !concerned.includes(network))

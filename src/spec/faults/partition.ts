@@ -93,11 +93,7 @@ function sidesOf(m: Declares, environment: Environment): Cell<ImmutableSet<Immut
   return sides;
 }
 
-function noteScope({ applied, context }: Environment, { kind, limit }: Budget): void {
-  applied.push({
-    name: kind.name,
-    limit,
-    networks: namesOf(context.networks),
-    ...assumedOfTime(context),
-  });
+function noteScope(environment: Environment, budget: Budget): void {
+  const { context } = environment;
+  environment.noteScope(budget, { networks: namesOf(context.networks), ...assumedOfTime(context) });
 }

@@ -22,11 +22,5 @@ export function declarePause(m: Declares, environment: Environment, budget: Budg
   m.fair(
     m.action("Resume", { i: nodes }, (s, { i }) => environment.isPaused(s, i) && environment.resumed(s, i)),
   );
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
-    nodes: nodes.name,
-    status: "paused",
-    ...stoppedBy(environment.context),
-  });
+  environment.noteScope(budget, { nodes: nodes.name, status: "paused", ...stoppedBy(environment.context) });
 }

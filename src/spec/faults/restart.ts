@@ -12,7 +12,7 @@ import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, PerNode } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
-import { type AppliedFault, namesOf } from "./applied.ts";
+import { type FaultScope, namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
@@ -29,21 +29,15 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
   const synced = environment.context.variables.filter(({ kind }) => kind.synced);
   for (const { kind } of synced) kind.disk = m.copyOf(kind, `${kind.name} on disk`);
   // The disk starts with the node's initial values, including the changes of the spec's `m.initial()`.
-  m.initial((s) =>
-    synced.reduce(
-      (made, { kind }) =>
-        partsOf(kind).reduce(
-          (next, owners) =>
-            next.set(
-              partOf(kind.disk!),
-              ...at(owners),
-              persistentPart(kind, s.get(partOf(kind), ...at(owners)), kind.initial(owners)),
-            ),
-          made,
-        ),
-      s,
-    ),
-  );
+  m.initial((s) => {
+    let next = s;
+    for (const { kind } of synced)
+      for (const owners of partsOf(kind)) {
+        const written = persistentPart(kind, s.get(partOf(kind), ...at(owners)), kind.initial(owners));
+        next = next.set(partOf(kind.disk!), ...at(owners), written);
+      }
+    return next;
+  });
   declare(m, environment, budget, "LosePower", ({ kind, owners, before, start, s }) => {
     if (kind.disk === null) return persistentPart(kind, before, start);
     const written = s.get(partOf(kind.disk), ...at(owners));
@@ -98,7 +92,7 @@ function declare(
           : "it comes back with what was persistent, and has forgotten the rest",
     },
   );
-  environment.applied.push(scopeOfRestart(environment, budget, name));
+  environment.noteScope(budget, scopeOfRestart(environment, name));
 }
 
 /** Returns the list of changes for each possible result of a node's restart. */
@@ -147,7 +141,7 @@ function channelsOf({ context: { nodes, networks } }: Environment): readonly Sta
   return networks.filter(({ role, owners }) => role === "channel" && owners.includes(nodes));
 }
 
-export function scopeOfRestart(environment: Environment, budget: Budget, name: RestartName): AppliedFault {
+export function scopeOfRestart(environment: Environment, name: RestartName): FaultScope {
   const { nodes, variables, clocks, storedElsewhere } = environment.context;
   const kinds = variables.map(({ kind }) => kind);
   const spares = storedElsewhere.map((variable) => ({
@@ -155,8 +149,6 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
     because: `a ${variable.owners[0].name} has it`,
   }));
   return {
-    name: budget.kind.name,
-    limit: budget.limit,
     nodes: nodes.name,
     forgets: namesOf(
       kinds.filter(

@@ -140,14 +140,8 @@ export class StateVariable {
     this.afterCrash = typeof persistent === "function" ? persistent : null;
     this.synced = options.synced ?? false;
     // An empty list of fields means the same as false.
-    this.survives =
-      typeof persistent === "object"
-        ? persistent.length === 0
-          ? false
-          : null
-        : typeof persistent === "boolean"
-          ? persistent
-          : null;
+    if (typeof persistent === "object") this.survives = persistent.length === 0 ? false : null;
+    else this.survives = typeof persistent === "boolean" ? persistent : null;
     this.network = options.network ?? null;
     this.rules = this.network === null ? null : NETWORK_RULES[this.network];
     this.limit = options.limit ?? 0;

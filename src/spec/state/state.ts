@@ -344,7 +344,7 @@ export class State implements StateView {
   /** Returns whether `amount` is within a bound. If it is not, the report says that the bound limited the search. */
   within(bound: Bound, amount: number): boolean {
     this.#source.assertOpen();
-    this.#use();
+    this.#isUsed = true;
     if (!Number.isInteger(bound.ordinal))
       throw new RuleError("within() takes a bound (m.bound) and an amount; for a budget there is left()");
     if (amount <= bound.limit) return true;
@@ -378,7 +378,7 @@ export class State implements StateView {
   }
 
   #make(last: Made, fault: FaultKind | null): State {
-    this.#use();
+    this.#isUsed = true;
     const made = new State(this.#source, last, fault);
     this.#isLatest = false;
     made.#isLatest = true;
@@ -386,13 +386,9 @@ export class State implements StateView {
     return made;
   }
 
-  #use(): void {
-    this.#isUsed = true;
-  }
-
   #read(variable: StateVariable, slot: number): unknown {
     this.#source.assertOpen();
-    this.#use();
+    this.#isUsed = true;
     const pending: Operation[] = [];
     let base: unknown;
     let known = false;
@@ -451,7 +447,7 @@ export class State implements StateView {
 
   /** Returns the source of a state that a function has returned, and marks the state as used. @internal */
   static sourceOfReturned(state: State): Source {
-    state.#use();
+    state.#isUsed = true;
     return state.#source;
   }
 

@@ -69,8 +69,9 @@ class Contents {
   }
 
   holds(message: unknown): boolean {
-    const isKnown = isList(this.known) ? this.known.includes(message) : this.known.has(message);
-    return isKnown || this.#isPossible(isList(this.known) ? sameFirst(message) : sameSecond(message));
+    if (isList(this.known))
+      return this.known.includes(message) || this.#isPossible((other) => isSame(other, message));
+    return this.known.has(message) || this.#isPossible((_, other) => isSame(other, message));
   }
 
   /** Returns the count of a message. Gives up if the message may be among the further ones. */
@@ -88,14 +89,6 @@ class Contents {
 
 function isSame(one: unknown, other: unknown): boolean {
   return ImmutableMap([[one, 0]]).has(other);
-}
-
-function sameFirst(message: unknown): Test {
-  return (other) => isSame(other, message);
-}
-
-function sameSecond(message: unknown): Test {
-  return (_, other) => isSame(other, message);
 }
 
 /** Returns a link that holds `known`, and perhaps some of `others`. If `others` is null, it may hold any message. */
