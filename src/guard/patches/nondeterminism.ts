@@ -1,8 +1,14 @@
 /** Refuses clocks and random numbers in a spec's own files while the spec loads (see clocks.ts). */
 
-import type { Bundle } from "../../check/load/bundle.ts";
 import { specErrorWhileLoading } from "../../engine/evaluation/evaluate-spec.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { beginLoading } from "./clocks.ts";
+
+interface Bundle {
+  readonly file: string;
+  readonly url: string;
+  readonly locateError: (error: unknown) => SourceLocation | null;
+}
 
 /** Calls `load`, which loads a part of a spec. Throws a RuleError if the spec breaks a rule meanwhile. */
 export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promise<T>): Promise<T> {

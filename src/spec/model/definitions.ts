@@ -4,7 +4,7 @@ import type { UnsupportedError } from "../errors.ts";
 import type { FaultKind } from "../faults/kinds.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
-import type { Call, Decide } from "./front-end.ts";
+import type { Call, Decide } from "./formulas.ts";
 
 export type { SourceLocation };
 

@@ -2,7 +2,7 @@
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import type { PropertyDefinition } from "./definitions.ts";
-import type { Call, GraphLasso, Shown } from "./front-end.ts";
+import type { Call, GraphLasso, Shown } from "./formulas.ts";
 
 export type ShownState = Readonly<Record<string, Shown>>;
 

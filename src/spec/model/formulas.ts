@@ -1,0 +1,66 @@
+/** The types by which a TLA+ model prints its steps and decides its temporal formulas. */
+import type { StateView } from "../state/state.ts";
+
+/** A value in ITF's encoding. */
+export type Shown = null | boolean | number | string | readonly Shown[] | { readonly [field: string]: Shown };
+
+/** The printed form of an action or property with its arguments. */
+export interface Call {
+  readonly name: string;
+  /** `(n1, "ack")`, or empty. */
+  readonly text: string;
+  readonly arguments: Readonly<Record<string, Shown>>;
+}
+
+export type StepTest = (before: StateView, after: StateView) => boolean;
+
+/**
+ * All reachable states, without symmetry, and their steps; both are numbered from 0. State s has the steps from
+ * `first[s]` up to, but not including, `first[s + 1]`. Its first step is a stuttering step.
+ */
+export interface StateGraph {
+  readonly initial: readonly number[];
+  readonly first: Int32Array;
+  /** By step: the successor state. */
+  readonly made: Int32Array;
+  /** By state: the state from which a behaviour continues. It differs only under a view; -1 outside the constraints. */
+  readonly standsFor: Int32Array;
+  /** By step: its position in `instances`; -1 if it stutters. */
+  readonly by: Int32Array;
+  /** Empty if the graph does not say which action takes a step. */
+  readonly instances: readonly {
+    readonly action: { readonly name: string };
+    readonly bound: Readonly<Record<string, unknown>>;
+  }[];
+  /** Returns the id of a state's part in a slot. Equal parts have equal ids. */
+  readonly partAt: (state: number, slot: number) => number;
+  /** Evaluates a test, and passes its errors on. `onRead` gets each slot that it reads, with side 0 (before) or 1. */
+  readonly ask: (
+    test: StepTest,
+    before: number,
+    after: number,
+    onRead?: (slot: number, side: number) => void,
+  ) => boolean;
+  /** Throws if the search must end. */
+  readonly heed: () => void;
+}
+
+/** An infinite behaviour. It repeats the steps from `loopTo` on, or stutters if there are no such steps. */
+export interface GraphLasso {
+  readonly start: number;
+  readonly steps: readonly number[];
+  readonly loopTo: number;
+  /** The violated part of the formula, in words; may be empty. */
+  readonly message: string;
+  /** See FairProcess in walk/trace.ts. */
+  readonly fair: readonly {
+    readonly name: string;
+    readonly strength: "weak" | "strong";
+    readonly takenAt: number | null;
+    readonly impossibleAt: number | null;
+    readonly isNeverPossible?: true;
+  }[];
+}
+
+/** Decides a temporal formula. `vacuous` means that the graph has no fair behaviour. */
+export type Decide = (graph: StateGraph) => GraphLasso | "holds" | "vacuous";
