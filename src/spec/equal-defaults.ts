@@ -22,7 +22,7 @@ export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void
   doubts.push(isInDoubt);
 }
 
-/** Wraps `update` or `updateIn`, as a method or as a function. `at`: the position of the default among the arguments. */
+/** Wraps `update` or `updateIn`, as a method or a function. `at` is the position of the default in the arguments. */
 export function watchingDefault<Update extends (...given: never[]) => unknown>(
   name: string,
   original: Update,

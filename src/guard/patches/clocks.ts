@@ -1,9 +1,9 @@
 /**
- * Refuses clocks and random numbers in a spec. While it loads, each worker would get a different spec. In an evaluation, the
- * cache would keep one of the possible results, and the others would never be explored.
+ * Refuses clocks and random numbers in a spec. While it loads, each worker would get a different spec. In an
+ * evaluation, the cache would keep one of the possible results, and the others would never be explored.
  *
- * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls that a
- * package makes for itself while the spec loads.
+ * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls
+ * that a package makes for itself while the spec loads.
  */
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";

@@ -4,19 +4,19 @@
  * The patches of prototypes and globals, in the order in which a thread installs them. The order matters: a patch wraps
  * the earlier ones, and order-reads.ts wraps every method that a Set or Map has by then.
  *
- *   file                  patches                                              installed by
- *   updates.ts            `update` and `updateIn` of Map, List and Record      this module
- *   collections.ts        `<` on collections and records; look-ups by value    `beginSpecThread`
- *   spec-console.ts       `console`, printing of collections, `process.exit`   `beginSpecThread`
- *   environment-reads.ts  `process.env`, `structuredClone`                     a worker, before it loads the spec
- *   clocks.ts             `Date`, `Math.random`, other clocks, `crypto`        guard/runtime/index.ts
- *   mistaken-keys.ts      look-ups in Map and List; `equals`                   guard/runtime/index.ts
- *   ../runtime/literals.ts  `equals`; `get` and `delete` of Map                guard/runtime/index.ts
- *   order-reads.ts        the methods of Set and Map; `toJS`, `flatten`        the first `new Model()`
- *   updates.ts            `set`, `add`, `delete`, `withMutations`              the first evaluation on copies
+ *   file                    patches                                             installed by
+ *   updates.ts              `update` and `updateIn` of Map, List and Record     this module
+ *   collections.ts          `<` on collections and records; look-ups by value   `beginSpecThread`
+ *   spec-console.ts         `console`, printing of collections, `process.exit`  `beginSpecThread`
+ *   environment-reads.ts    `process.env`, `structuredClone`                    a worker, before it loads the spec
+ *   clocks.ts               `Date`, `Math.random`, other clocks, `crypto`       guard/runtime/index.ts
+ *   mistaken-keys.ts        look-ups in Map and List; `equals`                  guard/runtime/index.ts
+ *   ../runtime/literals.ts  `equals`; `get` and `delete` of Map                 guard/runtime/index.ts
+ *   order-reads.ts          the methods of Set and Map; `toJS`, `flatten`       the first `new Model()`
+ *   updates.ts              `set`, `add`, `delete`, `withMutations`             the first evaluation on copies
  *
- * Outside this folder, conform/lift.ts wraps dscheck's own `State.within`. guard/outer-changes.ts, guard/lint/findings.ts
- * and cli/mutate/mutant-thread.ts add globals for the code that they insert into a spec.
+ * Outside this folder, conform/lift.ts wraps dscheck's own `State.within`. Three files add globals for the code that is
+ * inserted into a spec: guard/outer-changes.ts, guard/lint/findings.ts and cli/mutate/mutant-thread.ts.
  */
 import { providePatches } from "../../spec/patch-hooks.ts";
 import { watchOrderReads } from "./order-reads.ts";

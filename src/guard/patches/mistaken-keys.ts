@@ -1,7 +1,7 @@
 /**
- * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with equal fields
- * for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report a member that it
- * does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
+ * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with
+ * equal fields for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report
+ * a member that it does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
  */
 import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
 import { areMistakenKeysAllowed } from "../../engine/identity/mistaken-keys.ts";

@@ -1,8 +1,10 @@
 /**
- * Makes Set and Map note when a spec reads their iteration order (spec/values/order-reads.ts). Their results do not change.
+ * Makes Set and Map note when a spec reads their iteration order (spec/values/order-reads.ts). Their results do not
+ * change.
  *
- * A spec gets the library's own Sets and Maps, so the patch is on the prototypes. Every method notes a read unless it is
- * listed here as independent of order; this covers methods of later versions. OrderedSet and OrderedMap note nothing.
+ * A spec gets the library's own Sets and Maps, so the patch is on the prototypes. Every method notes a read unless it
+ * is listed here as independent of order; this covers methods of later versions. OrderedSet and OrderedMap note
+ * nothing.
  */
 import {
   Collection,

@@ -1,6 +1,6 @@
 /**
  * The language of specs. A spec's `model` function receives a Model, and calls its methods to declare ids, state
- * variables, actions and properties. Features and fault modules are plain functions that take the model and some variables.
+ * variables, actions and properties. Features are plain functions that take the model and some variables.
  */
 import { callSite } from "../call-site.ts";
 import { RuleError, SpecError } from "../errors.ts";
@@ -112,8 +112,8 @@ export class Model extends Declarations {
   }
 
   /**
-   * Declares a variable with one value for each pair of members of two id sets, which may be the same set. `initial` may be
-   * a function of both. The value belongs to the first member, and is lost when that member crashes, unless it is persistent.
+   * Declares a variable with one value for each pair of members of two id sets, which may be the same set. `initial`
+   * may be a function of both. The first member owns the value, and loses it in a crash unless it is persistent.
    */
   perPair<First extends Id, Second extends Id, T>(
     name: string,
@@ -126,7 +126,7 @@ export class Model extends Declarations {
 
   /**
    * Declares a change that an action can make without reading the variable: `s.apply(change, given)`, or
-   * `s.apply(change, node, given)`. The action's memoized results then do not depend on a counter or a log that only grows.
+   * `s.apply(change, node, given)`. The action's memoized results then do not depend on a growing counter or log.
    */
   change<T, Given>(variable: Cell<T>, make: (value: T, given: Given) => NoInfer<T>): Change<[], Given>;
   change<Owner extends Id, T, Given>(
@@ -150,7 +150,7 @@ export class Model extends Declarations {
     return variables.addBudget(this, name, limit, true);
   }
 
-  /** Declares a limit on a quantity in the state, such as a term. Actions test it with `state.within(bound, amount)`. */
+  /** Declares a limit on a quantity in the state, such as a term. Actions test it with `s.within(bound, amount)`. */
   bound(name: string, limit: number): Bound {
     return variables.addBound(this, name, limit);
   }
@@ -188,14 +188,14 @@ export class Model extends Declarations {
     return { kind };
   }
 
-  /** Gives each node a clock, and declares the action `Tick`, which advances time. The fault `clockJump` needs clocks. */
+  /** Gives each node a clock, which `clockJump` can disturb, and declares the action `Tick`, which advances time. */
   clock<Owner extends Id>(nodes: IdSet<Owner>, options: ClockOptions<Owner>): Clock<Owner> {
     return addClocks(this, nodes, options);
   }
 
   /**
-   * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. The result says whether
-   * a node is down or a link is cut. A check can add other faults: `--faults partition=1`.
+   * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. The result says
+   * whether a node is down or a link is cut. A check can add other faults: `--faults partition=1`.
    */
   faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, number>>> = {}): Environment {
     return setFaults(this, nodes, budgets);
@@ -213,10 +213,10 @@ export class Model extends Declarations {
   }
 
   /**
-   * Declares which messages a receiver ignores now and for ever: their delivery would change nothing, whatever happens to
-   * the receiver later. A message leaves the network as soon as `test` holds for it and the receiver's value of `variable`,
-   * so states that differ only in such messages are merged. The search verifies both halves of the claim. If a verdict
-   * could depend on these messages, the check keeps them and says so.
+   * Declares which messages a receiver ignores now and for ever: delivering them would change nothing, whatever happens
+   * to the receiver later. A message is dropped as soon as `test` holds for it and the receiver's `variable`, so states
+   * that differ only in such messages are merged. The search verifies both halves of the claim. If a verdict could
+   * depend on these messages, the check keeps them and says so.
    */
   ignore<M extends Addressed, Owner extends Id, T>(
     network: Network<M>,
@@ -302,7 +302,7 @@ export class Model extends Declarations {
     addReceive(this, name, network?.kind, rest);
   }
 
-  /** Declares a test that must hold in every reachable state, and for every combination of the ranges, if any are given. */
+  /** Declares a test that must hold in every reachable state, for every combination of the ranges, if any. */
   invariant(name: string, test: (state: StateView) => boolean, options?: PremiseOptions<Ranges>): void;
   invariant<R extends Ranges>(
     name: string,
@@ -337,7 +337,7 @@ export class Model extends Declarations {
     addProperty(this, { name, kind: "reachable", test, expected }, {}, options);
   }
 
-  /** Declares that `test` becomes true in every fair behaviour (see `fair`), for every combination of the ranges, if any. */
+  /** Declares that `test` becomes true in every fair behaviour (see `fair`), for every combination of any ranges. */
   eventually(name: string, test: (state: StateView) => boolean, options?: InvariantOptions): void;
   eventually<R extends Ranges>(
     name: string,
@@ -393,7 +393,7 @@ export class Model extends Declarations {
 
   /**
    * Names the invariants and step properties that justify a reduction: a detail that the spec omits or merges to save
-   * states. They are checked even if a run selects other properties, which may wrongly hold when one of these is violated.
+   * states. They are checked even if a run selects other properties, which may wrongly hold if one of these fails.
    */
   restsOn(reduction: string, properties: readonly string[]): void {
     addReduction(this, reduction, properties);
@@ -404,7 +404,7 @@ export class Model extends Declarations {
     return this.#ask("hasProperty", name);
   }
 
-  /** Returns whether this fault has a budget above 0 in `m.faults`, `m.faultBudget` (even a later call) or `--faults`. */
+  /** Returns whether this fault has a budget above 0 in `--faults`, or in any `m.faults` or `m.faultBudget` call. */
   hasFault(name: string): boolean {
     return this.#ask("hasFault", name);
   }
@@ -420,9 +420,9 @@ export class Model extends Declarations {
   }
 
   /**
-   * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is taken.
-   * Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts neither as
-   * enabled nor as taken. A step that only a bound or a budget blocks counts as enabled.
+   * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is
+   * taken. Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts
+   * neither as enabled nor as taken. A step that only a bound or a budget blocks counts as enabled.
    */
   fair(strength: Strength, actions: string | readonly string[], options?: FairnessOptions): void {
     addFairness(this, strength, actions, options);

@@ -15,8 +15,9 @@ export interface ActionOptions {
   /** Marks the steps as faults, optionally of a kind. The printed trace has as few faults as possible. */
   readonly fault?: boolean | FaultKind;
   /**
-   * The parameter whose node takes the step; the step is disabled while that node is down. Give several if the nodes take
-   * the step together, or null if no node takes it. Default: the first argument that is a node, or `to` of a message.
+   * The parameter whose node takes the step; the step is disabled while that node is down. Give several if the nodes
+   * take the step together, or null if no node takes it. Default: the first argument that is a node, or `to` of a
+   * message.
    */
   readonly by?: string | readonly string[] | null;
 }
@@ -40,8 +41,8 @@ export interface NetworkOptions<Sender extends Id = Id> {
 
 export interface PerNodeOptions<T> {
   /**
-   * The data that survives a crash of the node: a list of record fields, true for the whole value, or a function from the
-   * value before the crash to the value after the restart. By default nothing survives.
+   * The data that survives a crash of the node: a list of record fields, true for the whole value, or a function from
+   * the value before the crash to the value after the restart. By default nothing survives.
    */
   readonly persistent?: readonly Fields<T>[] | boolean | ((before: T) => T);
   /** If true, a power loss keeps only the persistent data that `sync` wrote last. */
@@ -54,7 +55,7 @@ export interface InvariantOptions {
 }
 
 export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
-  /** True in the states where the invariant is not trivial. If it is never true, the invariant is reported as vacuous. */
+  /** The condition under which the invariant matters. If it is never true, the invariant is reported as vacuous. */
   readonly premise?: (state: StateView, bound: OneOfEach<R>) => boolean;
 }
 
@@ -72,8 +73,8 @@ export interface ReachableOptions extends InvariantOptions {
 
 export interface FairnessOptions {
   /**
-   * The unit of fairness. `instance` (default): each action with each of its arguments, and each message that is delivered.
-   * `action`: each action, whatever its arguments. `group`: all the listed actions together.
+   * The unit of fairness. `instance` (default): each action with each of its arguments, and each message that is
+   * delivered. `action`: each action, whatever its arguments. `group`: all the listed actions together.
    */
   readonly per?: "instance" | "action" | "group";
 }

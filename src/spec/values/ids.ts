@@ -160,7 +160,9 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
     return this.#ordinal;
   }
 
-  /** @deprecated Interchangeable ids have no order. The set itself has `every`, `some`, `count`, `filter`, `map` and `reduce`. */
+  /**
+   * @deprecated Interchangeable ids have no order. Use the set's `every`, `some`, `count`, `filter`, `map`, `reduce`.
+   */
   get members(): readonly Member[] {
     return new Unordered(this.#members);
   }
