@@ -160,9 +160,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
     return this.#ordinal;
   }
 
-  /**
-   * @deprecated Interchangeable ids have no order. Use the set's `every`, `some`, `count`, `filter`, `map`, `reduce`.
-   */
+  /** @deprecated Interchangeable ids have no order. Use the set's own methods, such as `every`, `filter` or `map`. */
   get members(): readonly Member[] {
     return new Unordered(this.#members);
   }
