@@ -1,4 +1,4 @@
-/** A run of an action, or of the delivery of one message, as the audit sees it. */
+/** The audit's adapter for an evaluation of an action, which may be the delivery of one message. */
 
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
@@ -14,7 +14,7 @@ import {
   Inputs,
   placeOf,
   placesOf,
-  type RenamedRun,
+  type RenamedEvaluation,
   type Whole,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -43,7 +43,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     instance: Instance,
     message: number,
     ids: Int32Array,
-    run: Run,
+    evaluation: Run,
   ) {
     const { parts } = context;
     this.#context = context;
@@ -51,15 +51,15 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     this.#instance = instance;
     this.#message = message;
     this.#ids = ids;
-    this.made = run;
-    this.reads = run.reads;
+    this.made = evaluation;
+    this.reads = evaluation.reads;
     this.culprit = instance.action.name;
     this.name = `action ${this.culprit}`;
     const fairness = context.model.fairness.find(({ actions }) => actions.includes(this.culprit));
     this.#isFairAlone = fairness?.per === "instance";
     this.of = instance.action.ordinal;
     const pattern = new NamePattern(parts);
-    this.places = (placesOf(parts, run.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
+    this.places = (placesOf(parts, evaluation.reads, [ids], pattern) + this.#hashOfWrites()) | 0;
     pattern.addBound(instance.bound);
     const { slot } = instance;
     if (message >= 0) pattern.addPart(parts.messageKindAt(slot), message, slot, 1);
@@ -76,7 +76,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return hash;
   }
 
-  keep(): void {
+  save(): void {
     this.#ids = this.#ids.slice();
   }
 
@@ -87,7 +87,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   isRepeatable(): boolean {
     return (
       this.hasSameEffectAgain() &&
-      this.#told(this.#again("reversed"), this.#ids, null) === this.#told(this.made, this.#ids, null)
+      this.#describe(this.#again("reversed"), this.#ids, null) === this.#describe(this.made, this.#ids, null)
     );
   }
 
@@ -101,13 +101,13 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes what a run does to this state, as the new part at each changed location. Runs on whole values write whole
-   * records, where observed runs write fields, so their operations cannot be compared.
+   * Describes the effect of an evaluation on this state, as the new part in each changed slot. Operations cannot be
+   * compared here: an evaluation on whole values writes whole records, while an observed one writes fields.
    */
   #effectOf({ outcomes, boundsHit, error }: Run): string {
     const { parts } = this.#context;
     const ids = this.#ids;
-    const told = mapped(outcomes, ({ steps, fault }) => {
+    const texts = mapped(outcomes, ({ steps, fault }) => {
       const after = new Map<number, number>();
       const refused: number[] = [];
       for (let n = 0; n < steps.length; n += 2) {
@@ -120,10 +120,10 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       const changed = [...after].filter(([at, part]) => part !== ids[at]).sort(([a], [b]) => a - b);
       return `${fault} ${changed.join()} ${refused.join()}`;
     });
-    return `${boundsHit} ${error === null} ${told.sort().join(";")}`;
+    return `${boundsHit} ${error === null} ${texts.sort().join(";")}`;
   }
 
-  under(renaming: Renaming): RenamedRun<Run> {
+  under(renaming: Renaming): RenamedEvaluation<Run> {
     const { parts, transitions, renamedStates } = this.#context;
     const instance = this.#instanceUnder(renaming);
     const { slot } = this.#instance;
@@ -132,26 +132,22 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return {
       input: () => {
         const given = avalanche(((instance?.ordinal ?? -1) + 1) ^ Math.imul(message + 2, 0x9e3779b1));
-        return this.#inputs().under(renaming, given);
+        this.#read ??= new Inputs(parts, this.reads, [this.#ids]);
+        return this.#read.under(renaming, given);
       },
       make: () => {
         if (instance === null) return null;
         const made = transitions.observe(instance, message, ids());
         return { made, reads: made.reads };
       },
-      told: (made) => this.#told(made, ids(), renaming.inverse),
-      // If each instance is fair by itself, instances are compared one by one.
+      describe: (made) => this.#describe(made, ids(), renaming.inverse),
+      // With fairness per instance, each instance must be symmetric by itself.
       whole: () => (this.#isFairAlone ? null : this.#wholeIn(ids(), renaming.inverse)),
     };
   }
 
-  toldUnder(renaming: Renaming): string {
-    return this.#told(this.made, this.#ids, renaming);
-  }
-
-  #inputs(): Inputs {
-    this.#read ??= new Inputs(this.#context.parts, this.reads, [this.#ids]);
-    return this.#read;
+  describeUnder(renaming: Renaming): string {
+    return this.#describe(this.made, this.#ids, renaming);
   }
 
   #instanceUnder(renaming: Renaming): Instance | null {
@@ -165,18 +161,16 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes what is remembered of a run, under other names if any: its operations, which also apply to parts that it
-   * did not read. `ids`: the state in which the run was made.
+   * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists
+   * operations, because the cache also applies them to parts that the evaluation did not read.
    */
-  #told(run: Run, ids: Int32Array, renaming: Renaming | null): string {
-    const { boundsHit, error, bounded } = run;
+  #describe(evaluation: Run, ids: Int32Array, renaming: Renaming | null): string {
+    const { boundsHit, error, bounded } = evaluation;
     const refused = mapped(bounded, (argument) => this.#processUnder(argument, renaming)).sort();
-    return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([run], ids, renaming)}`;
+    return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([evaluation], ids, renaming)}`;
   }
 
-  /**
-   * Describes the values of computed parameters that make a step, if each of them is fair by itself; else returns "".
-   */
+  /** Describes the computed arguments of a step if fairness is per instance. Otherwise returns "". */
   #processUnder(argument: unknown, renaming: Renaming | null): string {
     const { computed } = this.#instance.action;
     if (!this.#isFairAlone || computed.length === 0) return "";
@@ -184,15 +178,15 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return this.#context.parts.encodeRenamed(boundValue(given), renaming).join();
   }
 
-  #outcomesUnder(runs: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
-    const told = runs.flatMap(({ outcomes, readsOrder }) =>
+  #outcomesUnder(evaluations: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
+    const texts = evaluations.flatMap(({ outcomes, readsOrder }) =>
       mapped(
         outcomes,
         ({ steps, fault, argument }) =>
           `${fault} ${this.#processUnder(argument, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
       ),
     );
-    return told.sort().join(";");
+    return texts.sort().join(";");
   }
 
   #stepsUnder(steps: Int32Array, readsOrder: boolean, ids: Int32Array, renaming: Renaming | null): string {
@@ -205,12 +199,11 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       if (codes === undefined) bySlot.set(slot, [steps[n + 1]]);
       else codes.push(steps[n + 1]);
     }
-    const told = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
+    const texts = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
       const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
-      // Such a run is remembered under the part that was here, so the parts that result are compared, not the
-      // operations.
+      // The key of such an evaluation includes the old part, so the resulting parts are compared, not the operations.
       if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
@@ -218,7 +211,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       });
       return [to, this.#inAnyOrder(slot, renamed).join()];
     });
-    return told
+    return texts
       .sort(([a], [b]) => a - b)
       .map(([slot, what]) => `${slot}:${what}`)
       .join(" ");
@@ -237,8 +230,8 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Sorts operations on one part whose order makes no difference: spending a budget, and operations with different
-   * messages on a link without an order, or with different keys of a bucket. No operation moves across a `clear`.
+   * Sorts the operations on one part that commute: spending of a budget, and operations on different messages of an
+   * unordered link or on different keys of a bucket. No operation moves across a `clear`.
    */
   #inAnyOrder(slot: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
@@ -258,22 +251,22 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   }
 
   /**
-   * Describes the runs of all instances of the action together. It compares operations, not the states that they lead
-   * to: these may be equal here and differ in another state.
+   * Describes the evaluations of all instances of the action together. It lists operations, not successors, because
+   * different operations may give equal successors here and different ones in another state.
    */
   #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
     const { transitions } = this.#context;
     const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
-    const runs = instances.flatMap((instance) => transitions.runsOf(instance, ids));
-    // Which runs there are depends on the messages of each link, or the members of each bucket.
+    const evaluations = instances.flatMap((instance) => transitions.runsOf(instance, ids));
+    // The set of evaluations depends on the messages of each link, or the members of each bucket.
     const links = instances
       .filter(({ slot }) => slot >= 0)
       .map(({ slot }): Read => ({ side: 0, slot, field: null }));
-    const boundsHit = runs.reduce((hit, run) => hit | run.boundsHit, 0);
-    const errors = runs.filter(({ error }) => error !== null).length;
+    const boundsHit = evaluations.reduce((hit, evaluation) => hit | evaluation.boundsHit, 0);
+    const errors = evaluations.filter(({ error }) => error !== null).length;
     return {
-      told: `${boundsHit} ${errors} ${this.#outcomesUnder(runs, ids, renaming)}`,
-      reads: [...links, ...runs.flatMap(({ reads }) => reads)],
+      text: `${boundsHit} ${errors} ${this.#outcomesUnder(evaluations, ids, renaming)}`,
+      reads: [...links, ...evaluations.flatMap(({ reads }) => reads)],
     };
   }
 }

@@ -1,4 +1,4 @@
-/** An event that was appended to a history, as the audit sees it. */
+/** The audit's adapter for appending an event to a history. */
 
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { Checks } from "../../engine/properties/checks.ts";
@@ -7,15 +7,12 @@ import { EvaluationError } from "../../spec/errors.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,
-  type RenamedRun,
+  type RenamedEvaluation,
   wideHash,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-/**
- * Stands for the history if the spec's function threw. In the search that is an error that ends it; under other names
- * only the audit sees it.
- */
+/** Replaces the new history if the spec's function threw under a renaming. That error must not end the search. */
 const THREW = -1;
 
 function orThrew(append: () => number): number {
@@ -42,7 +39,7 @@ export class AuditedAppend implements AuditedEvaluation<number> {
   readonly #kind: number;
   readonly #part: number;
 
-  /** `result`: the history that the operation makes of the part at `slot`. */
+  /** `result` is the history after `operation` is applied to `part`, which is in `slot`. */
   constructor(context: AuditContext, operation: number, slot: number, part: number, result: number) {
     const { model, parts } = context;
     const variable = model.variables[parts.kindAt[slot]];
@@ -59,25 +56,25 @@ export class AuditedAppend implements AuditedEvaluation<number> {
     this.content = pattern.hash;
   }
 
-  keep(): void {}
+  save(): void {}
 
   isRepeatable(): boolean {
     return this.#parts.apply(this.#operation, this.#part, true) === this.made;
   }
 
-  under(renaming: Renaming): RenamedRun<number> {
+  under(renaming: Renaming): RenamedEvaluation<number> {
     const parts = this.#parts;
     const operation = parts.renameOperation(this.#operation, renaming, renaming.slots);
     const part = parts.rename(this.#kind, this.#part, renaming);
     return {
       input: () => wideHash(operation, part),
       make: () => ({ made: orThrew(() => parts.apply(operation, part)), reads: [] }),
-      told: (history) =>
+      describe: (history) =>
         history === THREW ? "error" : `${parts.rename(this.#kind, history, renaming.inverse)}`,
       whole: () => null,
     };
   }
-  toldUnder(renaming: Renaming): string {
+  describeUnder(renaming: Renaming): string {
     return `${this.#parts.rename(this.#kind, this.made, renaming)}`;
   }
 }

@@ -1,4 +1,4 @@
-/** An answer to whether the receiver of a message ignores it (Model.ignore), as the audit sees it. */
+/** The audit's adapter for an evaluation of an `m.ignore` test. */
 
 import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import type { Asked, IgnoredMessages } from "../../engine/ignore/ignored.ts";
@@ -8,7 +8,7 @@ import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,
-  type RenamedRun,
+  type RenamedEvaluation,
   wideHash,
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
@@ -48,35 +48,32 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
     this.content = pattern.hash;
   }
 
-  keep(): void {}
+  save(): void {}
 
   isRepeatable(): boolean {
     return this.#ignored.askAgain(this.#link, this.#message, this.#receiver) === this.made;
   }
 
-  under(renaming: Renaming): RenamedRun<boolean> {
+  under(renaming: Renaming): RenamedEvaluation<boolean> {
     const parts = this.#parts;
     const message = parts.renameMessage(this.#link, this.#message, renaming);
-    const receiver = parts.rename(
-      parts.kindAt[this.#ignored.receiverAt[this.#link]],
-      this.#receiver,
-      renaming,
-    );
+    const variable = parts.kindAt[this.#ignored.receiverAt[this.#link]];
+    const receiver = parts.rename(variable, this.#receiver, renaming);
     return {
       input: () => wideHash(message, receiver),
       make: () => {
         const recorder = new Recorder();
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
-        // Reads are noted at the first location of the receiver's variable, whichever node it was. The audit takes the
-        // reads back to the names of the run; renamed here, they then have that first location again.
+        // Reads are always noted at the first slot of the receiver's variable. The audit applies the inverse renaming
+        // to them, so they are renamed here, and end up at that first slot again.
         const at = (slot: number): number => renaming.slots[slot];
         return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },
-      told: String,
+      describe: String,
       whole: () => null,
     };
   }
-  toldUnder(): string {
+  describeUnder(): string {
     return String(this.made);
   }
 }

@@ -1,41 +1,39 @@
 /**
- * A second opinion on the result of a search: stored states of all depths are renamed at random and taken a few steps
- * further by the spec's own functions. Nothing is remembered, and ignored messages stay in the network. Each state on
- * the way must be stored, and each violation there must have been reported. A small state space is also searched as a
- * whole from its initial states; then no other states may be stored.
+ * Cross-checks the result of a search. Stored states of all depths are renamed at random, and the spec's functions take
+ * a few steps from them, without memoization and with ignored messages in the network. Each state on the path must be
+ * stored, and each violation must have been reported. A small state space is searched in full, and the counts must
+ * match.
  *
- * It shares with the search what it has to look up: the numbers of parts, representatives, and the table of states;
- * also the code that calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no remembered runs and answers,
- * effects, groups or decision trees, skips nothing, and uses its own copy of the spec's module. States are chosen by
- * content, and their number does not depend on time, so each run of a search gives the same second opinion.
+ * The cross-check shares with the search the ids of parts, the representatives, the table of states, and the code that
+ * calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no caches, skips nothing, and uses its own
+ * copy of the spec's module. It chooses states by content, and their number does not depend on time, so it is
+ * deterministic.
  */
+
+import { ContentHashes } from "../../engine/content-hashes.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, CapacityError } from "../../engine/parts/part-store.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
-import { ContentHashes } from "../../search/bfs/content-hashes.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
 import { isOfFaults } from "./ignored-looks.ts";
 
-/**
- * Number of calls of the spec's functions, about: CALLS, and one more for each STATES_PER_CALL stored states. It
- * decides how many states are tested, because the calls take most of the time.
- */
+/** The time is limited to about CALLS evaluations, plus one per STATES_PER_CALL stored states. */
 const CALLS = 3_000;
 const STATES_PER_CALL = 15;
 
-/** Stored states that are looked at, at most: so many, and one more for so many that are stored. */
+/** At most CHOSEN states are tested, plus one per STORED_PER_CHOSEN stored states. */
 const CHOSEN = 300;
 const STORED_PER_CHOSEN = 50_000;
 
-/** One property in so many is asked of a chosen state, at random: what the actions do there is tested on more states by it. */
+/** Each state gets one in this many properties, at random. That leaves time to test actions in more states. */
 const PROPERTIES_PER_ASKED = 4;
 
 /**
- * To choose by content, all states of a level are hashed. Of levels wider than this, one in LEVELS_PER_HASHED is; in the
- * others each chosen state is a successor of one that was chosen in the level before.
+ * Choosing by content hashes all states of a level. Among levels wider than this, only one in LEVELS_PER_HASHED is
+ * hashed. In the others, each chosen state is a successor of a state chosen in the previous level.
  */
 const HASHED_WIDTH_MAX = 20_000;
 const LEVELS_PER_HASHED = 6;
@@ -44,12 +42,12 @@ const RENAMINGS_COUNTED = 6;
 
 const VALUE_BYTES_MAX = 2 ** 20;
 
-/** Steps that are made from each chosen state. */
+/** The number of steps taken from each chosen state. */
 const STEPS_MAX = 2;
 
-/** Where the search and the spec's functions disagree. */
+/** A state in which the search and the spec's functions disagree. */
 export interface Disagreement {
-  /** Gives both answers: that of the spec's functions, and that of the search. */
+  /** A sentence with both answers: that of the spec's functions, and that of the search. */
   readonly what: string;
   /** The state, as text and as the ids of its parts. */
   readonly state: string;
@@ -64,7 +62,7 @@ export interface Looked {
 export class CrossCheck {
   readonly #engine: Engine;
   readonly #stepper: Stepper;
-  /** Values of parts, decoded for the copy of the model, and the bytes of their encodings. */
+  /** Caches parts as decoded for the copy of the model. `#valueBytes` is the total size of their encodings. */
   readonly #values = new Map<number | string, unknown>();
   #valueBytes = 0;
   readonly #deadlock: boolean;
@@ -72,31 +70,24 @@ export class CrossCheck {
   readonly #isComplete: boolean;
   readonly #mustEnd: () => boolean;
   readonly #failed: ReadonlySet<string>;
-  /** Properties that the search has asked to its end: selected, and neither violated nor reached. */
+  /** The properties that the search checked in every state: selected, and neither violated nor reached. */
   readonly #open: ReadonlySet<string>;
   #random = 0;
   #asksAll = false;
   /** Number of stored states that were tested. */
   #states = 0;
 
-  /**
-   * `copy`: the model from its own copy of the spec's module, so that it does not share what functions remember outside
-   * the state.
-   */
+  /** `copy` is the model from a second copy of the spec's module, so it shares no module variables with the search. */
   constructor(
     engine: Engine,
     copy: Model,
-    {
-      deadlock,
-      isComplete,
-      mustEnd,
-    }: { readonly deadlock: boolean; readonly isComplete: boolean; readonly mustEnd: () => boolean },
+    options: { readonly deadlock: boolean; readonly isComplete: boolean; readonly mustEnd: () => boolean },
   ) {
     this.#engine = engine;
     this.#stepper = new Stepper(copy, { isPlain: true });
-    this.#deadlock = deadlock;
-    this.#isComplete = isComplete;
-    this.#mustEnd = mustEnd;
+    this.#deadlock = options.deadlock;
+    this.#isComplete = options.isComplete;
+    this.#mustEnd = options.mustEnd;
     this.#failed = new Set(engine.findings.violations().map(({ kind, name }) => `${kind} ${name}`));
     this.#open = new Set(
       engine.checks.all
@@ -109,10 +100,7 @@ export class CrossCheck {
     );
   }
 
-  /**
-   * Stops at the first disagreement. It also stops, without one, if memory has no room for more values: the search
-   * itself has ended well by then.
-   */
+  /** Stops at the first disagreement. Running out of memory also stops it, but does not fail the finished search. */
   look(): Looked {
     try {
       const disagreement = this.#look();
@@ -163,20 +151,20 @@ export class CrossCheck {
     return null;
   }
 
-  /** Number of calls of the spec's functions for one state. */
+  /** The estimated number of evaluations for one state. */
   get #callsPerState(): number {
     const asked = this.#engine.checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
     return this.#stepper.instances.length + asked / PROPERTIES_PER_ASKED;
   }
 
-  /** Number of states up to which all are searched. */
+  /** The largest state space that is searched in full. */
   get #wholeMax(): number {
     return CALLS / this.#callsPerState;
   }
 
   /**
-   * Whether the stored states are too many under some renamings, so that a search of all is not begun. That says nothing
-   * unless the initial states are symmetric: else a renamed state need not be reachable.
+   * Returns whether the stored states, under a few renamings, are already too many for a full search. Returns false
+   * unless the initial states are symmetric, because otherwise a renamed state need not be reachable.
    */
   #hasTooManyRenamed(initial: readonly Int32Array[]): boolean {
     const { parts, space, model } = this.#engine;
@@ -208,7 +196,7 @@ export class CrossCheck {
     return (this.#random >>> 0) % count;
   }
 
-  /** Makes some steps from a stored state under other names. Returns the stored states one step away, or a disagreement. */
+  /** Takes random steps from a renamed stored state. Returns the stored successors of that state, or a disagreement. */
   #walk(stored: Int32Array, stepsMax: number): number[] | Disagreement {
     const { parts, space } = this.#engine;
     const renaming = parts.names.permutationOf(this.#below(parts.names.order));
@@ -223,46 +211,41 @@ export class CrossCheck {
       if (inside.length === 0) break;
       if (step === 0) successors = inside.map(({ state }) => state);
       const next = inside[this.#below(inside.length)];
-      const broken = this.#brokenBy(next, from, ids);
+      const broken = this.#violatedBy(next, from, ids);
       if (broken !== null) return broken;
       ids = next.ids;
     }
     return successors;
   }
 
-  /** Returns a disagreement if a step breaks a step property and that was not reported. */
-  #brokenBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
+  /** Returns a disagreement if a step violates a step property that the search did not report. */
+  #violatedBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
     if (!this.#stepper.model.properties.some(({ kind }) => kind === "step")) return null;
     const reached = { ...next.successor, parts: this.#stored(next.ids) };
     const failed = this.#stepper.violatedSteps(this.#stored(ids), reached, this.#isAsked);
     const wrong = this.#unreported(failed, "step");
     if (wrong === null) return null;
-    return {
-      what: `${wrong} fails in the step ${next.successor.text}, ${UNREPORTED}`,
-      ...this.#at(from, ids),
-    };
+    return this.#disagreement(`${wrong} fails in the step ${next.successor.text}, ${UNREPORTED}`, from, ids);
   }
 
-  /**
-   * Returns all successors of a state. Returns a disagreement if one of them is not stored, or if the state has a
-   * violation, error, goal or deadlock that was not reported.
-   */
+  /** Returns all successors, or a disagreement: an unstored successor, or a finding that the search did not report. */
   #expand(from: Parts, ids: Int32Array): Reached[] | Disagreement {
     const stepper = this.#stepper;
     const settled = this.#stored(ids);
     const failed = this.#unreported(stepper.violatedInvariants(settled, this.#isAsked), "invariant");
-    if (failed !== null) return { what: `${failed} fails in a state, ${UNREPORTED}`, ...this.#at(from, ids) };
+    if (failed !== null) return this.#disagreement(`${failed} fails in a state, ${UNREPORTED}`, from, ids);
     const goal = stepper
       .reachedIn(settled, this.#isAsked)
       .find(({ property }) => !this.#failed.has(`property-error ${property.name}`));
     if (goal !== undefined)
-      return {
-        what: `${goal.property.name} is reached, and the search says that it is not`,
-        ...this.#at(from, ids),
-      };
+      return this.#disagreement(
+        `${goal.property.name} is reached, and the search says that it is not`,
+        from,
+        ids,
+      );
     const { successors, errors, cut } = stepper.expand(from);
     const error = errors.find(({ action }) => !this.#failed.has(`action-error ${action}`));
-    if (error !== undefined) return { what: `${error.text} throws, ${UNREPORTED}`, ...this.#at(from, ids) };
+    if (error !== undefined) return this.#disagreement(`${error.text} throws, ${UNREPORTED}`, from, ids);
     if (
       this.#deadlock &&
       successors.length === 0 &&
@@ -271,23 +254,24 @@ export class CrossCheck {
       !this.#failed.has("deadlock deadlock") &&
       !stepper.isFinal(settled)
     )
-      return { what: `a state is a deadlock, ${UNREPORTED}`, ...this.#at(from, ids) };
+      return this.#disagreement(`a state is a deadlock, ${UNREPORTED}`, from, ids);
     const reached: Reached[] = [];
     for (const successor of this.#withFaultsOf(settled, from, successors)) {
       const next = this.#idsOf(successor.parts, from, ids);
       const isInside = this.#isInside(next);
       const state = isInside ? this.#find(next) : -1;
       if (isInside && state < 0)
-        return {
-          what: `${successor.text} leads to a state that the search does not know`,
-          ...this.#at(from, ids),
-        };
+        return this.#disagreement(
+          `${successor.text} leads to a state that the search does not know`,
+          from,
+          ids,
+        );
       reached.push({ successor, ids: next, isInside, state });
     }
     return reached;
   }
 
-  /** An ignored message enables no standard fault, such as a loss: these are taken from the state without ignored messages. */
+  /** Recomputes the steps of standard faults without ignored messages, which must not enable a fault like loss. */
   #withFaultsOf(settled: Parts, from: Parts, successors: readonly Successor[]): readonly Successor[] {
     const isFault = ({ instance }: Successor): boolean => isOfFaults(instance);
     if (!successors.some(isFault) || settled.every((part, at) => part === from[at])) return successors;
@@ -297,8 +281,8 @@ export class CrossCheck {
     ];
   }
 
-  #at(from: Parts, ids: Int32Array): Pick<Disagreement, "state" | "ids"> {
-    return { state: JSON.stringify(this.#stepper.stateOf(from)), ids };
+  #disagreement(what: string, from: Parts, ids: Int32Array): Disagreement {
+    return { what, state: JSON.stringify(this.#stepper.stateOf(from)), ids };
   }
 
   #unreported(failed: readonly PropertyInstance[], kind: "invariant" | "step"): string | null {
@@ -309,7 +293,7 @@ export class CrossCheck {
     return one === undefined ? null : one.property.name + one.instance;
   }
 
-  /** Searches all states from the initial ones. Gives up if they are many under all names and with ignored messages. */
+  /** Searches from the initial states, without symmetry and with ignored messages. Gives up if there are too many. */
   #searchWhole(distinct: number): Disagreement | "given up" | null {
     // The steps of m.startAfter are named as in a trace, which has no ignored messages.
     const { model } = this.#stepper;
@@ -331,7 +315,7 @@ export class CrossCheck {
       const reached = this.#expand(from, ids);
       if ("what" in reached) return reached;
       for (const next of reached) {
-        const broken = next.isInside ? this.#brokenBy(next, from, ids) : null;
+        const broken = next.isInside ? this.#violatedBy(next, from, ids) : null;
         if (broken !== null) return broken;
         const key = next.ids.join();
         if (!next.isInside || seen.has(key)) continue;
@@ -344,10 +328,8 @@ export class CrossCheck {
     if (stored.size === distinct) return null;
     const [first] = begun as [Int32Array];
     const what = `${stored.size} states can be reached, and the search says ${distinct}`;
-    return { what, ...this.#at(this.#valuesOf(first), first) };
+    return this.#disagreement(what, this.#valuesOf(first), first);
   }
-
-  // --- values and ids --------------------------------------------------------------------------------
 
   /** Returns the values of parts for the copy of the model, which has its own id objects. */
   #valuesOf(ids: Int32Array): Parts {
@@ -366,7 +348,7 @@ export class CrossCheck {
     return this.#values.get(key);
   }
 
-  /** Forgets decoded values if they are many. Equal parts of a state and its successors are to be one object. */
+  /** Empties a large cache. Call it between states: a state and its successors must share their equal parts. */
   #makeRoom(): void {
     if (this.#valueBytes < VALUE_BYTES_MAX) return;
     this.#values.clear();
@@ -379,7 +361,7 @@ export class CrossCheck {
     const ids = known?.slice() ?? new Int32Array(model.slotCount);
     after.forEach((value, at) => {
       if (known !== null && value === before[at]) return;
-      // Buckets and keys are found by the id objects of the search's own model.
+      // Buckets and keys are looked up by the id objects of the search's model, so the value is decoded for that model.
       values.put(ids, at, values.isSplitAt(at) ? parts.codec.decode(parts.codec.encode(value)) : value);
     });
     return ids;
@@ -414,10 +396,10 @@ interface Reached {
   readonly state: number;
 }
 
-/** Returns how many states of each level to test, so that there are about `statesMax` in all. */
+/** Returns how many states of each level to test, so that the total is about `statesMax`. */
 function shareOf(widths: readonly number[], statesMax: number): number {
   const taken = (share: number): number => widths.reduce((sum, width) => sum + Math.min(share, width), 0);
-  // Where levels are many, only some of them are tested.
+  // With many levels the share is below 1, so only some levels are tested.
   let share = Math.min(1, statesMax / widths.length);
   while (taken(2 * share) <= statesMax && taken(2 * share) > taken(share)) share *= 2;
   return taken(share) === taken(Number.POSITIVE_INFINITY) ? Number.MAX_SAFE_INTEGER : share;

@@ -1,39 +1,39 @@
 /**
- * Tests that the delivery of an ignored message (Model.ignore) changes nothing, whatever the rest of the state is.
+ * Tests that the delivery of an ignored message (`m.ignore`) changes nothing, whatever the rest of the state is.
  *
- * A delivery that reads only the receiver's variable is tried once. If it reads another variable, or changes one
- * without reading it, it is tried with every value that any variable of that kind ever had, under all names; values
- * that agree on what was read are tried once. Some of these combinations may occur in no reachable state. So what is
- * shown here holds for every state, and a claim that is true only because certain values never meet is refused. The
- * rest of the network is not known, as ignored messages have left it: for a delivery that looks into the network
- * nothing can be shown.
+ * A delivery that reads only the receiver's variable is tried once. If it reads or changes another variable, it is
+ * tried with every value that this variable ever had (chosen-values.ts). Some combinations may be unreachable, so the
+ * result holds for every state, but a claim that is true only because certain values never meet is refused. Nothing can
+ * be shown for a delivery that reads the network, because the stored network lacks the ignored messages.
  *
- * A node that is down or cut off receives nothing, ignored or not. So deliveries are tried without these faults. But
- * others may wait until the message is gone from the network: whether some action takes it is tried with the faults,
- * too.
+ * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. Whether
+ * some action consumes the message is also tested with the faults, because other actions may wait until it is gone.
  */
 
+import { attempted } from "../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
 import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
-import { attempted } from "../../search/attempted.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { AuditContext } from "./audited-evaluation.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 
-/** Largest number of runs of one delivery for one value of the receiver. */
-const RUNS_MAX = 10_000;
+/** The most evaluations of one delivery for one value of the receiver. */
+const EVALUATIONS_MAX = 10_000;
+
+export type IgnoreContext = Pick<AuditContext, "model" | "parts" | "transitions" | "ignored">;
 
 export interface Trial {
-  /** Says what the delivery does, or why that is not known, as the end of a sentence; null if it does nothing. */
+  /** The end of a sentence that says what the delivery does, or why that is unknown; null if it does nothing. */
   readonly effect: string | null;
-  /** Positions of the receiver's fields that decide the effect, as bits; all bits for the whole part. */
+  /** The bit mask of the receiver's fields that decide the effect. */
   readonly seen: number;
-  /** Whether an action takes the message out of the network in every state in which no fault prevents it. */
+  /** Whether an action consumes the message in every state in which no fault prevents the delivery. */
   readonly isTaken: boolean;
-  /** Whether an action takes it whatever nodes are down and links are cut. */
+  /** Whether an action consumes the message even while nodes are down or links are cut. */
   readonly isAlwaysTaken: boolean;
-  /** Locations of other variables on which the effect depends, with their parts. */
+  /** The slots of other variables on which the effect depends, with their parts. */
   readonly where: readonly (readonly [location: number, part: number])[];
 }
 
@@ -43,7 +43,7 @@ interface Attempt extends Choice {
   readonly message: number;
   readonly receiver: number;
   seen: number;
-  runCount: number;
+  count: number;
   isTaken: boolean;
 }
 
@@ -56,31 +56,18 @@ export class IgnoredDeliveries {
   /** A state with a value for each variable, and empty links. Trials start from it. */
   readonly #base: Int32Array;
 
-  constructor(
-    context: {
-      readonly model: Model;
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly ignored: IgnoredMessages;
-    },
-    values: ChosenValues,
-    state: Int32Array,
-  ) {
+  constructor(context: IgnoreContext, values: ChosenValues, state: Int32Array) {
     this.#model = context.model;
     this.#parts = context.parts;
     this.#transitions = context.transitions;
     this.#ignored = context.ignored;
     this.#values = values;
-    this.#base = state.map((part, at) => (this.#kindAt(at).rules === null ? part : EMPTY_LINK));
+    this.#base = state.map((part, at) =>
+      context.model.variables[context.parts.kindAt[at]].rules === null ? part : EMPTY_LINK,
+    );
   }
 
-  #kindAt(slot: number): Model["variables"][number] {
-    return this.#model.variables[this.#parts.kindAt[slot]];
-  }
-
-  /**
-   * Delivers a message to a receiver. `receiver`: the location of its variable; `value`: the part that it has there.
-   */
+  /** Tries the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` is its part. */
   try(link: number, message: number, receiver: number, value: number): Trial {
     const ids = this.#base.slice();
     ids[receiver] = value;
@@ -89,7 +76,7 @@ export class IgnoredDeliveries {
     let isAlwaysTaken = false;
     for (const instance of this.#transitions.receiversOf(link, message)) {
       const chosen = new Map<number, number>();
-      const start = { message, receiver, ids, chosen, runCount: 0, isTaken: true };
+      const start = { message, receiver, ids, chosen, count: 0, isTaken: true };
       const attempt = { ...start, instance: withoutFaults(instance), seen };
       const what = this.#explore(attempt);
       seen = attempt.seen;
@@ -101,24 +88,24 @@ export class IgnoredDeliveries {
       if (!attempt.isTaken || isAlwaysTaken) continue;
       isAlwaysTaken = instance.action.withoutFaults === undefined;
       if (isAlwaysTaken) continue;
-      const hindered = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
-      isAlwaysTaken = this.#explore(hindered) === null && hindered.isTaken;
-      seen = hindered.seen;
+      const withFaults = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
+      isAlwaysTaken = this.#explore(withFaults) === null && withFaults.isTaken;
+      seen = withFaults.seen;
     }
     return { effect: null, seen, isTaken, isAlwaysTaken, where: [] };
   }
 
   /**
-   * Tries a delivery with all values of the variables that it looks at and that have no chosen value yet. Returns what
-   * it does, or null. If it does something, the values that show it stay chosen.
+   * Tries a delivery with all values of the fields that it reads and that are not chosen yet. Returns a description of
+   * its effect, or null if it has none. After an effect, the values that caused it stay chosen.
    */
   #explore(attempt: Attempt): string | null {
     const { instance, message, receiver, ids } = attempt;
     const { network } = instance.action.receive!;
-    if (++attempt.runCount > RUNS_MAX) return "depends on too many values of other variables";
-    const run = attempted(() => this.#transitions.observe(instance, message, ids));
-    if (run === null) return "breaks a rule of specs with it";
-    for (const read of run.reads) {
+    if (++attempt.count > EVALUATIONS_MAX) return "depends on too many values of other variables";
+    const evaluation = attempted(() => this.#transitions.observe(instance, message, ids));
+    if (evaluation === null) return "breaks a rule of specs with it";
+    for (const read of evaluation.reads) {
       const { slot } = read;
       const kind = this.#parts.kindAt[slot];
       if (this.#ignored.receiverAt[slot] >= 0)
@@ -128,10 +115,10 @@ export class IgnoredDeliveries {
       else if (!this.#values.isChosen(attempt, slot, looked))
         return this.#values.forAll(attempt, slot, looked, () => this.#explore(attempt));
     }
-    if (run.error !== null) return "throws an error";
+    if (evaluation.error !== null) return "throws an error";
     let isTaken = false;
     const untried: [location: number, changed: number][] = [];
-    for (const { steps } of run.outcomes) {
+    for (const { steps } of evaluation.outcomes) {
       const after = this.#after(attempt, steps, untried);
       if (after === "does something") return `does something with it in ${network.name}`;
       if (after.isPossible && [...after.parts].some(([slot, part]) => part !== ids[slot]))
@@ -145,7 +132,7 @@ export class IgnoredDeliveries {
     return null;
   }
 
-  /** Applies the steps of an outcome to the state. Notes in `untried` which fields of other variables they change. */
+  /** Applies the operations of an outcome to the state. Appends the changed fields of other variables to `untried`. */
   #after(
     attempt: Attempt,
     steps: CompiledOutcome["steps"],
@@ -159,7 +146,7 @@ export class IgnoredDeliveries {
       const slot = steps[n];
       const code = steps[n + 1];
       if (slot === instance.slot) {
-        // On its own link the delivery may only take the message, once.
+        // On its own link, the delivery may only remove the message, once.
         if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
         isTaken = true;
         continue;

@@ -1,33 +1,39 @@
-/** Loads a spec so that its own files cannot ask clocks or for random numbers (see guard/runtime/clocks.ts). */
+/** Refuses clocks and random numbers in a spec's own files while the spec loads (see clocks.ts). */
 
-import type { Bundle } from "../../check/load/bundle.ts";
 import { specErrorWhileLoading } from "../../engine/evaluation/evaluate-spec.ts";
-import { beginLoading } from "../runtime/clocks.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { beginLoading } from "./clocks.ts";
+
+interface Bundle {
+  readonly file: string;
+  readonly url: string;
+  readonly locateError: (error: unknown) => SourceLocation | null;
+}
 
 /** Calls `load`, which loads a part of a spec. Throws a RuleError if the spec breaks a rule meanwhile. */
 export async function withoutNondeterminism<T>(bundle: Bundle, load: () => Promise<T>): Promise<T> {
   const end = begin(bundle);
   try {
-    return unbroken(await load());
+    return withoutSpecError(await load());
   } finally {
     end();
   }
 }
 
-/** The same for a function that returns at once. */
+/** The synchronous form of `withoutNondeterminism`. */
 export function withoutNondeterminismNow<T>(bundle: Bundle, load: () => T): T {
   const end = begin(bundle);
   try {
-    return unbroken(load());
+    return withoutSpecError(load());
   } finally {
     end();
   }
 }
 
-/** Throws the rule that the spec broke, even if a `try` in it caught the error. */
-function unbroken<T>(loaded: T): T {
-  const broken = specErrorWhileLoading();
-  if (broken !== null) throw broken;
+/** Throws the spec error of the load, if there was one, even if a `try` in the spec caught it. */
+function withoutSpecError<T>(loaded: T): T {
+  const specError = specErrorWhileLoading();
+  if (specError !== null) throw specError;
   return loaded;
 }
 

@@ -1,7 +1,4 @@
-/**
- * A node that crashes: it takes no step any more, and what is sent to it waits. It stays down unless `restart` has a
- * budget too. Which steps are a node's is told in hinder.ts.
- */
+/** A node crashes: it takes no steps (disable.ts), and messages to it wait. Only a restart fault brings it back. */
 import { Set as ImmutableSet } from "immutable";
 import type { Budget, Cell } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
@@ -21,12 +18,7 @@ export function declareCrash(m: Declares, environment: Environment, budget: Budg
     },
     { fault: "crash" },
   );
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
-    nodes: nodes.name,
-    ...stoppedBy(environment.context),
-  });
+  environment.noteScope(budget, { nodes: nodes.name, ...stoppedBy(environment.context) });
 }
 
 /** Returns the variable that holds the nodes that are down; the first fault that needs it declares it. */

@@ -1,7 +1,6 @@
 /**
- * A connection that breaks: what is under way on it, both ways, is gone. FIFO networks alone have connections. A network
- * among the members of one id set has one for each two of them. Two networks between two id sets, one each way, are together
- * the connections of their members.
+ * A connection breaks, and loses its messages in both directions. Only FIFO networks have connections. A network within
+ * one id set has a connection for each pair of members. Two opposite networks between two id sets share connections.
  */
 
 import type { State } from "../state/state.ts";
@@ -11,6 +10,8 @@ import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
+
+type Link = readonly [network: StateVariable, from: Id, to: Id];
 
 export function declareDisconnect(m: Declares, environment: Environment, budget: Budget): void {
   const { nodes, networks } = environment.context;
@@ -27,7 +28,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
         name,
         { ends: one.subsets(2) },
         (s, { ends }) => {
-          const links: [StateVariable, Id, Id][] = [];
+          const links: Link[] = [];
           for (const i of membersOf(one))
             for (const j of membersOf(one))
               if (i !== j && ends.has(i) && ends.has(j)) links.push([variables[0], i, j]);
@@ -35,26 +36,18 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
         },
         fault,
       );
-    else
+    else {
+      const linksAt = (ends: Readonly<Record<string, Id>>): Link[] =>
+        variables.map((variable) => [variable, ends[variable.owners[0].name], ends[variable.owners[1].name]]);
       m.action(
         name,
         { [one.name]: one, [other.name]: other },
-        (s, ends) =>
-          broken(
-            s,
-            budget,
-            variables.map((variable) => [
-              variable,
-              ends[variable.owners[0].name],
-              ends[variable.owners[1].name],
-            ]),
-          ),
+        (s, ends) => broken(s, budget, linksAt(ends)),
         fault,
       );
+    }
   }
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
+  environment.noteScope(budget, {
     networks: namesOf(networks.filter(({ role }) => role === "channel")),
     spares: networks
       .filter(({ role }) => role !== "channel")
@@ -62,7 +55,7 @@ export function declareDisconnect(m: Declares, environment: Environment, budget:
   });
 }
 
-/** FIFO networks that are the same connections. */
+/** Groups the FIFO networks that share their connections. */
 function connectionsIn(networks: readonly StateVariable[]): readonly (readonly StateVariable[])[] {
   const connections: StateVariable[][] = [];
   for (const variable of networks.filter(({ role }) => role === "channel")) {
@@ -77,11 +70,7 @@ function connectionsIn(networks: readonly StateVariable[]): readonly (readonly S
   return connections;
 }
 
-function broken(
-  s: State,
-  budget: Budget,
-  links: readonly (readonly [StateVariable, Id, Id])[],
-): State | undefined {
+function broken(s: State, budget: Budget, links: readonly Link[]): State | undefined {
   if (links.every(([kind, from, to]) => s.channel({ kind }, from, to).isEmpty())) return;
   return links.reduce((next, [kind, from, to]) => next.clear({ kind }, from, to), s.spend(budget));
 }

@@ -1,6 +1,6 @@
 /**
- * A process that pauses, as for garbage collection: it takes no step, messages to it wait, and time goes on. It resumes
- * with all that it knew. Resuming is free and weakly fair, because a pause without an end is a crash.
+ * A process pauses, as for garbage collection: it takes no step, messages to it wait, and time continues. It resumes
+ * with its memory intact. Resuming costs no budget and is weakly fair, because an endless pause is a crash.
  */
 import { Set as ImmutableSet } from "immutable";
 import type { Budget } from "../state/variables.ts";
@@ -22,11 +22,5 @@ export function declarePause(m: Declares, environment: Environment, budget: Budg
   m.fair(
     m.action("Resume", { i: nodes }, (s, { i }) => environment.isPaused(s, i) && environment.resumed(s, i)),
   );
-  environment.applied.push({
-    name: budget.kind.name,
-    limit: budget.limit,
-    nodes: nodes.name,
-    status: "paused",
-    ...stoppedBy(environment.context),
-  });
+  environment.noteScope(budget, { nodes: nodes.name, status: "paused", ...stoppedBy(environment.context) });
 }

@@ -1,10 +1,10 @@
 /**
- * A crash and a restart, in one step: a node keeps what is persistent, and is as at the start in all else. Where a variable
- * may start with several values, so it may after a restart. What the node sent before stays under way, unless a FIFO
- * network connects it: connections break, with all that is on them, also what it has sent to itself.
+ * A crash and a restart in one step. The node keeps its persistent data, and the rest is reset to any of its initial
+ * values. Messages in flight remain, except on FIFO networks: the node's connections break and lose all their messages,
+ * including those that it sent to itself.
  *
- * With amnesia nothing is persistent: the disk is empty, and the node has its old name. A power loss leaves of what is
- * synced what was written last. A node that is down or paused comes back; one with a damaged disk only by amnesia.
+ * Amnesia keeps nothing: the node has an empty disk and its old name. A power loss keeps the last synced value of each
+ * `synced` variable. A node that is down or paused comes back; a node with a damaged disk comes back only by amnesia.
  */
 import { is } from "immutable";
 import { persistentPart } from "../state/restart.ts";
@@ -12,42 +12,36 @@ import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, PerNode } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
-import { type AppliedFault, namesOf } from "./applied.ts";
+import { type FaultScope, namesOf } from "./applied.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
 export function declareRestart(m: Declares, environment: Environment, budget: Budget): void {
-  declare(m, environment, budget, "Restart", whatPersists);
+  declare(m, environment, budget, "Restart", persistentValue);
 }
 
 export function declareAmnesia(m: Declares, environment: Environment, budget: Budget): void {
   declare(m, environment, budget, "LoseDisk", ({ start }) => start);
 }
 
-/** What was synced last is left, and of variables that are not synced what any crash leaves. */
+/** A `synced` variable reverts to its last synced value. Other variables behave as in any crash. */
 export function declarePowerLoss(m: Declares, environment: Environment, budget: Budget): void {
   const synced = environment.context.variables.filter(({ kind }) => kind.synced);
   for (const { kind } of synced) kind.disk = m.copyOf(kind, `${kind.name} on disk`);
-  // A node starts with what is on its disk, whatever the spec makes of the initial state.
-  m.initial((s) =>
-    synced.reduce(
-      (made, { kind }) =>
-        partsOf(kind).reduce(
-          (next, owners) =>
-            next.set(
-              partOf(kind.disk!),
-              ...at(owners),
-              persistentPart(kind, s.get(partOf(kind), ...at(owners)), kind.initial(owners)),
-            ),
-          made,
-        ),
-      s,
-    ),
-  );
+  // The disk starts with the node's initial values, including the changes of the spec's `m.initial()`.
+  m.initial((s) => {
+    let next = s;
+    for (const { kind } of synced)
+      for (const owners of partsOf(kind)) {
+        const written = persistentPart(kind, s.get(partOf(kind), ...at(owners)), kind.initial(owners));
+        next = next.set(partOf(kind.disk!), ...at(owners), written);
+      }
+    return next;
+  });
   declare(m, environment, budget, "LosePower", ({ kind, owners, before, start, s }) => {
     if (kind.disk === null) return persistentPart(kind, before, start);
     const written = s.get(partOf(kind.disk), ...at(owners));
-    // A function has made of it what a restart finds when it was written, and must not do so twice.
+    // A `persistent` function was applied when the value was synced, and must not be applied twice.
     return kind.afterCrash === null ? persistentPart(kind, written, start) : written;
   });
 }
@@ -55,7 +49,7 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
 type RestartName = "Restart" | "LoseDisk" | "LosePower";
 type Change = (next: State) => State;
 
-/** A part of a variable when its node crashes. `start`: a value with which it may start. */
+/** One part of a variable when its node crashes. `start` is one of its initial values. */
 export interface Crashed {
   readonly kind: StateVariable;
   readonly owners: readonly Id[];
@@ -64,7 +58,12 @@ export interface Crashed {
   readonly s: State;
 }
 
-export function whatPersists({ kind, before, start }: Crashed): unknown {
+/** Returns whether the spec gives the option `persistent` for a variable. */
+export function declaresPersistence({ persistent, survives, afterCrash }: StateVariable): boolean {
+  return persistent.length > 0 || survives !== null || afterCrash !== null;
+}
+
+export function persistentValue({ kind, before, start }: Crashed): unknown {
   return persistentPart(kind, before, start);
 }
 
@@ -81,9 +80,9 @@ function declare(
     { i: nodes },
     (s, { i }) => {
       if (name !== "LoseDisk" && environment.isDamaged(s, i)) return;
-      return waysToRestart(s, i, environment, after, name === "LoseDisk")
-        .filter((way) => way.length > 0)
-        .map((way) => way.reduce((next, each) => each(next), s.spend(budget)));
+      return restartsOf(s, i, environment, after, name === "LoseDisk")
+        .filter((changes) => changes.length > 0)
+        .map((changes) => changes.reduce((next, each) => each(next), s.spend(budget)));
     },
     {
       fault: name === "LoseDisk" ? "amnesia" : "restart",
@@ -93,28 +92,28 @@ function declare(
           : "it comes back with what was persistent, and has forgotten the rest",
     },
   );
-  environment.applied.push(scopeOfRestart(environment, budget, name));
+  environment.noteScope(budget, scopeOfRestart(environment, name));
 }
 
-/** Returns what changes, for each way in which a node can come back. */
-export function waysToRestart(
+/** Returns the list of changes for each possible result of a node's restart. */
+export function restartsOf(
   s: State,
   i: Id,
   environment: Environment,
-  after = whatPersists,
+  after = persistentValue,
   isDiskLost = false,
 ): readonly (readonly Change[])[] {
   const { variables } = environment.context;
-  let ways: readonly (readonly Change[])[] = [[]];
+  let restarts: readonly (readonly Change[])[] = [[]];
   const change = (...choices: readonly Change[]): void => {
-    ways = ways.flatMap((way) => choices.map((choice) => [...way, choice]));
+    restarts = restarts.flatMap((changes) => choices.map((choice) => [...changes, choice]));
   };
   for (const { kind, startsOf } of variables)
     for (const owners of partsOf(kind, i)) {
       const before = s.get(partOf(kind), ...at(owners));
       const made = startsOf(owners).map((start) => after({ kind, owners, before, start, s }));
       if (isDiskLost && kind.disk !== null) {
-        // As at the start, it has on disk what it starts with.
+        // As in an initial state, the new disk holds the node's initial values.
         const disk = partOf(kind.disk);
         const written = made.map((now) => persistentPart(kind, now, kind.initial(owners)));
         const onDisk = s.get(disk, ...at(owners));
@@ -135,14 +134,14 @@ export function waysToRestart(
   for (const kind of channelsOf(environment))
     for (const [from, to] of linksOf(kind, i))
       if (!s.channel({ kind }, from, to).isEmpty()) change((next) => next.clear({ kind }, from, to));
-  return ways;
+  return restarts;
 }
 
 function channelsOf({ context: { nodes, networks } }: Environment): readonly StateVariable[] {
   return networks.filter(({ role, owners }) => role === "channel" && owners.includes(nodes));
 }
 
-export function scopeOfRestart(environment: Environment, budget: Budget, name: RestartName): AppliedFault {
+export function scopeOfRestart(environment: Environment, name: RestartName): FaultScope {
   const { nodes, variables, clocks, storedElsewhere } = environment.context;
   const kinds = variables.map(({ kind }) => kind);
   const spares = storedElsewhere.map((variable) => ({
@@ -150,23 +149,22 @@ export function scopeOfRestart(environment: Environment, budget: Budget, name: R
     because: `a ${variable.owners[0].name} has it`,
   }));
   return {
-    name: budget.kind.name,
-    limit: budget.limit,
     nodes: nodes.name,
     forgets: namesOf(
       kinds.filter(
         ({ survives, afterCrash }) => name === "LoseDisk" || (survives !== true && afterCrash === null),
       ),
     ),
-    keeps: name === "LoseDisk" ? [] : kinds.flatMap((variable) => kept(variable, name === "LosePower")),
+    keeps:
+      name === "LoseDisk" ? [] : kinds.flatMap((variable) => survivorsOf(variable, name === "LosePower")),
     networks: namesOf(channelsOf(environment)),
     ...(spares.length === 0 ? {} : { spares }),
     ...(clocks === null ? {} : { instant: true }),
   };
 }
 
-/** What of a variable survives, as reports name it. */
-function kept(
+/** Returns the names, for reports, of the data in a variable that survives. */
+function survivorsOf(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
 ): string[] {
@@ -175,7 +173,7 @@ function kept(
   return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
 }
 
-/** The owners of the parts of a variable, or of those that belong to one node. */
+/** Returns the owners of each part of a variable; with `node`, only of that node's parts. */
 export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): readonly (readonly Id[])[] {
   const first = node === undefined ? membersOf(nodes) : [node];
   return others === undefined
@@ -183,7 +181,7 @@ export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): 
     : first.flatMap((i) => membersOf(others).map((j) => [i, j]));
 }
 
-/** The links of a network at whose ends a node is. */
+/** Returns the links of a network that start or end at a node. */
 function linksOf({ owners }: StateVariable, node: Id): readonly (readonly [Id, Id])[] {
   const [senders, receivers] = owners as readonly [IdSet, IdSet];
   return [
@@ -196,6 +194,6 @@ function linksOf({ owners }: StateVariable, node: Id): readonly (readonly [Id, I
   ];
 }
 
-/** Variables are read and set by their part kind; the types know those of one owner. */
+/** These casts let `get` and `set` take any variable with its owners, typed as if it had one owner. */
 export const partOf = (kind: StateVariable): PerNode<Id, unknown> => ({ kind }) as PerNode<Id, unknown>;
 export const at = (owners: readonly Id[]): [Id] => owners as [Id];

@@ -1,6 +1,7 @@
-/** Checks of what a spec declares: types are stripped when it is loaded, and what would be ignored is an error. */
+/** Validates the arguments of declarations. A spec is loaded without type checking, and unknown options are errors. */
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
+import { IdSet } from "../values/ids.ts";
 
 /** The declaration `m.method(name, ..., run, options)`. */
 interface Declaration {
@@ -18,7 +19,7 @@ export function checkDeclaration({ method, name, run, options, known = [] }: Dec
   checkOptions(`${name}: m.${method}()`, options, known);
 }
 
-/** `where` begins the message. */
+/** Throws if `options` has a key that is not in `known`. The message starts with `where`. */
 export function checkOptions(where: string, options: object | undefined, known: readonly string[]): void {
   if (options === undefined) return;
   if (typeof options !== "object" || options === null)
@@ -26,4 +27,15 @@ export function checkOptions(where: string, options: object | undefined, known: 
   for (const option of Object.keys(options))
     if (!known.includes(option))
       throw new SpecError(`${where} has no option ${option}${didYouMean(option, known)}`);
+}
+
+export function checkIds(name: unknown, ids: unknown): void {
+  checkName(name);
+  if (!(ids instanceof IdSet))
+    throw new SpecError(`${name} needs an id set; make one with m.scalarset() or m.orderedIds()`);
+}
+
+export function checkName(name: unknown): void {
+  if (typeof name !== "string" || name === "")
+    throw new SpecError('what is declared needs a name first, such as m.cell("leader", null)');
 }

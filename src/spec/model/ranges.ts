@@ -1,16 +1,24 @@
-/** What parameters of actions and properties range over. */
+/** The ranges of the parameters of actions and properties. */
 import { type Map as ImmutableMap, isMap } from "immutable";
 import { SpecError } from "../errors.ts";
+import type { State } from "../state/state.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
-import type { ComputedBinding } from "./definitions.ts";
+import { Unordered } from "../values/unordered.ts";
+import type { Binding, ComputedBinding } from "./definitions.ts";
 
-/** Values a parameter of an action or property ranges over. */
 export type Range<T> = Iterable<T>;
 export type Ranges = Readonly<Record<string, Range<unknown>>>;
-export type ElementOf<R> = R extends Iterable<infer T> ? T : never;
+type ElementOf<R> = R extends Iterable<infer T> ? T : never;
 /** One value for each range, by name. */
 export type OneOfEach<R extends Ranges> = { readonly [K in keyof R]: ElementOf<R[K]> };
+
+export type ComputedRanges<R extends Ranges> = Readonly<
+  Record<string, (state: State, fixed: OneOfEach<R>) => Range<unknown>>
+>;
+export type OneOfEachComputed<C> = {
+  readonly [K in keyof C]: C[K] extends (...given: never[]) => infer R ? ElementOf<R> : never;
+};
 
 /** Ranges of an action, of which some are cells that hold a collection. */
 export type CellRanges = Readonly<Record<string, Range<unknown> | Cell<Range<unknown>>>>;
@@ -19,14 +27,14 @@ export type OneOfEachCell<R extends CellRanges> = {
   readonly [K in keyof R]: R[K] extends Cell<infer C> ? MemberOf<C> : ElementOf<R[K]>;
 };
 
-/** Returns the ranges that are fixed, and a computed one for each cell: its members, or the keys of its Map. */
+/** Returns the fixed ranges, and a computed range for each cell: the members of its Set, or the keys of its Map. */
 export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, ComputedBinding[]] {
   const fixed: [string, Range<unknown>][] = [];
   const cells: ComputedBinding[] = [];
   for (const [name, range] of Object.entries(ranges))
     if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
     else if (cells.length === 0) fixed.push([name, range]);
-    // Traces list computed parameters last, and faults take the first node among the parameters for the one that acts.
+    // A cell must come last. Traces list computed parameters last, and faults treat the first node as the actor.
     else
       throw new SpecError(
         `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
@@ -42,4 +50,19 @@ export function isCell(range: unknown): range is Cell<Range<unknown>> {
 
 function membersIn(collection: Range<unknown>): Range<unknown> {
   return isMap(collection) ? collection.keySeq() : collection;
+}
+
+export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
+  return Object.entries(ranges).map(([name, values]) => {
+    if (values instanceof Unordered) return { name, values: Unordered.itemsOf(values) };
+    if ((values as { readonly kind?: unknown })?.kind instanceof StateVariable)
+      throw new SpecError(
+        `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
+      );
+    if (typeof values?.[Symbol.iterator] !== "function")
+      throw new SpecError(
+        `${declared}: ${name} ranges over ${String(values)}; give a set of ids, an array or a collection`,
+      );
+    return { name, values: [...values] };
+  });
 }
