@@ -18,7 +18,7 @@ export type { CheckOptions, CheckReport };
  * spec cannot be loaded, or an option or parameter is wrong.
  */
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
-  const { runCheck } = await import("./check/check.ts");
+  const { runCheck } = await import("./check/run/check.ts");
   const { report, result } = await runCheck(specFileOrUrl, options, "program");
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)

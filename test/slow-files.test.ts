@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { slashed } from "../src/check/system/paths.ts";
+import { slashed } from "../src/check/paths.ts";
 import { cleanEnvironment, ROOT } from "./cli/binary.ts";
 import { NIGHTLY_FILES, SLOW_FILES } from "./slow-files.ts";
 

@@ -1,6 +1,6 @@
 /** The documents of this package, where it is installed. */
 import { fileURLToPath } from "node:url";
-import { pathInside, slashed } from "./system/paths.ts";
+import { pathInside, slashed } from "./paths.ts";
 
 /** The path of a document in `docs`, as it can be opened from the working directory. */
 export function documentPath(name: string): string {

@@ -1,8 +1,8 @@
 /** The code for Windows and macOS, as far as it can be tested on any system. */
 import { join, posix, win32 } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { isSamePath, pathInside, slashed } from "../../src/check/paths.ts";
 import { defaultShare } from "../../src/check/system/memory.ts";
-import { isSamePath, pathInside, slashed } from "../../src/check/system/paths.ts";
 import { posixWord, windowsWord } from "../../src/check/system/shell.ts";
 import { expandWildcards } from "../../src/cli/conform/wildcards.ts";
 import { manifestMistake, wrongDependency } from "../../src/cli/init/dependency.ts";

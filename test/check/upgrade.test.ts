@@ -1,8 +1,8 @@
 import { existsSync, linkSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { ownDirectory, resumedDirectory } from "../../src/check/checkpoints/versions.ts";
 import { CORRECTIONS, correctionsSince, type Evidence } from "../../src/check/upgrade/corrections.ts";
-import { ownDirectory, resumedDirectory } from "../../src/check/upgrade/versions.ts";
 import { packageVersion } from "../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../src/formats.ts";
 import { DirectoryStorage } from "../../src/search/disk/directory-storage.ts";

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isLasting } from "../../src/cli/ci/result-cache.ts";
-import { failedInput } from "../../src/report/failed-run.ts";
+import { failedInput } from "../../src/report/formats/failed-run.ts";
 import { result } from "../report/results.ts";
 import { IS_FULL } from "../support/full.ts";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";

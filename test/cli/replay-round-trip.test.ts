@@ -12,14 +12,16 @@ import { ROOT, Scratch } from "./binary.ts";
 
 // The built package, past the test runner's own module loader: specs are the built package's.
 const require = createRequire(import.meta.url);
-const { runCheck } = require("../../dist/check/check.js") as typeof import("../../src/check/check.ts");
+const { runCheck } =
+  require("../../dist/check/run/check.js") as typeof import("../../src/check/run/check.ts");
 const { runReplay } =
   require("../../dist/check/replay/run-replay.js") as typeof import("../../src/check/replay/run-replay.ts");
 const { readTrace } =
   require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
 const { readScenario } =
   require("../../dist/cli/replay/scenario-file.js") as typeof import("../../src/cli/replay/scenario-file.ts");
-const { REPORT_KINDS } = require("../../dist/report/kinds.js") as typeof import("../../src/report/kinds.ts");
+const { REPORT_KINDS } =
+  require("../../dist/report/formats/kinds.js") as typeof import("../../src/report/formats/kinds.ts");
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

@@ -1,7 +1,7 @@
 /** `--simulate`: which searches it makes, what it tells, and that the same seed finds the same. */
 import { afterAll, describe, expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options/options.ts";
-import { simulate } from "../../src/check/simulate.ts";
+import { simulate } from "../../src/check/run/simulate.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { result, violation } from "../report/results.ts";
 import { dscheck, Scratch } from "./binary.ts";

@@ -1,7 +1,7 @@
 /** Runs that break a temporal property go on for ever: every kind of report says so, and none says what is not so. */
 import { expect, test } from "vitest";
 import { checkReport } from "../../src/report/formats/json.ts";
-import { REPORT_KINDS, type ReportInput } from "../../src/report/kinds.ts";
+import { REPORT_KINDS, type ReportInput } from "../../src/report/formats/kinds.ts";
 import { fairRows, goesOn, undone } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { Ending, Violation } from "../../src/walk/trace.ts";

@@ -15,7 +15,7 @@ const SHORT_LIVED = ["driver", "executor"].map(
 
 const require = createRequire(import.meta.url);
 const built = {
-  ...(require("../../dist/check/in-this-process.js") as typeof import("../../src/check/in-this-process.ts")),
+  ...(require("../../dist/check/run/in-this-process.js") as typeof import("../../src/check/run/in-this-process.ts")),
   ...(require("../../dist/check/options/options.js") as typeof import("../../src/check/options/options.ts")),
   ...(require("../../dist/check/spark/spark-driver.js") as typeof import("../../src/check/spark/spark-driver.ts")),
   ...(require("../../dist/check/spark/spark-search.js") as typeof import("../../src/check/spark/spark-search.ts")),

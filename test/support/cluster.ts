@@ -1,7 +1,7 @@
 /** A cluster in this thread: every task is done by a process that knows nothing yet, unless it is told to keep them. */
 import { type Cluster, searchOn } from "../../src/check/spark/cluster-search.ts";
 import { Coordinator } from "../../src/check/spark/coordinator.ts";
-import type { Counted, Progressed } from "../../src/check/spark/counted.ts";
+import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";

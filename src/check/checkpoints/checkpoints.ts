@@ -18,8 +18,8 @@ import type { SearchResult } from "../../search/result.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../load/bundle.ts";
 import { shellCommand } from "../system/shell.ts";
-import { otherSearches, ownDirectory, resumedDirectory } from "../upgrade/versions.ts";
 import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
+import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
 /** The search that a checkpoint belongs to. */
 export interface CheckpointAbout extends SearchedSpec {

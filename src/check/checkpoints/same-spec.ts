@@ -7,6 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../../formats.ts";
+import { type BundleFile, displayPath } from "../load/bundle.ts";
 import {
   changedVariable,
   codeHash,
@@ -15,8 +16,7 @@ import {
   toolHash,
   type VariablesRead,
   variablesRead,
-} from "../content-hash.ts";
-import { type BundleFile, displayPath } from "../load/bundle.ts";
+} from "../load/content-hash.ts";
 import { dataFiles } from "../load/data-files.ts";
 import { isTla, storedFiles } from "../load/tla-files.ts";
 import { wordsFor } from "../options/check-words.ts";

@@ -22,7 +22,7 @@ import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Place } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { isSamePath, pathInside, slashed } from "../system/paths.ts";
+import { isSamePath, pathInside, slashed } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { encodingMistake } from "./encoding.ts";
 import { statOf } from "./stat.ts";

@@ -2,7 +2,7 @@
 import { dirname, extname, relative, resolve } from "node:path";
 import type { TlaFiles } from "../../report/run-info.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { slashed } from "../system/paths.ts";
+import { slashed } from "../paths.ts";
 import { statOf } from "./stat.ts";
 
 export type { TlaFiles };

@@ -1,9 +1,9 @@
 /** One replay from steps to report, for `dscheck replay` and the function `replay()`. */
 
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import type { ReplayFinding, ReplayReport } from "../../report/formats/replay-json.ts";
 import { replayedSteps } from "../../report/formats/replay-json.ts";
-import type { ReportInput } from "../../report/kinds.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
@@ -31,7 +31,6 @@ import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec, sourcePlace, specPath } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
-import { declaredBy, frontEndInfo, meaningsOf } from "../model-info.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import {
   type Caller,
@@ -43,6 +42,7 @@ import {
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
 import { placed } from "../placed.ts";
+import { declaredBy, frontEndInfo, meaningsOf } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";

@@ -9,7 +9,7 @@ import type { SearchFailure, SearchOptions, SearchResult } from "../../search/re
 import type { Outcomes } from "../../search/result-data.ts";
 import { resultOf } from "../../search/summary.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { type Counted, NOTHING, type Progressed, sumOf } from "./counted.ts";
+import { type Counted, NOTHING, type Progressed, sumOf } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
 import type { Found } from "./level-tables.ts";
 

@@ -7,9 +7,9 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { type CheckAsk, prepare } from "../prepare.ts";
+import { type CheckAsk, prepare } from "../run/prepare.ts";
 import { Coordinator } from "./coordinator.ts";
-import type { Progressed } from "./counted.ts";
+import type { Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
 import { type Found, reserveTables } from "./level-tables.ts";
 

@@ -17,7 +17,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
-import type { Progressed } from "./counted.ts";
+import type { Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
 import { type Found, LevelTables } from "./level-tables.ts";
 

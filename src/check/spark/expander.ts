@@ -17,7 +17,7 @@ import type { SearchOptions } from "../../search/result.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Counted } from "./counted.ts";
+import type { Counted } from "./counts.ts";
 import { type Found, LevelTables } from "./level-tables.ts";
 
 /** Largest number of states that are expanded before their successors are given out. */

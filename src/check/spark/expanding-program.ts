@@ -12,7 +12,7 @@ import { callMemory } from "../../search/spec-calls.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { type Counted, NOTHING } from "./counted.ts";
+import { type Counted, NOTHING } from "./counts.ts";
 import { Expander, type Level, type Marked } from "./expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { reserveTables } from "./level-tables.ts";

@@ -1,10 +1,10 @@
 /** The cluster of one search, behind a Spark driver that keeps its levels. */
 
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
-import { toolHash } from "../content-hash.ts";
 import { EXIT, UserError } from "../errors.ts";
+import { toolHash } from "../load/content-hash.ts";
 import type { Cluster } from "./cluster-search.ts";
-import type { Counted, Progressed } from "./counted.ts";
+import type { Counted, Progressed } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
 import type { Found } from "./level-tables.ts";
 import type { SentFiles, SparkDriver } from "./spark-driver.ts";

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { EXIT, UserError } from "../errors.ts";
-import { realPath } from "./paths.ts";
+import { realPath } from "../paths.ts";
 
 const directories = new Set<string>();
 let root: string | null = null;

@@ -9,11 +9,11 @@ import {
   writtenIn,
 } from "../checkpoints/checkpoints.ts";
 import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
+import { ownDirectory } from "../checkpoints/versions.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { shellCommand } from "../system/shell.ts";
+import { takeOver } from "./copy-checkpoint.ts";
 import { correctionsSince, evidenceOf } from "./corrections.ts";
-import { takeOver } from "./take-over.ts";
-import { ownDirectory } from "./versions.ts";
 
 /** The spec as it is now. */
 export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {

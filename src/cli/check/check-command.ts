@@ -1,11 +1,11 @@
 /** `dscheck check`. */
 
-import { type OfCommand, runCheck, startCheck } from "../../check/check.ts";
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
+import { type OfCommand, runCheck, startCheck } from "../../check/run/check.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
-import type { FailedRun } from "../../report/failed-run.ts";
+import type { FailedRun } from "../../report/formats/failed-run.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";

@@ -6,7 +6,7 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { commandFor } from "../../check/options/check-words.ts";
 import { checkOptions, type RawOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
 import type { CheckReport } from "../../report/formats/json.ts";

@@ -6,9 +6,9 @@ import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
-import { isSamePath, slashed } from "../../check/system/paths.ts";
-import type { FailedRun } from "../../report/failed-run.ts";
-import type { ReportFile, ReportInput } from "../../report/kinds.ts";
+import { isSamePath, slashed } from "../../check/paths.ts";
+import type { FailedRun } from "../../report/formats/failed-run.ts";
+import type { ReportFile, ReportInput } from "../../report/formats/kinds.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -25,7 +25,7 @@ const STANDARD_OUTPUT = "-";
  * Returns where reports are to be written. A place that cannot be written to is refused now, not after hours of search.
  */
 export async function reportTargets({ values, specs }: Arguments): Promise<Target[]> {
-  const { REPORT_KINDS } = await import("../../report/kinds.ts");
+  const { REPORT_KINDS } = await import("../../report/formats/kinds.ts");
   const kinds = Object.keys(REPORT_KINDS);
   const targets = (values.get("report") ?? []).map((text): Target => {
     const at = text.indexOf("=");
@@ -74,7 +74,7 @@ function standardOutput(kind: string, of: "run" | "trace", values: Arguments["va
 /** Writes the files. Returns the text for standard output, which must be printed last. */
 export async function writeReports(targets: readonly Target[], given: ReportInput): Promise<string> {
   if (targets.length === 0) return "";
-  const { REPORT_KINDS, reportFiles } = await import("../../report/kinds.ts");
+  const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
   const category = categoryOfEnvironment(process.env);
   const input: ReportInput = { ...given, sourceRoot: sourceRoot(), category };
   let printed = "";
@@ -113,7 +113,7 @@ export function categoryOfEnvironment({ DSCHECK_CATEGORY: category }: NodeJS.Pro
  */
 export async function writeFailedReports(targets: readonly Target[], failed: FailedRun): Promise<string> {
   if (targets.length === 0) return "";
-  const { failedInput } = await import("../../report/failed-run.ts");
+  const { failedInput } = await import("../../report/formats/failed-run.ts");
   return writeReports(targets, failedInput(failed));
 }
 

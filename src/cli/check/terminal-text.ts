@@ -1,6 +1,6 @@
 /** The report of a check, as a terminal shows it. */
 import { documentPath } from "../../check/documents.ts";
-import type { ReportInput } from "../../report/kinds.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { paint, width } from "../terminal.ts";
 
 export async function terminalText(

@@ -5,19 +5,19 @@
  * and its base, which may share a cache, never resume each other's search unless it is the same. Searches that no run
  * would resume are removed, with a line that says why, because no user does it: searches of another code of the spec,
  * but for the one that the base has; those of checks that are gone; and damaged ones. The search of another version of
- * dscheck is never changed or removed (check/upgrade/versions.ts).
+ * dscheck is never changed or removed (check/checkpoints/versions.ts).
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LOCK, lockCheckpoint } from "../../check/checkpoints/checkpoint-lock.ts";
 import { aboutIn } from "../../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
-import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
+import { otherSearches, ownDirectory } from "../../check/checkpoints/versions.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
+import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
-import { otherSearches, ownDirectory } from "../../check/upgrade/versions.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {

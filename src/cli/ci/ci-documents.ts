@@ -1,6 +1,7 @@
 /** Documents of all checks of a configuration together: JUnit, SARIF, annotations, a summary. */
 
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { markdownReport } from "../../report/formats/markdown.ts";
 import {
   blocksWithin,
@@ -11,7 +12,6 @@ import {
   WHY_LEFT_OUT,
 } from "../../report/formats/page-size.ts";
 import { categoryId, sarifReport } from "../../report/formats/sarif.ts";
-import type { ReportInput } from "../../report/kinds.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
 import { type CiRow, isUnfinished } from "./ci-text.ts";

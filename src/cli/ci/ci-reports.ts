@@ -15,9 +15,9 @@ import {
 import { dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { displayPath } from "../../check/load/bundle.ts";
-import { pathInside, slashed } from "../../check/system/paths.ts";
+import { pathInside, slashed } from "../../check/paths.ts";
+import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
-import { REPORT_KINDS, reportFiles } from "../../report/kinds.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
 import { type CiRow, foremost, overallVerdict } from "./ci-text.ts";

@@ -1,6 +1,6 @@
 /** The results of the checks of a configuration: as lines for people, and as the JSON document of `dscheck ci`. */
 
-import type { ReportInput } from "../../report/kinds.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";

@@ -6,7 +6,7 @@
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import type { ReportInput } from "../../report/kinds.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import {
   type AllowedWarnings,
   levelOf,

@@ -19,14 +19,20 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../../check/content-hash.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
+import {
+  changedVariable,
+  codeHash,
+  environmentHashes,
+  hashOf,
+  toolHash,
+} from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
-import type { ReportInput } from "../../report/kinds.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import { decisiveOptions } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";

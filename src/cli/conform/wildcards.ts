@@ -1,7 +1,7 @@
 /** Expands `*` and `?` in the names of logs. The shells of Windows leave that to the program. */
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { slashed } from "../../check/system/paths.ts";
+import { slashed } from "../../check/paths.ts";
 
 /** Returns the files that a word matches, sorted. Returns the word if it names a file, or matches none. */
 export function expandWildcards(word: string): string[] {

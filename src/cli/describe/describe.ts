@@ -2,9 +2,9 @@
 
 import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import { byName, declaredBy } from "../../check/model-info.ts";
 import { checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { byName, declaredBy } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { Binding, SourceLocation } from "../../spec/model/definitions.ts";

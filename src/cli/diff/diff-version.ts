@@ -1,10 +1,11 @@
 /** One of the two versions that are compared: its name, and the thread that has loaded its spec. */
-import { runCheck } from "../../check/check.ts";
+
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { RawOptions } from "../../check/options/options.ts";
+import { runCheck } from "../../check/run/check.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";

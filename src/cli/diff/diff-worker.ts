@@ -4,7 +4,7 @@
  * thread, and two versions of one spec have types of the same name.
  */
 
-import { codeHash } from "../../check/content-hash.ts";
+import { codeHash } from "../../check/load/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";

@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, UserError } from "../../check/errors.ts";
-import { pathInside } from "../../check/system/paths.ts";
+import { pathInside } from "../../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import { repositoryRoot } from "../git.ts";

@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { realPath, slashed } from "../../check/system/paths.ts";
+import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { columns } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";

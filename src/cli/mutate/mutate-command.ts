@@ -1,11 +1,11 @@
 /** `dscheck mutate`. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { processorCount } from "../../check/system/processors.ts";
 import { packageVersion } from "../../check/version.ts";

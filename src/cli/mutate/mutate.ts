@@ -6,8 +6,8 @@
  */
 
 import { InternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import { changesOf, judge, type Tried } from "./judge.ts";
 import { MutantSearch } from "./mutant-search.ts";

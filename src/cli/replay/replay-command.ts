@@ -40,7 +40,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
 
 /** Refuses reports of whole runs: they count states and judge properties, which one trace cannot do. */
 async function checkTargets(targets: readonly Target[]): Promise<void> {
-  const { REPORT_KINDS } = await import("../../report/kinds.ts");
+  const { REPORT_KINDS } = await import("../../report/formats/kinds.ts");
   const ofTraces = Object.keys(REPORT_KINDS).filter(
     (kind) => REPORT_KINDS[kind].of === "trace" || SHOWS_TRACES.includes(kind),
   );

@@ -1,11 +1,11 @@
 /** `dscheck spark`: the same check as `dscheck check`, on a cluster. */
 
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
-import { checkHere, type FinishedRun } from "../../check/in-this-process.ts";
 import { specPath } from "../../check/load/bundle.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { checkHere, type FinishedRun } from "../../check/run/in-this-process.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
 import { sparkSearch } from "../../check/spark/spark-search.ts";

@@ -6,11 +6,11 @@
 import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
 import { traceLengthOf } from "../../check/exit-code.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import { displayPath } from "../../check/load/bundle.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { type CheckReport, errorReport } from "../../report/formats/json.ts";

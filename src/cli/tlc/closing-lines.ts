@@ -1,5 +1,5 @@
 /** The lines of TLC's output that scripts search for. With `-tool` each is framed, and has TLC's number of the message. */
-import type { FinishedRun } from "../../check/in-this-process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { format } from "../../report/itf.ts";
 import { inNotation } from "../../report/notation.ts";
 import { isComplete } from "../../report/run-info.ts";

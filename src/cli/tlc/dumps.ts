@@ -2,8 +2,8 @@
 import { mkdirSync } from "node:fs";
 import { dirname, parse } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import type { Dump } from "../../spec/model/ordered.ts";
 import { writeReport } from "../check/report-files.ts";

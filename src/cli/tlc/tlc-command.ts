@@ -1,7 +1,7 @@
 /** `dscheck tlc`: a check with TLC's command line, files and exit codes. */
 import { randomInt } from "node:crypto";
 import { EXIT, UserError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Walks } from "../../spec/model/ordered.ts";

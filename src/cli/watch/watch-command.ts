@@ -7,15 +7,15 @@
  */
 
 import { existsSync } from "node:fs";
-import type { VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import { bundledFiles, displayPath, specPath } from "../../check/load/bundle.ts";
+import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { OPTION_ROWS } from "../../check/options/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";

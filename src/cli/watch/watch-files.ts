@@ -5,7 +5,7 @@
  */
 import { existsSync, type FSWatcher, statSync, watch } from "node:fs";
 import { dirname } from "node:path";
-import { realPath } from "../../check/system/paths.ts";
+import { realPath } from "../../check/paths.ts";
 
 /** Several events within this time are one save. */
 const SETTLE_MS = 60;

@@ -3,11 +3,11 @@
  * output (`--report github=-`) and shows them beside the lines of the spec that they name.
  */
 import type { Place } from "../../walk/trace.ts";
-import type { ReportInput } from "../kinds.ts";
 import { plural } from "../layout.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
-import { lastPlace, type Remark, remarksOf } from "../text/remarks.ts";
+import type { ReportInput } from "./kinds.ts";
+import { lastPlace, type Remark, remarksOf } from "./remarks.ts";
 
 /** The runner drops what is beyond (actions/runner, ExecutionContext.cs: `_maxIssueMessageLength`). */
 const MESSAGE_MAX = 4_096;

@@ -7,12 +7,12 @@ import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { packSnapshot } from "../../viewer/pack.ts";
 import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
-import type { ReportInput } from "../kinds.ts";
 import { duration, grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { storyOf } from "../story.ts";
 import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
+import type { ReportInput } from "./kinds.ts";
 
 /** All counterexamples of a run. Without one the page says what came of the run. */
 export function htmlReport(input: ReportInput): string {

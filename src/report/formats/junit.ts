@@ -8,16 +8,16 @@
  */
 import type { PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../walk/trace.ts";
-import type { ReportInput } from "../kinds.ts";
 import { plural } from "../layout.ts";
 import { printable } from "../printable.ts";
 import { isComplete, lostGround, type RunInfo, sawAll } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
-import { lastPlace, shortTitle } from "../text/remarks.ts";
 import { paintFor } from "../text/style.ts";
 import { textReport, verdictInWords } from "../text/text.ts";
 import { violationLines } from "../text/trace-text.ts";
 import { levelOf, type Warning, warningsOf } from "../warnings.ts";
+import type { ReportInput } from "./kinds.ts";
+import { lastPlace, shortTitle } from "./remarks.ts";
 
 type XMLBuilder = ReturnType<typeof import("xmlbuilder2").create>;
 

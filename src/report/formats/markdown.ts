@@ -6,20 +6,20 @@
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
-import type { ReportInput } from "../kinds.ts";
 import { afterLast, fairRows, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
-import { shortTitle } from "../text/remarks.ts";
+import { toldAction, toldChanges, toldMessage, toldReads } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
 import { stateLines } from "../text/trace-text.ts";
-import { toldAction, toldChanges, toldMessage, toldReads } from "../told.ts";
 import { warningsOf } from "../warnings.ts";
+import type { ReportInput } from "./kinds.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
+import { shortTitle } from "./remarks.ts";
 
 const CELL_MAX = 2_000;
 /** What is said of steps, a diagram and an initial state that are left out. */

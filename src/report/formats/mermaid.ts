@@ -6,14 +6,14 @@
  */
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
-import type { ReportInput } from "../kinds.ts";
 import { fairRows, goesOn, repeats } from "../lasso.ts";
 import { plural } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate } from "../messages.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
-import { shortTitle } from "../text/remarks.ts";
-import { toldChanges, toldReads } from "../told.ts";
+import { toldChanges, toldReads } from "../text/step-summary.ts";
+import type { ReportInput } from "./kinds.ts";
+import { shortTitle } from "./remarks.ts";
 
 /** Mermaid refuses longer texts unless it is configured otherwise; GitHub does not. */
 export const DIAGRAM_MAX = 50_000;

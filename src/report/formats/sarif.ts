@@ -8,13 +8,13 @@
  */
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
-import type { ReportInput } from "../kinds.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
-import { type Remark, type RemarkKind, remarksOf } from "../text/remarks.ts";
+import { toldAction, toldChanges, toldMessage } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
-import { toldAction, toldChanges, toldMessage } from "../told.ts";
+import type { ReportInput } from "./kinds.ts";
+import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
 
 export const SARIF_SCHEMA =
   "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";

@@ -20,8 +20,8 @@ import {
 } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { warningsOf, warningText } from "../warnings.ts";
-import { fasterModel } from "./faster.ts";
 import { faultsInWords } from "./faults-text.ts";
+import { fasterModel } from "./speed-advice.ts";
 import { type TextOptions, thrower, violationLines } from "./trace-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { tlaStart } from "../../../src/cli/init/tla-start.ts";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
-import { REPORT_KINDS } from "../../../src/report/kinds.ts";
+import { REPORT_KINDS } from "../../../src/report/formats/kinds.ts";
 import { BINARY, dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

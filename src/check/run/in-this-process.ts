@@ -2,10 +2,10 @@
  * One check from options to report, by worker threads of this process. The spec's functions run only in those threads,
  * from the first line of the spec on, so that this thread can end them.
  */
-import { unknownRun } from "../report/failed-run.ts";
-import { type CheckReport, checkReport } from "../report/formats/json.ts";
-import type { Expected, RunInfo } from "../report/run-info.ts";
-import { warningsOf } from "../report/warnings.ts";
+import { unknownRun } from "../../report/formats/failed-run.ts";
+import { type CheckReport, checkReport } from "../../report/formats/json.ts";
+import type { Expected, RunInfo } from "../../report/run-info.ts";
+import { warningsOf } from "../../report/warnings.ts";
 import type {
   CheckpointOptions,
   SearchFailure,
@@ -13,26 +13,26 @@ import type {
   SearchOptions,
   SearchResult,
   UnloadedSpec,
-} from "../search/result.ts";
-import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
-import { stoppedInTla } from "../search/tla-advice.ts";
-import type { Violation } from "../walk/trace.ts";
-import { type VariablesRead, variablesRead } from "./content-hash.ts";
-import { type ErrorData, thrownFrom } from "./error-data.ts";
-import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
-import { fileWarnings } from "./load/data-files.ts";
-import { neverLoaded, strayError } from "./load/stray-error.ts";
-import { isTla } from "./load/tla-files.ts";
-import { commandFor } from "./options/check-words.ts";
-import type { CheckedOptions } from "./options/options.ts";
-import { placed } from "./placed.ts";
+} from "../../search/result.ts";
+import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
+import { stoppedInTla } from "../../search/tla-advice.ts";
+import type { Violation } from "../../walk/trace.ts";
+import { type ErrorData, thrownFrom } from "../error-data.ts";
+import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
+import { type Bundle, bundleSpec, displayPath, sourcePlace } from "../load/bundle.ts";
+import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
+import { fileWarnings } from "../load/data-files.ts";
+import { neverLoaded, strayError } from "../load/stray-error.ts";
+import { isTla } from "../load/tla-files.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { placed } from "../placed.ts";
+import { ignoringSearch } from "../restart/ignoring-search.ts";
+import { splitSearch } from "../restart/split-search.ts";
+import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
+import { packageVersion } from "../version.ts";
 import type { CheckAsk } from "./prepare.ts";
-import { ignoringSearch } from "./restart/ignoring-search.ts";
-import { splitSearch } from "./restart/split-search.ts";
-import { unreducedIfAsymmetric } from "./restart/unreduced-search.ts";
 import { simulate } from "./simulate.ts";
-import { packageVersion } from "./version.ts";
 
 export interface FinishedRun {
   readonly run: RunInfo;
@@ -77,12 +77,7 @@ export async function checkHere(
       checkpoint === undefined
         ? null
         : await bundling.then(async (bundled) =>
-            (await import("./checkpoints/checkpointed-search.ts")).keeping(
-              path,
-              bundled,
-              options,
-              checkpoint,
-            ),
+            (await import("./checkpointed-search.ts")).keeping(path, bundled, options, checkpoint),
           );
     const search = (given: CheckedOptions, told: SearchHooks) =>
       searched(file, bundling, given, { ...told, ...kept?.hooks }, searchWith);

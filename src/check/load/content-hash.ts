@@ -8,11 +8,11 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ALL_NAMES, environmentReads } from "../guard/environment-reads.ts";
-import { readPrinted } from "../guard/printed.ts";
-import { type BundleFile, OWN_URLS, withoutBlanks } from "./load/bundle.ts";
-import { filesRead, pathOfRead } from "./load/data-files.ts";
-import { packageVersion } from "./version.ts";
+import { ALL_NAMES, environmentReads } from "../../guard/environment-reads.ts";
+import { readPrinted } from "../../guard/printed.ts";
+import { packageVersion } from "../version.ts";
+import { type BundleFile, OWN_URLS, withoutBlanks } from "./bundle.ts";
+import { filesRead, pathOfRead } from "./data-files.ts";
 
 export function hashOf(content: string | Uint8Array): string {
   return createHash("sha256").update(content).digest("hex");
@@ -82,7 +82,7 @@ let tool: string | null = null;
 /** Returns the hash of dscheck as it runs, with Immutable.js. It also tells builds apart that have the same version. */
 export function toolHash(): string {
   if (tool !== null) return tool;
-  const directory = fileURLToPath(new URL("../../dist/", import.meta.url));
+  const directory = fileURLToPath(new URL("../../../dist/", import.meta.url));
   const immutable = readFileSync(fileURLToPath(import.meta.resolve("immutable/dist/immutable.es.js")));
   const files = readdirSync(directory, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".js"))

@@ -2,15 +2,15 @@
  * Prepares the first worker of a check: loads the spec, and checks the options against it. All that can be checked
  * without the spec's functions has been checked before.
  */
-import { watchEnvironment } from "../guard/environment-reads.ts";
-import type { Prepared } from "../search/worker-thread.ts";
-import { errorData } from "./error-data.ts";
-import { type BundleFile, openBundle } from "./load/bundle.ts";
-import { allowWrites } from "./load/data-files.ts";
-import { openSpec } from "./load/load-spec.ts";
+import { watchEnvironment } from "../../guard/environment-reads.ts";
+import type { Prepared } from "../../search/worker-thread.ts";
+import { errorData } from "../error-data.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { allowWrites } from "../load/data-files.ts";
+import { openSpec } from "../load/load-spec.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
 import { runInfo } from "./model-info.ts";
-import type { CheckedOptions } from "./options/options.ts";
-import { checkAgainstModel, givenParameters } from "./options/options-for-spec.ts";
 
 export interface CheckAsk {
   /** The path of the spec's file as a user reads it. */

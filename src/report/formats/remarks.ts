@@ -6,16 +6,16 @@
  * exit code.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import type { ReportInput } from "../kinds.ts";
 import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
-import { toldReads } from "../told.ts";
+import { toldReads } from "../text/step-summary.ts";
+import { verdictInWords } from "../text/text.ts";
+import { headline } from "../text/trace-text.ts";
 import { levelOf, type WarningKind, warningsOf } from "../warnings.ts";
-import { verdictInWords } from "./text.ts";
-import { headline } from "./trace-text.ts";
+import type { ReportInput } from "./kinds.ts";
 
 export type RemarkKind =
   | "violated"

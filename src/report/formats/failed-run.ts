@@ -1,9 +1,9 @@
 /** A run that never began, as reports can tell it: no states, no properties, and why. */
-import type { SearchFailure, SearchResult } from "../search/result.ts";
-import type { Place } from "../walk/trace.ts";
-import { errorReport } from "./formats/json.ts";
+import type { SearchFailure, SearchResult } from "../../search/result.ts";
+import type { Place } from "../../walk/trace.ts";
+import type { RunInfo } from "../run-info.ts";
+import { errorReport } from "./json.ts";
 import type { ReportInput } from "./kinds.ts";
-import type { RunInfo } from "./run-info.ts";
 
 export interface FailedRun {
   readonly version: string;

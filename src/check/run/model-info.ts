@@ -2,18 +2,18 @@
  * Describes a run by its loaded spec and model, as data for reports. Places are in the bundle until `placed` replaces
  * them. That takes a source map, and time that the worker which begins a search does not have.
  */
-import { capital } from "../report/layout.ts";
-import { type Declared, onIt, type RunInfo } from "../report/run-info.ts";
-import type { PropertyDefinition } from "../spec/model/definitions.ts";
-import { appliedView, type Remark, SEED, type View } from "../spec/model/front-end.ts";
-import type { Model } from "../spec/model/model.ts";
-import { membersOf, nameOfId } from "../spec/values/ids.ts";
-import { sourcePlace } from "./load/bundle.ts";
-import type { LoadedFile } from "./load/load-spec.ts";
-import { storedFiles } from "./load/tla-files.ts";
-import { commandFor } from "./options/check-words.ts";
-import type { CheckedOptions } from "./options/options.ts";
-import { packageVersion } from "./version.ts";
+import { capital } from "../../report/layout.ts";
+import { type Declared, onIt, type RunInfo } from "../../report/run-info.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { membersOf, nameOfId } from "../../spec/values/ids.ts";
+import { sourcePlace } from "../load/bundle.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+import { storedFiles } from "../load/tla-files.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { packageVersion } from "../version.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,

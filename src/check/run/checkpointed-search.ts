@@ -1,13 +1,13 @@
 /** Prepares a search that keeps a checkpoint. */
 import type { CheckpointOptions, SearchHooks } from "../../search/result.ts";
-import { variablesRead } from "../content-hash.ts";
+import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "../checkpoints/checkpoints.ts";
+import { searchedSpec } from "../checkpoints/same-spec.ts";
+import { ownDirectory } from "../checkpoints/versions.ts";
 import { oneLine } from "../errors.ts";
 import type { Bundle } from "../load/bundle.ts";
+import { variablesRead } from "../load/content-hash.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { upgrade } from "../upgrade/upgrade.ts";
-import { ownDirectory } from "../upgrade/versions.ts";
-import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "./checkpoints.ts";
-import { searchedSpec } from "./same-spec.ts";
 
 /** Decides whether the search resumes from the checkpoint or begins anew. Throws a UserError if it may do neither. */
 export async function keeping(

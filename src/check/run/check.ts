@@ -3,13 +3,13 @@
  * the command, or if that gives it huge pages; else in this one.
  */
 
-import type { CheckpointOptions } from "../search/result.ts";
+import type { CheckpointOptions } from "../../search/result.ts";
+import { specPath } from "../load/bundle.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
+import { withHugePages } from "../system/huge-pages.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
-import { specPath } from "./load/bundle.ts";
-import type { CheckOptions } from "./options/check-options.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "./options/options.ts";
 import { CheckProcess } from "./process.ts";
-import { withHugePages } from "./system/huge-pages.ts";
 
 /** Options of Node.js with which a developer debugs or profiles this process, and so expects the search in it. */
 const LOOKING = /--(inspect|cpu-prof|heap-prof)/;
@@ -65,8 +65,8 @@ export async function runCheck(
  * Locks the directory for this process: it lives as long as the one that searches, and is the one that a user knows.
  */
 async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
-  const { checkpointIn, prepareCheckpoint } = await import("./checkpoints/checkpoints.ts");
+  const { checkpointIn, prepareCheckpoint } = await import("../checkpoints/checkpoints.ts");
   if (resume) checkpointIn(directory);
   else prepareCheckpoint(directory);
-  return (await import("./checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
+  return (await import("../checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
 }

@@ -1,12 +1,12 @@
 /** The process that process.ts starts: runs one check, and sends the result back. */
 import { readFileSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
-import type { Progress } from "../search/result.ts";
-import { errorData } from "./error-data.ts";
+import type { Progress } from "../../search/result.ts";
+import { errorData } from "../error-data.ts";
+import { hideHugePages } from "../system/huge-pages.ts";
+import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
-import { hideHugePages } from "./system/huge-pages.ts";
-import { removeDirectory, useTemporaryRoot } from "./system/temporary-directory.ts";
 
 // Node.js 20 spends a third of a short search on compiling it, in other threads. If functions inline less and loops are
 // not duplicated, that is half as much, and long searches are no slower. Threads that are started from here use these

@@ -3,8 +3,8 @@
  * every level as the one before. So a deep violation that can be reached in many ways is found soon, and a small model
  * is searched completely in the end.
  */
-import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../search/result.ts";
-import type { CheckedOptions } from "./options/options.ts";
+import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 
 const WIDTH_MIN = 1_000;
 const WIDENING = 4;

@@ -1,10 +1,10 @@
 /** A trace told in short texts, for tables, diagrams and code flows: what each step changed, and why it ended badly. */
-import type { ReadValue, TraceMessage, TraceStep, Violation } from "../walk/trace.ts";
-import { untoldChanges } from "./changes.ts";
-import { format, formatMessage } from "./itf.ts";
-import { inNotation } from "./notation.ts";
-import type { RunInfo } from "./run-info.ts";
-import { changeText } from "./text/trace-text.ts";
+import type { ReadValue, TraceMessage, TraceStep, Violation } from "../../walk/trace.ts";
+import { untoldChanges } from "../changes.ts";
+import { format, formatMessage } from "../itf.ts";
+import { inNotation } from "../notation.ts";
+import type { RunInfo } from "../run-info.ts";
+import { changeText } from "./trace-text.ts";
 
 export interface ToldChange {
   /** `server[n1].role` */
