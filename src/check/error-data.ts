@@ -5,7 +5,7 @@ import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";
 import { EXIT, InternalError, oneLine, UserError } from "./errors.ts";
 import { exitCodeOfError } from "./exit-code.ts";
-import { displayPath } from "./load/bundle.ts";
+import { displayPath } from "./paths.ts";
 
 export interface ErrorData {
   /** The exit code. */

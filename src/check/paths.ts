@@ -16,6 +16,14 @@ export function pathInside(directory: string, file: string, system: PlatformPath
   return inside === ".." || inside.startsWith("../") || system.isAbsolute(inside) ? null : inside;
 }
 
+/** Returns a path as a user reads it: relative to the working directory if it lies inside. */
+export function displayPath(file: string): string {
+  const inside = pathInside(process.cwd(), file);
+  if (inside === null || inside === "") return slashed(file);
+  // Otherwise the command at the end of a report would take the file for an option.
+  return inside.startsWith("-") ? `./${inside}` : inside;
+}
+
 /** Whether two paths are the same but for their spelling. Windows ignores case. Does not follow links. */
 export function isSamePath(first: string, second: string, system: PlatformPath = path): boolean {
   return system.relative(first, second) === "";

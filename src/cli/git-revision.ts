@@ -7,8 +7,7 @@
 import { existsSync, mkdirSync, statSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../check/errors.ts";
-import { displayPath } from "../check/load/bundle.ts";
-import { realPath, slashed } from "../check/paths.ts";
+import { displayPath, realPath, slashed } from "../check/paths.ts";
 import { git, repositoryRoot, whyNoGit } from "./git.ts";
 
 export interface FileAtRevision {

@@ -4,9 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { displayPath } from "../check/load/bundle.ts";
 import { SPECS } from "../check/packaged.ts";
-import { slashed } from "../check/paths.ts";
+import { displayPath, slashed } from "../check/paths.ts";
 
 /** Commands that take specs. */
 const OF_SPECS: ReadonlySet<string> = new Set([

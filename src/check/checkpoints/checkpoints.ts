@@ -16,7 +16,7 @@ import {
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { displayPath } from "../load/bundle.ts";
+import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
 import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";

@@ -7,7 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../../formats.ts";
-import { type BundleFile, displayPath } from "../load/bundle.ts";
+import type { BundleFile } from "../load/bundle.ts";
 import {
   changedVariable,
   codeHash,
@@ -21,6 +21,7 @@ import { dataFiles } from "../load/data-files.ts";
 import { isTla, storedFiles } from "../load/tla-files.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";
 

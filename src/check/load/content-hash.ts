@@ -11,7 +11,8 @@ import { fileURLToPath } from "node:url";
 import { ALL_NAMES, environmentReads } from "../../guard/environment-reads.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { packageVersion } from "../version.ts";
-import { type BundleFile, OWN_URLS, withoutBlanks } from "./bundle.ts";
+import type { BundleFile } from "./bundle.ts";
+import { OWN_URLS, withoutBlanks } from "./compile.ts";
 import { filesRead, pathOfRead } from "./data-files.ts";
 
 export function hashOf(content: string | Uint8Array): string {

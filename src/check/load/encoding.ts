@@ -1,9 +1,20 @@
 /** The encoding of source files. */
 import { isUtf8 } from "node:buffer";
+import { existsSync, readFileSync } from "node:fs";
 import { utf16Of } from "../../report/decoded.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { displayPath } from "../paths.ts";
 
 /** Returns what is wrong with the encoding of a source file, which must be UTF-8; null if nothing is. */
 export function encodingMistake(bytes: Buffer): string | null {
   if (utf16Of(bytes) !== null) return "is saved as UTF-16; save it as UTF-8";
   return isUtf8(bytes) ? null : "is not saved as UTF-8; save it so";
+}
+
+/** Throws a UserError for the first source file that is not UTF-8. */
+export function refuseEncoding(files: readonly string[]): void {
+  for (const file of files) {
+    const mistake = existsSync(file) ? encodingMistake(readFileSync(file)) : null;
+    if (mistake !== null) throw new UserError(EXIT.spec, `${displayPath(file)}: ${mistake}`);
+  }
 }

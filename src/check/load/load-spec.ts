@@ -11,7 +11,9 @@ import { documentPath } from "../documents.ts";
 import { placedError } from "../error-data.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
-import { type Bundle, bundle, bundleSpec, displayPath, specPath } from "./bundle.ts";
+import { displayPath } from "../paths.ts";
+import { type Bundle, bundle, bundleSpec } from "./bundle.ts";
+import { specPath } from "./spec-path.ts";
 import type { TlaFiles } from "./tla-files.ts";
 
 export interface LoadedFile {

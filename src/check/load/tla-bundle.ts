@@ -9,8 +9,10 @@ import { collectModules, configWithin, environmentNames, type SourceText } from 
 import { modelOfLaunch } from "../../tla/toolbox/launch.ts";
 import { placedError } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
+import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
-import { type Bundle, type BundledFiles, displayPath, openBundle } from "./bundle.ts";
+import { type Bundle, openBundle } from "./bundle.ts";
+import type { BundledFiles } from "./compile.ts";
 import { statOf } from "./stat.ts";
 import { foundFiles, isTla, type TlaFiles } from "./tla-files.ts";
 

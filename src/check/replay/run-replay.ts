@@ -28,8 +28,10 @@ import type { Violation } from "../../walk/trace.ts";
 import { withRelevance } from "../../walk/trace-step.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
-import { placeInSpec, sourcePlace, specPath } from "../load/bundle.ts";
+import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
+import { placed, sourcePlace } from "../load/source-map.ts";
+import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import {
@@ -41,7 +43,6 @@ import {
 } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
-import { placed } from "../placed.ts";
 import { declaredBy, frontEndInfo, meaningsOf } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";

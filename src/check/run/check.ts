@@ -4,7 +4,7 @@
  */
 
 import type { CheckpointOptions } from "../../search/result.ts";
-import { specPath } from "../load/bundle.ts";
+import { specPath } from "../load/spec-path.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { withHugePages } from "../system/huge-pages.ts";

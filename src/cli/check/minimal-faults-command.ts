@@ -1,7 +1,7 @@
 /** `dscheck <spec> --faults ... --minimal-faults`. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { specPath } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { commandFor } from "../../check/options/check-words.ts";

@@ -3,9 +3,9 @@
  * checkpoint; limits and the number of workers are those that are given now.
  */
 import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { restoredFiles } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { type Arguments, parseArguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { checkCommand } from "./check-command.ts";

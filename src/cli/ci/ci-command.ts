@@ -2,9 +2,8 @@
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { realPath } from "../../check/paths.ts";
+import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
 import { annotation } from "../../report/formats/github.ts";

@@ -14,8 +14,7 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath } from "../../check/load/bundle.ts";
-import { pathInside, slashed } from "../../check/paths.ts";
+import { displayPath, pathInside, slashed } from "../../check/paths.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";

@@ -5,8 +5,8 @@
 
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";

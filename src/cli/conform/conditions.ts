@@ -4,7 +4,8 @@
  * A condition is the test of an `if` or of `? :`, or the left side of `&&`; `a || b` and `a && b` in a test are two. Each
  * is wrapped in a call that returns its value. No line of the bundle moves, so its source map stays right.
  */
-import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
+import type { Bundle } from "../../check/load/bundle.ts";
+import { sourcePlace } from "../../check/load/source-map.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
 import { afterEdits } from "../../guard/lint/edits.ts";

@@ -2,11 +2,13 @@
 
 import { resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { type BundleFile, bundle, displayPath, specPath } from "../../check/load/bundle.ts";
+import { type BundleFile, bundle } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { logLine } from "../../report/printable.ts";

@@ -1,10 +1,10 @@
 /** Loads a spec and a map, and checks them against each other and against the options. */
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
-import { type Bundle, type BundleFile, openBundle, sourcePlace } from "../../check/load/bundle.ts";
+import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";
+import { placed, sourcePlace } from "../../check/load/source-map.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
-import { placed } from "../../check/placed.ts";
 import { runInfo } from "../../check/run/model-info.ts";
 import { type AnyMap, asMap, EventReader } from "../../conform/claims.ts";
 import type { Source } from "../../conform/explain.ts";

@@ -1,9 +1,9 @@
 /** `dscheck describe`: the declarations of a spec as data. Runs functions of the spec. */
 
-import { displayPath } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { displayPath } from "../../check/paths.ts";
 import { byName, declaredBy } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";

@@ -2,9 +2,10 @@
 
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath, specPath } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { wrongOption } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";

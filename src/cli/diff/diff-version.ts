@@ -2,9 +2,9 @@
 
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { RawOptions } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { runCheck } from "../../check/run/check.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { RunInfo } from "../../report/run-info.ts";

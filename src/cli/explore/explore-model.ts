@@ -1,12 +1,11 @@
 /** A spec that is explored by hand: loaded, with its session, its background search, and its scenarios as files. */
 import { resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { sourcePlace } from "../../check/load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { placed, sourcePlace } from "../../check/load/source-map.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
-import { placed } from "../../check/placed.ts";
 import { runInfo } from "../../check/run/model-info.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { type Link, type Path, parseLink } from "../../explore/api.ts";

@@ -1,7 +1,7 @@
 /** `dscheck mutate`. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
-import { specPath } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";

@@ -3,7 +3,8 @@
  */
 import { readFileSync } from "node:fs";
 import { oneLine } from "../../check/errors.ts";
-import { type Bundle, bundle, displayPath } from "../../check/load/bundle.ts";
+import { type Bundle, bundle } from "../../check/load/bundle.ts";
+import { displayPath } from "../../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";

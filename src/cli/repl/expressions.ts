@@ -5,7 +5,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
-import { withoutTypes } from "../../check/load/bundle.ts";
+import { withoutTypes } from "../../check/load/compile.ts";
 import { same } from "../../engine/identity/same.ts";
 import type { Asked, Question } from "../../explore/session.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";

@@ -1,7 +1,7 @@
 /** `dscheck spark`: the same check as `dscheck check`, on a cluster. */
 
 import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
-import { specPath } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";

@@ -6,9 +6,9 @@
 import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
 import { traceLengthOf } from "../../check/exit-code.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";

@@ -1,0 +1,41 @@
+/** Applies the lint rules of src/guard/lint to a compiled spec. */
+import { writeFileSync } from "node:fs";
+import type { Metafile } from "esbuild";
+import { lint } from "../../guard/lint/lint.ts";
+import type { Rule } from "../../guard/lint/rule.ts";
+import { writePrinted } from "../../guard/printed.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { RUNTIME_URL } from "./compile.ts";
+import { sourceFilesOf } from "./metafile.ts";
+import { optionalInTypes } from "./optional-types.ts";
+import { locator, sourcePlace } from "./source-map.ts";
+
+interface Compiled {
+  readonly file: string;
+  readonly text: string;
+  readonly metafile: Metafile;
+  /** The texts of the spec's TypeScript files, which still have their types. */
+  readonly sources: readonly string[];
+}
+
+/**
+ * Overwrites `file` with the text as the rules have edited it, and throws a UserError if a rule finds a mistake.
+ * Returns the source files that import a module by a computed name.
+ */
+export function lintBundle(
+  { file, text, metafile, sources }: Compiled,
+  rules: readonly Rule[],
+): Iterable<string> {
+  const linted = lint(text, sourceFilesOf(metafile), {
+    rules,
+    runtimeUrl: RUNTIME_URL,
+    optionalNames: optionalInTypes(sources),
+  });
+  if ("mistake" in linted) {
+    const place = sourcePlace({ file, ...linted.position }, locator(file))!;
+    throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
+  }
+  writeFileSync(file, linted.text);
+  writePrinted(file, { text, shifts: linted.shifts });
+  return linted.computedImports;
+}

@@ -1,0 +1,58 @@
+/** Reads the files and imports of a bundle from esbuild's metafile. */
+import { resolve } from "node:path";
+import type { Metafile } from "esbuild";
+import type { SourceFile } from "../../guard/lint/parsed-module.ts";
+
+/** Modules of Node.js with which a spec can read what is not in its bundle. `module` has createRequire(). */
+const READING = /^(node:)?(fs|child_process|dgram|http|http2|https|module|net|sqlite|tls)(\/|$)/;
+
+export interface Link {
+  readonly from: string;
+  readonly specifier: string;
+  readonly to: string;
+}
+
+/** The name of a virtual module begins with a namespace and a colon. Other names are relative to the working directory. */
+const isFile = (name: string): boolean => !/^[\w-]{2,}:/.test(name);
+
+const isOwn = (name: string): boolean => isFile(name) && !name.split("/").includes("node_modules");
+
+export function filesOf({ inputs }: Metafile): string[] {
+  return Object.keys(inputs)
+    .filter(isFile)
+    .map((name) => resolve(name))
+    .sort();
+}
+
+export function sourceFilesOf({ inputs }: Metafile): SourceFile[] {
+  return Object.keys(inputs).map((name) => ({
+    name,
+    path: isFile(name) ? resolve(name) : null,
+    isOwn: isOwn(name),
+  }));
+}
+
+export function readersOf({ inputs }: Metafile): string[] {
+  return Object.entries(inputs)
+    .filter(([name]) => isOwn(name))
+    .filter(([, { imports }]) =>
+      imports.some(({ path, external }) => external === true && READING.test(path)),
+    )
+    .map(([name]) => resolve(name))
+    .sort();
+}
+
+export function linksOf({ inputs }: Metafile): Link[] {
+  return Object.entries(inputs)
+    .filter(([name]) => isOwn(name))
+    .flatMap(([name, { imports }]) =>
+      imports
+        .filter(({ path, external }) => external !== true && isFile(path))
+        .map(({ path, original }) => ({
+          from: resolve(name),
+          specifier: original ?? "",
+          to: resolve(path),
+        })),
+    )
+    .sort((a, b) => (`${a.from} ${a.specifier}` < `${b.from} ${b.specifier}` ? -1 : 1));
+}

@@ -1,0 +1,84 @@
+/** Maps places in a bundle to places in the spec's source files. */
+import { readFileSync } from "node:fs";
+import { SourceMap, type SourceMapPayload } from "node:module";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
+import { readPrinted } from "../../guard/printed.ts";
+import type { Declared } from "../../report/run-info.ts";
+import { RuleError } from "../../spec/errors.ts";
+import type { SourceLocation } from "../../spec/model/definitions.ts";
+import type { Place } from "../../walk/trace.ts";
+import { displayPath } from "../paths.ts";
+
+export interface Locator {
+  /** Returns the place in a source file for a place in the bundle; other places as they are. */
+  readonly locate: (location: SourceLocation) => SourceLocation;
+  /** Returns the first place in a source file that the stack of an error names. */
+  readonly locateError: (thrown: unknown) => SourceLocation | null;
+  /** Returns a text with the bundle's places replaced by those in source files. */
+  readonly rewrite: (text: string) => string;
+}
+
+/**
+ * Returns functions that find places in sources for places in the bundle. The source map is read when it is first
+ * needed.
+ */
+export function locator(file: string): Locator {
+  let map: SourceMap | null = null;
+  let shifts: Shifts = {};
+  const names = [pathToFileURL(file).href, file].map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
+  const places = new RegExp(`(?:${names.join("|")}):(\\d+):(\\d+)`, "g");
+  const locate = (location: SourceLocation): SourceLocation => {
+    if (location.file !== file) return location;
+    if (map === null) {
+      map = new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8")) as SourceMapPayload);
+      shifts = readPrinted(file).shifts;
+    }
+    const { line, column } = beforeEdits(shifts, location);
+    const entry = map.findEntry(line - 1, column - 1);
+    if (!("originalSource" in entry)) return location;
+    // A relative URL, in which all but letters and digits may be percent-encoded.
+    const source = new URL(entry.originalSource, pathToFileURL(file));
+    if (source.protocol !== "file:") return location;
+    return {
+      file: fileURLToPath(source),
+      line: entry.originalLine + 1,
+      column: entry.originalColumn + 1,
+    };
+  };
+  const locateError = (thrown: unknown): SourceLocation | null => {
+    if (thrown instanceof RuleError && thrown.place?.file === file) return locate(thrown.place);
+    const stack = thrown instanceof Error && typeof thrown.stack === "string" ? thrown.stack : "";
+    const [match] = stack.matchAll(places);
+    return match === undefined ? null : locate({ file, line: Number(match[1]), column: Number(match[2]) });
+  };
+  const rewrite = (text: string): string =>
+    text.replaceAll(places, (_, line: string, column: string) => {
+      const at = locate({ file, line: Number(line), column: Number(column) });
+      return `${displayPath(at.file)}:${at.line}:${at.column}`;
+    });
+  return { locate, locateError, rewrite };
+}
+
+/** Returns the place in a source file, as a user reads it, for a place that a spec's definitions remember. */
+export function sourcePlace(
+  location: SourceLocation | null,
+  { locate }: Pick<Locator, "locate">,
+): Place | null {
+  if (location === null) return null;
+  const at = locate(location);
+  return { ...at, file: displayPath(at.file) };
+}
+
+/** Returns the declarations with their places in source files instead of in the bundle. */
+export function placed(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
+  const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
+    ...one,
+    location: sourcePlace(one.location, bundle),
+  });
+  return {
+    ...declared,
+    actions: declared.actions.map(inSource),
+    properties: declared.properties.map(inSource),
+  };
+}

@@ -1,0 +1,50 @@
+/** The paths that can name a spec and its modules. */
+import { extname, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { EXIT, UserError } from "../errors.ts";
+import { displayPath } from "../paths.ts";
+import { statOf } from "./stat.ts";
+import { isTla } from "./tla-files.ts";
+
+const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
+
+/** Returns the path of a spec given as a path, a `file:` URL as text, or a URL. Throws a UserError if it is no file. */
+export function specPath(spec: string | URL): string {
+  const given = String(spec);
+  let path: string;
+  if (given.startsWith("file:")) {
+    try {
+      path = fileURLToPath(given);
+    } catch {
+      throw new UserError(EXIT.spec, `${given}: this URL names no file`);
+    }
+  } else if (/^[a-z][a-z0-9+.-]+:\/\//i.test(given))
+    throw new UserError(EXIT.spec, `${given}: a spec is a file or a file: URL`);
+  else path = resolve(given);
+  const shown = displayPath(path);
+  const stat = statOf(path);
+  if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
+  if (stat.isDirectory())
+    throw new UserError(EXIT.spec, `${shown}: is a directory; name the spec file in it`);
+  if ([".cfg", ".launch"].includes(extname(path)))
+    throw new UserError(
+      EXIT.spec,
+      `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`,
+    );
+  if (!EXTENSIONS.includes(extname(path).toLowerCase()) && !isTla(path))
+    throw new UserError(
+      EXIT.spec,
+      `${shown}: a spec is a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
+    );
+  return path;
+}
+
+/**
+ * Returns the files that an import of this path may mean: the file, one of its extensions, the TypeScript behind a
+ * `.js`.
+ */
+export function importCandidates(path: string): string[] {
+  const extension = extname(path);
+  if (extension === ".js" || extension === ".mjs") return [path, path.replace(/js$/, "ts")];
+  return EXTENSIONS.includes(extension) ? [path] : [path, ...EXTENSIONS.map((added) => path + added)];
+}
