@@ -1,17 +1,17 @@
 /**
- * Whether dist is what a build of these very files gave, by content: a checkout gives every file a new time, and a
- * file that is gone leaves none. What a build depends on are the sources, the settings of the compiler and the packages
- * that are installed, some of which it packs; what it gave may have been changed since, or removed.
- * JavaScript, because the build runs it with the oldest Node that is supported.
+ * Records hashes of the build's inputs and of dist, so that a build can be skipped if neither has changed. The inputs
+ * are the sources, the compiler settings and the installed packages, some of which are packed into dist. Timestamps
+ * would not work: a checkout renews them all, and a deleted file has none. This file is JavaScript because the build
+ * runs it on the oldest supported Node.js.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Removed with the packages by `npm ci`, and in no package. */
+/** `npm ci` removes this file along with node_modules, and it is never published. */
 const RECORD = "node_modules/.cache/dscheck-build.json";
 
-/** npm's own list of what is installed. Without it nothing is known of the packages, and every build is done. */
+/** npm's list of installed packages. If it is missing, the build is never skipped. */
 const INSTALLED = "node_modules/.package-lock.json";
 
 const SOURCES = ["src", "package.json", "tsconfig.json", "tsconfig.build.json", INSTALLED];
@@ -29,7 +29,7 @@ export function isBuilt(root) {
 
 /**
  * @param {string} root
- * @param {string} sources their hash from before the build, because files may be saved while it goes on
+ * @param {string} sources the hash of the sources from before the build, because files may be saved during it
  */
 export function recordBuild(root, sources) {
   const file = join(root, RECORD);
@@ -46,7 +46,7 @@ function recordOf(root, sources) {
 }
 
 /**
- * Of the names and contents of files, and of all files in directories.
+ * Hashes the names and contents of files. A directory stands for all files in it.
  * @param {string} root
  * @param {readonly string[]} names
  */

@@ -1,9 +1,9 @@
 /**
- * Builds dist: compiles, packs what every run loads, and bundles the viewer. What is built already is not built again,
- * because `npm ci` builds, and so do `npm test` and others that need dist.
- * `npm ci` runs it as "postprepare". As "prepare" it would also run when the first `npx dscheck` links a clone, and npm
- * would ask whoever installs a packed copy whether that script may run.
- * JavaScript, because it runs with the oldest Node that is supported, before anything is compiled.
+ * Builds dist: compiles, packs the modules that every run loads, and bundles the viewer. Does nothing if dist is up to
+ * date, because `npm ci`, `npm test` and other scripts all start a build.
+ * `npm ci` runs this file as "postprepare". As "prepare" it would also run when the first `npx dscheck` links a clone,
+ * and npm would ask users who install a packed copy to approve the script.
+ * This file is JavaScript because it runs on the oldest supported Node.js, before anything is compiled.
  */
 import { spawnSync } from "node:child_process";
 import { copyFileSync, rmSync } from "node:fs";
@@ -16,7 +16,7 @@ if (isBuilt(root)) {
   console.log("dist is built from these files already (npm run clean removes it)");
 } else {
   const sources = sourcesHash(root);
-  // What belongs to files that are gone would be packed with the rest.
+  // Otherwise the output of deleted source files would be packed too.
   rmSync(fileURLToPath(new URL("../dist/", import.meta.url)), { recursive: true, force: true });
   const compiler = fileURLToPath(new URL("../node_modules/typescript/bin/tsc", import.meta.url));
   const { status } = spawnSync(process.execPath, [compiler, "-p", "tsconfig.build.json"], {
@@ -24,7 +24,7 @@ if (isBuilt(root)) {
     stdio: "inherit",
   });
   if (status !== 0) process.exit(status ?? 1);
-  // What Spark runs stands beside what it talks to.
+  // The Python scripts for Spark must be next to the JavaScript that they communicate with.
   for (const name of ["driver.py", "expanding.py"])
     copyFileSync(
       fileURLToPath(new URL(`check/spark/${name}`, import.meta.url)),

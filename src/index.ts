@@ -1,4 +1,4 @@
-/** The package: what a spec imports; `check` and `replay` for tests. */
+/** The package's main export: the API for writing specs, and `check` and `replay` for tests. */
 export { type CheckOptions, type CheckReport, check } from "./check.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";

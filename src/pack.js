@@ -1,8 +1,8 @@
 /**
- * Packs what every run loads: the command, and the programs of threads and processes. To load some hundred small
- * modules takes longer than to check a small model. A packed module stands where the compiler put it, and does the
- * same; what several share is in dist/chunks, with the small packages that are needed and their licences.
- * JavaScript, because the build runs it with the oldest Node that is supported.
+ * Packs the command and the entry points of threads and processes, because loading hundreds of small modules takes
+ * longer than checking a small model. Each packed module replaces the compiler's output at the same path. Shared code
+ * goes to dist/chunks, along with the small dependencies and their licences. This file is JavaScript because the build
+ * runs it on the oldest supported Node.js.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
@@ -13,7 +13,7 @@ const dist = fileURLToPath(new URL("../dist/", import.meta.url));
 const root = dirname(dist);
 rmSync(join(dist, "chunks"), { recursive: true, force: true });
 
-/** What a spec imports, what bin/dscheck.js does, and what a cluster starts. */
+/** The modules that specs import, that bin/dscheck.js loads, and that a Spark cluster starts. */
 const entries = new Set(
   [
     "index.js",
@@ -26,7 +26,7 @@ const entries = new Set(
   ].map((name) => join(dist, name)),
 );
 
-// Everything else is started, or imported by a thread, by its place beside a module.
+// All other entry points are named by a URL relative to the module that starts them or passes them to a thread.
 for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
   if (!name.endsWith(".js") || name.startsWith("viewer")) continue;
   const file = join(dist, name);
@@ -37,7 +37,7 @@ for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
 const packing = {
   name: "packing",
   setup({ onLoad, onResolve }) {
-    // Modules find files by their own place, which is no longer that of the code; see `define` and `withPreamble`.
+    // Packing moves code into chunks, but `import.meta.url` must keep its value; see `define` and `withPreamble`.
     onLoad({ filter: /\.m?js$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
       if (!text.includes("import.meta.url")) return undefined;
@@ -47,9 +47,9 @@ const packing = {
         : "packedUrl";
       return { contents: `const ownUrl = ${url};\n${text}`, loader: "js" };
     });
-    // One instance for the engine and the spec; a module, which Node.js need not search for names as it does a script.
+    // The engine and the spec share one instance. The ES module loads faster: Node.js scans CommonJS for its exports.
     onResolve({ filter: /^immutable$/ }, () => ({ path: "immutable/dist/immutable.es.js", external: true }));
-    // Its parser alone, without what yargs needs to print.
+    // Pack only the parser of yargs, without the code that prints help.
     onResolve({ filter: /^yargs\/helpers$/ }, () => ({ path: "helpers", namespace: "yargs" }));
     onLoad({ filter: /./, namespace: "yargs" }, () => ({
       contents: 'export { default as Parser } from "yargs-parser";',
@@ -70,7 +70,7 @@ const { metafile } = await build({
   format: "esm",
   platform: "node",
   target: "node20",
-  // A program, and what is large and seldom needed.
+  // esbuild is a native program. The other two are large and seldom needed.
   external: ["esbuild", "xmlbuilder2", "yaml"],
   chunkNames: "chunks/[hash]",
   define: { "import.meta.url": "ownUrl" },
@@ -82,8 +82,8 @@ for (const name of Object.keys(metafile.outputs))
   writeFileSync(join(root, name), withPreamble(withConstants(readFileSync(join(root, name), "utf8"))));
 
 /**
- * esbuild declares all variables of a module with `var`, and V8 then loads their values at each use. The search loop is faster
- * if the constants of the engine are constants again.
+ * Turns the constants of the engine back into `const`, which speeds up the search loop. esbuild declares all top-level
+ * variables with `var`, and V8 then loads their values at each use.
  */
 function withConstants(packed) {
   const restored = (text) => text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ");
@@ -93,7 +93,7 @@ function withConstants(packed) {
     .join("");
 }
 
-/** Scripts among the packages call require() for Node's own modules. To make that function takes a while. */
+/** Defines `packedUrl` and, only if needed because it is slow to create, the `require` that CommonJS packages call. */
 function withPreamble(packed) {
   const requiring =
     'import { createRequire as packedRequire } from "node:module"; const require = packedRequire(packedUrl);';

@@ -1,5 +1,5 @@
 /**
- * Replaying a path through a spec from a program or a test:
+ * Replays a path through a spec from a program or a test:
  *
  *   const run = await replay(new URL("./raft.ts", import.meta.url), {
  *     nodes: 3,
@@ -8,7 +8,7 @@
  *   expect(run.trace[1]?.told).toContain("server[n1].role: follower -> candidate");
  *   expect(run.failed).toEqual([]);
  *
- * The spec's own functions run in this thread. As `check`, it imports what it needs when it is called.
+ * The spec's functions are evaluated in the calling thread. As with `check`, the implementation is imported lazily.
  */
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";
@@ -16,9 +16,9 @@ import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts
 export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
 
 /**
- * Takes the steps one by one and resolves to the trace, with the whole state after each step, and to what fails.
- * Rejects, with an error that has a `code`, when a step cannot be taken (1: the spec does not do this), when a step
- * may be several, or when an option is wrong (151), or when the spec cannot be loaded (150).
+ * Takes the steps in order, and resolves to the trace, with the full state after each step, and the failed properties.
+ * Rejects with an error whose `code` is 1 if the spec does not allow a step, 151 if a step is ambiguous or an option is
+ * wrong, and 150 if the spec cannot be loaded.
  */
 export async function replay(specFileOrUrl: string | URL, options: ReplayOptions): Promise<Replay> {
   const { replayFor } = await import("./check/replay/replay-program.ts");

@@ -1,4 +1,4 @@
-/** Errors as data, so that one thread or process can throw what another has caught. */
+/** Serializes errors, so that one thread or process can rethrow an error that another has caught. */
 
 import { ownPlaceOf } from "../spec/call-site.ts";
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
@@ -13,7 +13,7 @@ export interface ErrorData {
   readonly message: string;
   readonly place: Place | null;
   readonly isOfConfig?: boolean;
-  /** The stack of an error of dscheck itself, for a report of it; else null. */
+  /** The stack of an internal error, for a bug report; null for a user error. */
   readonly stack: string | null;
 }
 
@@ -31,7 +31,7 @@ export function errorData(thrown: unknown): ErrorData {
   };
 }
 
-/** Returns an error that begins with file, line and column, if the one that was thrown knows its place; else null. */
+/** Returns a UserError whose message begins with file, line and column; null if `thrown` has no source location. */
 export function placedError(thrown: unknown): UserError | null {
   const at = ownPlaceOf(thrown instanceof EvaluationError ? thrown.thrown : thrown);
   if (at === null) return null;

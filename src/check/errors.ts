@@ -1,10 +1,10 @@
-/** Errors that end a command: one line for the user and the exit code of the contract. */
+/** Errors that end a command. Each has a one-line message and an exit code from docs/CLI.md. */
 
 import { logLine } from "../report/printable.ts";
 import { withoutHooks } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";
 
-/** The exit codes; TLC's numbers where it has one. */
+/** The exit codes. They match TLC's where TLC has an equivalent. */
 export const EXIT = {
   ok: 0,
   different: 1,
@@ -27,14 +27,14 @@ export const EXIT = {
   internal: 255,
 } as const;
 
-/** A wrong input. The message is one line: what happened, where, the value, what to do. */
+/** An error in the user's input. The one-line message says what happened, where, with which value, and what to do. */
 export class UserError extends Error {
   override readonly name = "UserError";
   /** The exit code. */
   readonly code: number;
-  /** The place in a source file that the message names, as a user reads it. */
+  /** The source location that the message names, with its path formatted for display. */
   readonly place: Place | null;
-  /** Set if the mistake is in the configuration of a spec in TLA+, for which TLC has an exit code of its own. */
+  /** Whether the mistake is in the configuration of a TLA+ spec. TLC has a separate exit code for such mistakes. */
   isOfConfig = false;
 
   constructor(code: number, message: string, place: Place | null = null) {
@@ -44,7 +44,7 @@ export class UserError extends Error {
   }
 }
 
-/** A bug of dscheck, thrown where the code can say what is wrong. */
+/** A bug in dscheck that the code has detected and can describe. */
 export class InternalError extends Error {
   override readonly name = "InternalError";
 }
@@ -64,7 +64,7 @@ export function describeThrown(thrown: unknown): string {
   }
 }
 
-/** Writes what a report of an error of dscheck itself needs. */
+/** Prints an internal error and asks the user for a bug report. */
 export function writeInternalError(stack: string): void {
   process.stderr.write(
     `dscheck: internal error; please report it with these lines and the spec\n${stack.split("\n").map(logLine).join("\n")}\n`,

@@ -1,4 +1,4 @@
-/** Turns the result of a search into the exit code of the contract, with or without `--expect`. */
+/** Maps the result of a search to an exit code from docs/CLI.md, with or without `--expect`. */
 import { AddressSpaceError } from "../search/reserve.ts";
 import type { SearchFailure, SearchResult } from "../search/result.ts";
 import { AssumptionError, EvaluationError, ParameterError, RuleError, SpecError } from "../spec/errors.ts";
@@ -32,7 +32,7 @@ export function codeOfKind(kind: ViolationKind): number {
   return CODE_OF_VIOLATION[kind];
 }
 
-/** Returns the exit code of a violation. An error in a temporal property has a code of its own; one in a formula of TLA+ has not. */
+/** Returns the exit code of a violation. A temporal property that throws has its own code, except in a TLA+ spec. */
 function codeOf({ kind, property, isInitial, isSafety }: Violation, { properties }: SearchResult): number {
   if (isInitial === true) return EXIT.step;
   if (isSafety === true) return EXIT.invariant;
@@ -45,7 +45,7 @@ function codeOf({ kind, property, isInitial, isSafety }: Violation, { properties
     : CODE_OF_VIOLATION[kind];
 }
 
-/** Returns the exit code of a search, before `--expect`. */
+/** Returns the exit code of a search, ignoring `--expect`. */
 export function exitCodeOf(result: SearchResult): number {
   if (result.stopped?.by === "interrupt") return EXIT.interrupted;
   if (result.failure !== null) return CODE_OF_FAILURE[result.failure.kind];
@@ -108,16 +108,13 @@ export interface Expectation {
   readonly outcome: (typeof OUTCOMES)[number];
   /** The property (or, for an assertion, the action) that is expected to fail; null for any. */
   readonly name: string | null;
-  /** As it was written. */
+  /** The expectation as the user wrote it. */
   readonly text: string;
 }
 
 const IS_VERDICT: ReadonlySet<ViolationKind> = new Set(["invariant", "step", "temporal", "assertion"]);
 
-/**
- * Returns the number of steps of the first violation that an expectation is about; null if there is none. `expect`: as
- * for `--expect`.
- */
+/** Returns the number of steps of the first violation that matches a value of `--expect`; null if none matches. */
 export function traceLengthOf(
   expect: string,
   violations: readonly (Pick<Violation, "property"> & { readonly kind: string; readonly steps: number })[],
@@ -132,11 +129,10 @@ export function traceLengthOf(
   return found?.steps ?? null;
 }
 
-/** `warningCount`: the number of warnings in the report of the run. */
+/** Returns whether the result meets the expectation. `warningCount` is the number of warnings in the report. */
 export function isMet(expectation: Expectation, result: SearchResult, warningCount = 0): boolean {
   const { outcome, name } = expectation;
-  // A property and an action may have one name. Then the property is meant, and not an assertion that fails in the
-  // action.
+  // If a property and an action share a name, the name means the property, not an assertion in the action.
   const isProperty = result.properties.some((property) => property.name === name);
   const failed = ({ kind, property }: Violation): boolean =>
     IS_VERDICT.has(kind) && (name === null || (property === name && !(isProperty && kind === "assertion")));
@@ -171,8 +167,8 @@ const HAS_NO_VERDICT: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Returns the exit code with an expectation: 0 if it is met, 1 on another verdict. If there is no verdict (the spec
- * failed, the run was interrupted or stopped at a limit), the code stays as it is.
+ * Returns the exit code under `--expect`: 0 if the expectation is met, 1 for any other verdict. A run without a verdict
+ * (a spec error, an interrupt, an unexpected stop at a limit) keeps its usual code.
  */
 export function expectedExitCode(
   expectation: Expectation | null,

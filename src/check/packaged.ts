@@ -1,4 +1,4 @@
-/** The specs that come with this installation. */
+/** The specs that ship with this package. */
 import { existsSync, realpathSync } from "node:fs";
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,6 @@
 /**
- * Paths on every system. dscheck prints and stores them with slashes, which Windows accepts too, so that reports and
- * commands are the same everywhere. The parameter `system` is for tests.
+ * Portable paths. dscheck prints and stores paths with forward slashes, which Windows accepts too, so that reports and
+ * commands are the same on every system. The `system` parameters exist for tests.
  */
 import { realpathSync } from "node:fs";
 import path, { type PlatformPath } from "node:path";
@@ -9,32 +9,32 @@ export function slashed(file: string, system: PlatformPath = path): string {
   return file.replaceAll(system.sep, "/");
 }
 
-/** Returns the path from a directory to a file in it, with slashes; "" for the directory itself, null for a file outside. */
+/** Returns the path of `file` relative to `directory`, with slashes; "" if they are equal, null if it is outside. */
 export function pathInside(directory: string, file: string, system: PlatformPath = path): string | null {
   const inside = slashed(system.relative(directory, file), system);
   // For a file on another drive, `relative` returns an absolute path.
   return inside === ".." || inside.startsWith("../") || system.isAbsolute(inside) ? null : inside;
 }
 
-/** Returns a path as a user reads it: relative to the working directory if it lies inside. */
+/** Formats a path for display: relative to the working directory if the file is inside it. */
 export function displayPath(file: string): string {
   const inside = pathInside(process.cwd(), file);
   if (inside === null || inside === "") return slashed(file);
-  // Otherwise the command at the end of a report would take the file for an option.
+  // Without "./", the command that a report prints would parse the file name as an option.
   return inside.startsWith("-") ? `./${inside}` : inside;
 }
 
-/** Whether two paths are the same but for their spelling. Windows ignores case. Does not follow links. */
+/** Whether two paths differ only in spelling, which on Windows includes case. Does not follow links. */
 export function isSamePath(first: string, second: string, system: PlatformPath = path): boolean {
   return system.relative(first, second) === "";
 }
 
-/** Returns the name that the system and git have for a file: without links or short names (`RUNNER~1`), in its true case. */
+/** Returns the canonical path, as git sees it: without links or short names (`RUNNER~1`), and in its true case. */
 export function realPath(file: string): string {
   try {
     return realpathSync.native(file);
   } catch {
-    // Some virtual drives of Windows do not answer that call. For a missing file this throws too.
+    // Some virtual drives on Windows do not support the native call. For a missing file the fallback throws too.
     return realpathSync(file);
   }
 }

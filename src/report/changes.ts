@@ -1,10 +1,9 @@
 /**
- * Finds what a step changed: the smallest parts of two states that differ, by path. It looks inside maps, lists,
- * records and sets: `server[n1].log[2]` became `{term: 1}`. List positions count as in the spec.
+ * Diffs two states down to the smallest differing values in maps, lists, records and sets, such as `server[n1].log[2]`.
+ * List positions are numbered as in the spec.
  *
- * If a list lost its first item, there is another item at every position. Texts for people therefore say which items a
- * list lost and gained, and where. Documents have what is at each position (`changesByPosition`), because recorded
- * traces are compared by that.
+ * If a list loses its first item, every position changes. So text reports list the removed and added items instead.
+ * JSON reports list the changes by position (`changesByPosition`), because recorded traces are compared in that form.
  */
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import {
@@ -21,7 +20,7 @@ import {
 } from "./itf.ts";
 import { notation, position } from "./notation.ts";
 
-/** A changed value. `before` or `after` is undefined if there is none. */
+/** A changed value. `before` is undefined for an added value, and `after` for a removed one. */
 export interface ValueChange {
   readonly path: string;
   readonly before: Itf | undefined;
@@ -43,7 +42,7 @@ export function isSetChange(change: Change): change is SetChange {
   return "added" in change;
 }
 
-/** Returns the items that were added or removed, as text: `n1`, `{term: 2} at 0`. */
+/** Formats the items that were added or removed: `n1`, `{term: 2} at 0`. */
 export function itemTexts(change: SetChange, which: "added" | "removed"): string[] {
   const positions = change.positions?.[which];
   return change[which].map(
@@ -57,8 +56,8 @@ export interface ItemAt {
 }
 
 /**
- * For documents, by path: the items that a list lost, by their positions before the step, and those that it gained, by
- * their positions after it. Has only lists in which other items moved.
+ * For JSON reports, by path: the added and removed items of each list in which other items moved as a result. Removed
+ * items have their position before the step, and added items their position after it.
  */
 export type ListChanges = Readonly<
   Record<string, { readonly added: readonly ItemAt[]; readonly removed: readonly ItemAt[] }>
@@ -77,12 +76,12 @@ export function listChangesIn(changes: readonly Change[]): ListChanges {
   return found;
 }
 
-/** Returns all changes between two states. `networks`: variables whose owners are printed as `from->to`. */
+/** Returns all changes between two states. The variables in `networks` have their keys printed as `from->to`. */
 export function changesOf(before: ItfState, after: ItfState, networks: readonly string[] = []): Change[] {
   return allChanges(before, after, networks, compareItems);
 }
 
-/** Returns the same with what is at each position of a list, for documents. */
+/** Like `changesOf`, but compares lists position by position, for JSON reports. */
 export function changesByPosition(
   before: ItfState,
   after: ItfState,
@@ -107,10 +106,7 @@ function allChanges(
   return changes;
 }
 
-/**
- * Returns the changes that must be printed besides the messages sent and received: those of all variables, and of
- * networks only the parts that these messages do not account for (losses, broken links).
- */
+/** Returns a step's changes, except the network changes that its listed messages already explain. */
 export function untoldChanges(
   before: ItfState,
   after: ItfState,
@@ -171,7 +167,7 @@ function partsOf(name: string, before: ItfState, after: ItfState): NetworkPart[]
   });
 }
 
-/** Whether the messages sent and received explain all that appeared in and disappeared from a network part. */
+/** Whether the sent and received messages explain every change of a mailbox or channel. */
 function accountedFor(
   part: ValueChange,
   sent: readonly TraceMessage[],
@@ -239,7 +235,7 @@ function compare(
 
 type Entries = readonly (readonly [Itf, Itf])[];
 
-/** Returns the entries of a map, or null. In TLA+ the empty sequence is a map, too, if the other value is one. */
+/** Returns the entries of a map, or null. In TLA+ the empty sequence counts as a map if `other` is a map. */
 function entriesBeside(value: Itf, other: Itf): Entries | null {
   const isEmpty = notation() !== undefined && listItems(value)?.length === 0 && mapEntries(other) !== null;
   return isEmpty ? [] : mapEntries(value);
@@ -262,8 +258,8 @@ function compareMaps(
 }
 
 /**
- * Compares lists by position. If a list lost its first items and grew at its end, as a queue does, only these items are
- * changes. Otherwise the items between the common beginning and the common end are compared.
+ * Compares lists by position, between their common prefix and suffix. If a list behaved like a queue, reports only the
+ * items that left the front and joined the end.
  */
 function comparePositions(
   path: string,
@@ -296,17 +292,14 @@ function comparePositions(
     );
 }
 
-/**
- * Compares lists by item: which were removed, which were added, and which were replaced in their place. If no item
- * moves, or if that gives no shorter answer, the lists are compared by position.
- */
+/** Compares lists as removed, added and replaced items. Compares by position if no item moved or that is shorter. */
 function compareItems(path: string, before: readonly Itf[], after: readonly Itf[], changes: Change[]): void {
   const removed: number[] = [];
   const added: number[] = [];
   const replaced: number[] = [];
   let [i, j] = [0, 0];
   for (const [oldKept, nowKept] of [...commonItems(before, after), [before.length, after.length] as const]) {
-    // An item that has moved has not been replaced.
+    // An item counts as replaced only if its position is the same in both lists.
     for (; i === j && i < oldKept && j < nowKept; i++, j++) replaced.push(i);
     for (; i < oldKept; i++) removed.push(i);
     for (; j < nowKept; j++) added.push(j);
@@ -328,8 +321,8 @@ function compareItems(path: string, before: readonly Itf[], after: readonly Itf[
 }
 
 /**
- * Returns how many items were taken off the front, if at least one of the others stayed; else 0. It is also 0 if a
- * removed item and a new one would have the same position, so that no position is listed twice.
+ * Returns how many items left the front of a queue that kept at least one item; else 0. Also returns 0 if a removed and
+ * an added item would share a position, so that no position is listed twice.
  */
 function itemsTaken(before: readonly Itf[], after: readonly Itf[]): number {
   for (let taken = 1; taken < before.length; taken++) {

@@ -1,12 +1,11 @@
-/** What a trace shows, as the claim of a scenario. */
 import type { ViolationKind } from "../walk/trace.ts";
 
-/** `violated:ElectionSafety`; null where nothing is claimed. */
+/** Returns the claim that a violation's scenario makes, such as `violated:ElectionSafety`; null if there is none. */
 export function claimOf(kind: string, property: string): string | null {
   const claims: Readonly<Record<ViolationKind, string | null>> = {
     invariant: `violated:${property}`,
     step: `violated:${property}`,
-    // What a replayed trace shows are its states, not what never happens after them.
+    // A replay is finite, so it cannot show that something never happens.
     temporal: null,
     assertion: `violated:${property}`,
     deadlock: "deadlock",

@@ -1,4 +1,4 @@
-/** Values in ITF's encoding: telling the kinds apart, comparing, and printing them for people. */
+/** Inspects, compares and formats values in ITF, the Informal Trace Format of Apalache and Quint. */
 import type { Itf } from "../walk/trace.ts";
 import { type Notation, notation } from "./notation.ts";
 
@@ -20,13 +20,13 @@ export function listItems(value: Itf): readonly Itf[] | null {
   return Array.isArray(value) ? value : null;
 }
 
-/** The fields of a record or value object, or null. */
+/** Returns the fields of a record or value object; null for any other value. */
 export function recordFields(value: Itf): ItfFields | null {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return null;
   return Object.keys(value).some((key) => key.startsWith("#")) ? null : (value as ItfFields);
 }
 
-/** What is in `{"#bigint": "1"}` or `{"#unserializable": "x"}`; null for records. */
+/** Returns the string in `{"#bigint": "1"}` or `{"#unserializable": "x"}`; null for a record. */
 export function scalarText(fields: ItfFields): string | null {
   const [first, ...more] = Object.entries(fields);
   if (first === undefined || more.length > 0 || typeof first[1] !== "string") return null;
@@ -39,7 +39,7 @@ function special(value: Itf, tag: "#map" | "#set" | "#tup"): readonly Itf[] | un
   return Array.isArray(content) ? content : undefined;
 }
 
-/** Equality by content. Sets and maps are sorted in ITF, so their order is no difference. */
+/** Deep equality. Sets and maps can be compared in order, because their ITF encoding is sorted. */
 export function same(a: Itf, b: Itf): boolean {
   if (a === b) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
@@ -58,10 +58,10 @@ export function same(a: Itf, b: Itf): boolean {
   );
 }
 
-// Above this many pairs only the common beginning and end of two lists are aligned.
+// If the table of `commonItems` would have more cells, only the common prefix and suffix are aligned.
 const PAIRS_MAX = 10_000;
 
-/** Pairs of positions of a longest list of items that both have in the same order. */
+/** Returns the pairs of positions of a longest common subsequence. */
 export function commonItems(before: readonly Itf[], after: readonly Itf[]): (readonly [number, number])[] {
   const shorter = Math.min(before.length, after.length);
   let start = 0;
@@ -95,8 +95,8 @@ const PLAIN_WORD = /^[A-Za-z_][\w.-]*$/;
 const LOOKS_OTHERWISE = new Set(["true", "false", "null", "undefined", "none"]);
 
 /**
- * A value in one line: `{field: value}` for records, `[a, b]` for lists, `{a, b}` for sets, `{k => v}` for
- * maps, `(a, b)` for tuples. Words need no quotes. For a spec in TLA+, see notation.ts.
+ * Formats a value on one line: `{field: value}` for records, `[a, b]` for lists, `{a, b}` for sets, `{k => v}` for
+ * maps, `(a, b)` for tuples. Plain words are not quoted. A TLA+ spec uses TLA+ syntax instead; see notation.ts.
  */
 export function format(value: Itf): string {
   const tla = notation();
@@ -114,7 +114,7 @@ export function format(value: Itf): string {
   const list = listItems(value);
   if (list !== null) return `[${list.map(format).join(", ")}]`;
   const scalar = scalarText(value as ItfFields);
-  // As in JavaScript, where 5n is not 5.
+  // Keep the suffix, because 5n and 5 are different values in JavaScript.
   if (scalar !== null) return Object.hasOwn(value, "#bigint") ? `${scalar}n` : scalar;
   const fields = Object.entries(value).map(([field, member]) => `${format(field)}: ${format(member as Itf)}`);
   return `{${fields.join(", ")}}`;
@@ -140,12 +140,12 @@ function formatTla(value: Itf, tla: Notation): string {
   );
 }
 
-/** Returns the name of a field as it stands in a path. */
+/** Formats a field name for use in a path. */
 export function fieldText(field: Itf): string {
   return notation() === undefined ? format(field) : String(field);
 }
 
-/** A message: its type, if it has one, before the other fields; sender and receiver are told elsewhere. */
+/** Formats a message with its type first. Omits sender and receiver, which the caller prints. */
 export function formatMessage(message: Itf, from: string | null, to: string): string {
   const fields = recordFields(message);
   if (fields === null) return format(message);
@@ -162,7 +162,7 @@ export function formatMessage(message: Itf, from: string | null, to: string): st
     .join(" ");
 }
 
-/** `server[n1]`, `channel[n1->n2]`: a part of a variable with owners, as properties' reads name it. */
+/** Returns the path of one owner's part of a variable, as in a property's reads: `server[n1]`, `channel[n1->n2]`. */
 export function partPath(variable: string, owner: Itf): string {
   return `${variable}[${ownerText(owner)}]`;
 }
@@ -172,5 +172,5 @@ export function ownerText(owner: Itf): string {
   return owners === null ? format(owner) : owners.map(format).join("->");
 }
 
-/** What a step may do with messages, in the order in which it is told; each is a field of a step and its word. */
+/** The fields of a TraceStep that list messages, in printing order. The field names are also the printed labels. */
 export const MESSAGE_WORDS = ["received", "lost", "discarded", "sent", "doubled"] as const;

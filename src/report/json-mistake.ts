@@ -1,7 +1,4 @@
-/**
- * Finds the first mistake in a text that `JSON.parse` refused. The messages of `JSON.parse` differ between engines, and
- * often name no place. The grammar is that of RFC 8259.
- */
+/** Locates the first error in invalid JSON (RFC 8259), because `JSON.parse` does not do so in every engine. */
 import { inLine } from "./printable.ts";
 
 const BLANKS = /[ \t\n\r]*/y;
@@ -9,10 +6,10 @@ const SCALAR = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON forbids them in strings
 const STRING_PART = /[^"\\\u0000-\u001f]+|\\["\\/bfnrt]|\\u[\da-fA-F]{4}/y;
 
-/** Characters that are shown on each side of the mistake. */
+/** The number of characters shown on each side of the error. */
 const CONTEXT = 24;
 
-/** Returns `unexpected NaN at column 9: {"time":NaN}`, with the line if the text has several; null if the text is JSON. */
+/** Returns a text like `unexpected NaN at column 9: {"time":NaN}`; null if the text is valid JSON. */
 export function jsonMistake(text: string): string | null {
   const at = new Scanner(text).firstMistake();
   if (at === null) return null;
@@ -37,7 +34,7 @@ class Scanner {
     this.#text = text;
   }
 
-  /** Returns its offset, or null. Does not recurse, so any depth is read. */
+  /** Returns the offset of the first error, or null. It is iterative, so nesting cannot overflow the stack. */
   firstMistake(): number | null {
     const closers: string[] = [];
     for (;;) {

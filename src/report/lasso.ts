@@ -1,22 +1,22 @@
 /**
- * How a run that breaks a temporal property goes on for ever, and why it is fair, in words. Of a run that may stop, the
- * last step is the one to which it "returns"; see `Ending`.
+ * Describes a lasso, the counterexample to a temporal property: its loop, and why the loop is fair. If the behaviour
+ * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
 import type { Ending, FairProcess } from "../walk/trace.ts";
 import { listed, plural } from "./layout.ts";
 
-/** Whether a property is about whole runs: no single state or step shows that it is broken. */
+/** Whether a property is about whole behaviours, so that no single state or step can violate it. */
 export function isTemporal(kind: PropertyResult["kind"]): boolean {
   return kind !== "invariant" && kind !== "step" && kind !== "reachable";
 }
 
-/** Whether steps are repeated; else the run may stop. */
+/** Whether the loop has steps; false if the behaviour stops. `last` is the number of the last step. */
 export function repeats({ loopTo }: Ending, last: number): boolean {
   return loopTo < last;
 }
 
-/** `steps 2 to 4 can repeat for ever`; `the run may stop after step 3`. */
+/** Describes the loop: `steps 2 to 4 can repeat for ever`, or `the run may stop after step 3`. */
 export function goesOn(ending: Ending, last: number): string {
   const first = ending.loopTo + 1;
   if (!repeats(ending, last))
@@ -26,29 +26,29 @@ export function goesOn(ending: Ending, last: number): string {
   return `${steps} can repeat for ever`;
 }
 
-/** What is said after the last step: `back to the state after step 1`. */
+/** Returns the line to print after the last step: `back to the state after step 1`. */
 export function afterLast(ending: Ending, last: number): string {
   if (!repeats(ending, last)) return "here the run may stay for ever";
   return ending.loopTo === 0 ? "back to the initial state" : `back to the state after step ${ending.loopTo}`;
 }
 
-/** Why a run that stops is fair. */
+/** The reason why a behaviour that stops is fair. */
 export const NOTHING_MUST_HAPPEN = "nothing that must happen can happen";
 
-/** Who must go on where it can, and why the run is fair to it. */
+/** An action with a fairness condition, and why the loop satisfies that condition. */
 export interface FairRow {
   readonly who: string;
   readonly why: string;
 }
 
-/** With more than so many, those of an action share a row. */
+/** With more fair action instances than this, the instances of one action share a row. */
 const ROWS_MAX = 8;
-/** Steps that are told one by one. */
+/** Up to this many step numbers are listed; more are given as a range. */
 const STEPS_MAX = 4;
 
 /**
- * One row for each that is fair, those first that never get their turn: they are why nothing comes of it. Those of an action
- * that are never possible share a row.
+ * Returns a row for each fair action instance. Those that are enabled but never taken come first, because they explain
+ * the lack of progress. Instances of one action that are never enabled share a row.
  */
 export function fairRows({ fair }: Ending): FairRow[] {
   const going = fair.filter(({ isNeverPossible }) => isNeverPossible !== true);
@@ -72,7 +72,7 @@ function withOthers([first, ...others]: readonly FairProcess[]): string {
   return others.length === 0 ? first.name : `${first.name} and ${plural(others.length, "other")}`;
 }
 
-/** `taken at step 3`, `not possible after steps 3 and 5`. */
+/** Returns a reason such as `taken at step 3` or `not possible after steps 3 and 5`. */
 function whyFair(group: readonly FairProcess[]): string {
   if (group[0].isNeverPossible === true) return "not possible anywhere in the loop";
   const steps = [...new Set(group.map(({ takenAt, impossibleAt }) => takenAt ?? impossibleAt ?? 0))];
@@ -87,7 +87,7 @@ function whyFair(group: readonly FairProcess[]): string {
   return `${isTaken(group[0]) ? "taken at" : "not possible after"} ${told}`;
 }
 
-/** What comes of it, in sentences. `named`: the property with the values for which it is broken. */
+/** Returns sentences that explain how the lasso violates a property. `named` is the property with its arguments. */
 export function undone(named: string, kind: PropertyResult["kind"], ending: Ending, last: number): string[] {
   return [stays(named, kind, ending, last), passedOver(ending)].filter((text) => text !== "");
 }
@@ -108,7 +108,7 @@ function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last
   }
 }
 
-/** Who could go on and never does: mostly what the reader has to decide about. */
+/** Names the actions that are sometimes enabled but never taken, so the user can decide on strong fairness. */
 function passedOver({ fair }: Ending): string {
   const never = fair.filter((one) => !isTaken(one) && one.isNeverPossible !== true);
   const [first, ...others] = never;

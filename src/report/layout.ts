@@ -1,12 +1,12 @@
-/** Laying out text in columns that fit a width. What users wrote in it stays text, and on its line. */
+/** Formats numbers and wraps text. Wrapping also escapes control characters in text from users. */
 import { inLine, unlikeCommand } from "./printable.ts";
 
-/** Groups of three digits: 1,234,567. (Not Intl: loading it costs more than a small check.) */
+/** Groups digits: 1,234,567. Avoids Intl, which takes longer to load than a small check takes to run. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
 }
 
-/** Three significant digits: 999, 12.3k, 1.23M, 4.56G. */
+/** Rounds to three significant digits: 999, 12.3k, 1.23M, 4.56G. */
 export function short(count: number): string {
   for (const [unit, size] of [
     ["G", 1e9],
@@ -31,13 +31,13 @@ function threeDigits(number: number): string {
   return number >= 100 ? number.toFixed(0) : number >= 10 ? number.toFixed(1) : number.toFixed(2);
 }
 
-/** 0.31 s, 12.3 s, 4:05 min, 1:02:03 h. */
+/** Formats seconds as 0.31 s, 12.3 s, 4:05 min or 1:02:03 h. */
 export function duration(seconds: number): string {
   if (seconds < 60) return `${seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(1)} s`;
   return `${clock(seconds)} ${seconds < 3600 ? "min" : "h"}`;
 }
 
-/** 0:05, 4:05, 1:02:03. */
+/** Formats seconds as 0:05, 4:05 or 1:02:03. */
 export function clock(seconds: number): string {
   const whole = Math.floor(seconds);
   const two = (number: number): string => String(number).padStart(2, "0");
@@ -49,10 +49,10 @@ export function plural(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** A blank at which no line may end: after `field:`, and around the arrows of changes and maps. */
+/** A non-breaking space, used after `field:` and at the arrows of changes and maps. */
 const GLUE = "\u00a0";
 
-/** A first line with its start, and the rest broken at blanks and indented to where the text began. */
+/** Wraps `text` after the prefix `start`, with a hanging indent of the prefix's length. */
 export function hang(start: string, text: string, width: number): string[] {
   const room = Math.max(width - start.length, 24);
   const glued = inLine(text)
@@ -73,19 +73,19 @@ export function hang(start: string, text: string, width: number): string[] {
   );
 }
 
-/** Prose on one line: a line break with the blanks around it is a blank. */
+/** Joins lines: replaces each line break, and the whitespace around it, by one space. */
 export function unbroken(text: string): string {
   return text.trim().replaceAll(/\s*[\r\n]\s*/g, " ");
 }
 
-/** The same for prose, whose own line breaks stay. */
+/** Like `hang`, but keeps the line breaks of the text. */
 export function hangProse(start: string, text: string, width: number): string[] {
   const [first = "", ...rest] = text.trimEnd().split(/\r?\n/);
   const indent = " ".repeat(start.length);
   return [...hang(start, first, width), ...rest.flatMap((line) => hang(indent, line, width))];
 }
 
-/** Rows of two or more columns, each column as wide as its widest entry (at most `limit`); the last one wraps. */
+/** Lays out a table. Each column is as wide as its widest entry of at most `limit` characters; the last wraps. */
 export function columns(
   given: readonly (readonly string[])[],
   indent: string,
@@ -108,7 +108,7 @@ export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** `a, b and c` */
+/** Joins texts as `a, b and c`. */
 export function listed(texts: readonly string[]): string {
   return texts.length < 2 ? texts.join("") : `${texts.slice(0, -1).join(", ")} and ${texts.at(-1)}`;
 }

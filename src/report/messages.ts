@@ -1,36 +1,36 @@
 /**
- * Follows every copy of a message along a trace: where it was sent, and whether it was received, lost, or is still
- * on its way at the end. Sequence diagrams, logs for ShiViz and the trace viewer draw from this one account.
+ * Tracks every copy of a message along a trace: when it was sent, and whether it was received, lost, or is still in
+ * flight at the end. Sequence diagrams, ShiViz logs and the trace viewer all use this.
  *
- * The contents of the networks in the states are the truth; what the steps say they sent and received tells only
- * why a copy came or went. Copies that are equal are told apart by age: the oldest goes first.
+ * The network contents in the states are authoritative. A step's lists of sent and received messages only explain why a
+ * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
 import type { Itf, TraceMessage, TraceStep } from "../walk/trace.ts";
 import { format, listItems, mapEntries, recordFields, same, tupleItems } from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 
-/** One copy of a message. A message that can be received again and again has an entry for each delivery. */
+/** One copy of a message. A message that can be received repeatedly has one copy for each delivery. */
 export interface MessageCopy {
-  /** Position in the list: 0, 1, ... */
+  /** The index in the result of `followMessages`. */
   readonly id: number;
   readonly network: string;
   readonly from: string | null;
   readonly to: string;
   readonly message: Itf;
-  /** The step that sent it, or the fault that doubled it; 0 when it is there in the initial state. */
+  /** The step that sent or duplicated the copy; 0 if it is in the initial state. */
   readonly sentAt: number;
   readonly receivedAt: number | null;
-  /** The step that took it out of the network without a delivery: a loss, a broken connection, a discard. */
+  /** The step that removed the copy without delivering it (loss, broken connection, discard), or null. */
   readonly lostAt: number | null;
-  /** Whether a node threw it away unread, as obsolete. */
+  /** Whether a node discarded the copy unread, as obsolete. */
   readonly discarded: boolean;
-  /** The copy that it repeats: doubled by the network, or delivered once more. */
+  /** The id of the original, if this copy is a duplicate or a redelivery. */
   readonly duplicateOf: number | null;
-  /** The equal message already on its way into which this one fell, on networks that hold each message once. */
+  /** On a network that holds each message once: the id of the equal message that was already in flight. */
   readonly mergedInto: number | null;
 }
 
-/** What became of a message: `lost` without a delivery, `discarded` unread by a node, `merged` into an equal one, `in-flight` at the end. */
+/** `lost`: never delivered. `discarded`: dropped unread by a node. `merged`: see `MessageCopy.mergedInto`. */
 export type MessageFate = "received" | "lost" | "discarded" | "merged" | "in-flight";
 
 export function fateOf(copy: MessageCopy): MessageFate {
@@ -39,10 +39,9 @@ export function fateOf(copy: MessageCopy): MessageFate {
   return copy.mergedInto !== null ? "merged" : "in-flight";
 }
 
-/** What of a run says which variables are networks and budgets. */
 export type MessageRun = Pick<RunInfo, "networks" | "budgets">;
 
-/** All copies, in the order in which they were sent. */
+/** Returns all copies, in the order in which they were sent. */
 export function followMessages(trace: readonly TraceStep[], run: MessageRun): MessageCopy[] {
   const copies = new Copies();
   trace.forEach((step, at) => {
@@ -55,7 +54,7 @@ export function followMessages(trace: readonly TraceStep[], run: MessageRun): Me
   return copies.all;
 }
 
-/** Whether a step is something that the network did: a fault that changes nothing but networks and budgets. */
+/** Whether a step is a network fault, that is, a fault that changes only networks and budgets. */
 export function isTransport(before: TraceStep, step: TraceStep, run: MessageRun): boolean {
   const elsewhere = Object.keys({ ...before.state, ...step.state }).filter(
     (name) => !run.networks.includes(name) && !run.budgets.includes(name),
@@ -65,11 +64,11 @@ export function isTransport(before: TraceStep, step: TraceStep, run: MessageRun)
 
 interface Part {
   readonly network: string;
-  /** `n1`, or `n1->n2`. */
+  /** The mailbox (`n1`) or the channel (`n1->n2`). */
   readonly owner: string;
   readonly from: string | null;
   readonly to: string;
-  /** The messages, each as often as it is there, in order if the network has one; null when no state tells. */
+  /** The messages, with repetitions, and in order if `ordered`; null if the state does not contain the network. */
   readonly content: readonly Itf[] | null;
   readonly ordered: boolean;
 }
@@ -78,7 +77,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 class Copies {
   readonly all: Mutable<MessageCopy>[] = [];
-  /** What is on its way, by network and owner; oldest first, and in a queue's order. */
+  /** The copies in flight, by network and owner: in queue order for a channel, else oldest first. */
   readonly #flying = new Map<string, Mutable<MessageCopy>[]>();
 
   begin(network: string, step: TraceStep): void {
@@ -165,7 +164,7 @@ class Copies {
     }
   }
 
-  /** Whether a delivery took the first message of its queue, rather than leaving it there. */
+  /** Whether a delivery removed the first message of its queue, rather than leaving it there. */
   #headLeft(part: Part, sent: readonly Itf[]): boolean {
     const queue = this.#in(part);
     const now = part.content ?? [];
@@ -179,7 +178,7 @@ class Copies {
     const copy = equal.find(({ receivedAt }) => receivedAt === null);
     if (copy !== undefined) copy.receivedAt = at;
     else {
-      // Delivered before and still there, or remembered by the network.
+      // A redelivery: the message stayed in the network, or the network keeps all messages ever sent.
       const earlier = equal[0] ?? this.all.findLast((other) => isCopyOf(other, part, message));
       const again = this.#make(
         part,
@@ -251,14 +250,14 @@ class Copies {
   }
 }
 
-/** How many of the copies that were there are gone; told is what the step sent and received, if nodes did it. */
+/** Returns how many copies left a mailbox, given its counts and the step's own (null for a network fault). */
 function goneOf(
   before: number,
   after: number,
   told: { readonly sent: number; readonly received: number } | null,
 ): number {
   if (told === null) return Math.max(0, before - after);
-  // A network that holds each message once: a send of one that is there changes nothing.
+  // On a network that holds each message once, sending a message that is already there changes nothing.
   if (told.received === 0 && after >= before && after <= 1) return 0;
   return Math.min(before, Math.max(0, before + told.sent - after));
 }
@@ -267,7 +266,7 @@ function networksOf(step: TraceStep, run: MessageRun): string[] {
   return [...new Set([...run.networks, ...[...step.sent, ...step.received].map(({ network }) => network)])];
 }
 
-/** The mailboxes and channels of a network; by the messages told, when the state does not have the network. */
+/** Returns the mailboxes and channels of a network. If the state lacks it, infers them from the step's messages. */
 function partsOf(network: string, { state, sent, received }: TraceStep): Part[] {
   const value: Itf | undefined = state[network];
   const owned = value === undefined ? null : mapEntries(value);
@@ -289,7 +288,7 @@ function partsOf(network: string, { state, sent, received }: TraceStep): Part[] 
   }));
 }
 
-/** A mailbox maps messages to how often they are there (0: only remembered); a channel is a list. */
+/** Lists the messages in flight. A channel is a list; a mailbox maps messages to counts (0: only sent earlier). */
 function copiesIn(content: Itf): Itf[] {
   const counted = mapEntries(content);
   if (counted === null) return [...(listItems(content) ?? [])];
@@ -316,7 +315,7 @@ function distinct(messages: readonly Itf[]): Itf[] {
   return messages.filter((message, at) => messages.findIndex((other) => same(message, other)) === at);
 }
 
-/** The messages that are left when each of the others takes one away. */
+/** Returns the multiset difference of `messages` and `others`. */
 function without(messages: readonly Itf[], others: readonly Itf[]): Itf[] {
   const left = [...messages];
   for (const other of others) {

@@ -1,9 +1,6 @@
-/**
- * The notation in which values are printed: that of TypeScript specs, or TLA+. It is a setting of the thread, as nearly
- * every function of a report prints values.
- */
+/** Selects TypeScript or TLA+ notation for values. It is thread-wide, as nearly all report functions print values. */
 
-/** TLA+. A text that names a model value is printed without quotes. */
+/** TLA+ notation. A string that names a model value is printed without quotes. */
 export interface Notation {
   readonly modelValues: readonly string[];
 }
@@ -15,12 +12,12 @@ export function notation(): Notation | undefined {
   return current;
 }
 
-/** Sets the notation of a thread or a page that shows one spec. */
+/** Sets the notation for a thread or a page that shows only one spec. */
 export function useNotation(next: Notation | undefined): void {
   current = next;
 }
 
-/** Prints in the notation of a run. With null, in that of paths in documents, which is the same for all specs. */
+/** Calls `print` in a run's notation. Null selects TypeScript notation, which paths in JSON reports always use. */
 export function inNotation<T>(
   run: { readonly declared?: { readonly notation?: Notation } } | null,
   print: () => T,
@@ -34,7 +31,7 @@ export function inNotation<T>(
   }
 }
 
-/** Returns the position of a list's item as the spec counts it. */
+/** Converts a list index to the spec's numbering: from 0 in TypeScript, from 1 in TLA+. */
 export function position(index: number): number {
   return current === undefined ? index : index + 1;
 }

@@ -1,14 +1,10 @@
-/**
- * Text of users that cannot do anything: no control character reaches a terminal or a file, and no line of a log is
- * taken for a command of a CI system.
- */
+/** Escapes text from users, so that it has no control characters and no CI system reads it as a command. */
 
-/** Of these a format may make what it likes. */
 const BREAKS: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
 /**
- * Control characters, marks that turn the direction of what follows, and halves of surrogate pairs, by their number:
- * `\u0001`. Most formats cannot hold them. Line breaks and tabs stay.
+ * Escapes control characters, bidirectional overrides and lone surrogates as `\u0001`, because most formats cannot hold
+ * them. Keeps line breaks and tabs.
  */
 export function printable(text: string): string {
   return text.replaceAll(
@@ -17,20 +13,20 @@ export function printable(text: string): string {
   );
 }
 
-/** The same where the text must stay on its line: a line break is `\n`. */
+/** Like `printable`, but also escapes line breaks and tabs, so that the text stays on one line. */
 export function inLine(text: string): string {
   return printable(text).replaceAll(/[\n\r\t\u2028\u2029]/g, (char) => BREAKS[char] ?? byNumber(char));
 }
 
 /**
- * A line of a log that is no command. GitHub's runner takes `::error::` for one at the beginning of a line, also after
- * blanks, and `##[error]` anywhere, as other systems do with `##vso[` and `##teamcity[`.
+ * Escapes CI commands in a log line. GitHub's runner interprets `::error::` at the start of a line, even after spaces,
+ * and `##[error]` anywhere. Other systems do the same with `##vso[` and `##teamcity[`.
  */
 export function unlikeCommand(line: string): string {
   return line.replace(/^(\s*):(?=:)/, "$1\\u003a").replaceAll(/##(?=\w*\[)/g, "#\\u0023");
 }
 
-/** A text of users as one line for a terminal or a log. */
+/** Escapes text from a user as one line for a terminal or a log. */
 export function logLine(text: string): string {
   return unlikeCommand(inLine(text));
 }

@@ -1,12 +1,12 @@
-/** What a report says about a run besides the search's own result. Plain data. */
+/** The plain data that reports need about a run, in addition to the SearchResult. */
 import type { PropertyResult, SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
 
-/** What a model declares, for reports that list it or draw it. */
+/** The declarations of a model, for reports that list or draw them. */
 export interface Declared {
-  /** Set for a spec in TLA+. */
+  /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
   readonly idSets: readonly {
     readonly name: string;
@@ -16,55 +16,54 @@ export interface Declared {
   readonly variables: readonly {
     readonly name: string;
     readonly role: "cell" | "perNode" | "budget" | "history" | "mailbox" | "channel";
-    /** Names of the id sets whose members own a part of it each. */
+    /** The names of the id sets that index the variable. */
     readonly owners: readonly string[];
   }[];
   readonly actions: readonly {
     readonly name: string;
     readonly fault: boolean;
-    /** In one line; left out where nobody said it. */
+    /** A one-line description; absent if the spec gives none. */
     readonly meaning?: string;
     readonly location: Place | null;
   }[];
   readonly properties: readonly {
     readonly name: string;
     readonly kind: PropertyResult["kind"];
-    /** In one line; may be empty. */
+    /** A one-line description; may be empty. */
     readonly meaning: string;
     readonly location: Place | null;
   }[];
 }
 
-/** What a fault was applied to. Names are those of the model. */
+/** The nodes, networks, variables and actions that a fault affects, by their names in the model. */
 export interface FaultScope {
-  /** The name of its budget. */
+  /** The name of the fault's budget. */
   readonly name: string;
   readonly limit: number;
-  /** The id set whose members it happens to; left out for a fault of networks. */
+  /** The id set of the affected nodes; absent for a network fault. */
   readonly nodes?: string;
-  /** The networks that it concerns. */
   readonly networks?: readonly string[];
-  /** Variables of which a node forgets all, or what is not persistent. */
+  /** The variables that a node loses, entirely or except for their persistent fields. */
   readonly forgets?: readonly string[];
-  /** What survives: variables, and fields of them. */
+  /** The variables and fields that survive the fault. */
   readonly keeps?: readonly string[];
-  /** Actions that a node which is down does not take. */
+  /** The actions that are disabled while a node is down. */
   readonly stops?: readonly string[];
-  /** Why the node does not take them, if it has not crashed. */
+  /** The state of a node whose actions are disabled, if it is not down after a crash. */
   readonly status?: "paused" | "damaged";
-  /** Variables, and fields of them, that may get an older value back. */
+  /** The variables and fields that may revert to an older value. */
   readonly corrupts?: readonly string[];
-  /** Set for a restart in a model with clocks: no time passes in it. */
+  /** Set for a restart in a model with clocks: the restart takes no time. */
   readonly instant?: true;
-  /** Set for a fault that lasts, in a model whose time waits for busy nodes: it does so during this fault, too. */
+  /** Set if the model's clocks wait for busy nodes, and also do so while this fault lasts. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;
-  /** Networks or actions that it does not concern, each with the reason. */
+  /** The networks or actions that the fault does not affect, each with the reason. */
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
-/** The further files of a spec in TLA+, where they are given. */
+/** The configuration file and library directories of a TLA+ spec, if the user named them. */
 export interface TlaFiles {
   readonly config?: string;
   readonly library?: readonly string[];
@@ -73,80 +72,78 @@ export interface TlaFiles {
 export interface RunInfo {
   /** dscheck's version. */
   readonly version: string;
-  /** The spec's name. */
   readonly spec: string;
-  /** Its file as a user reads it. */
+  /** The spec's path, formatted for display. */
   readonly file: string;
-  /** Set for a spec in TLA+; relative to its directory. */
+  /** TLA+ only. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
-  /** Set for a spec in TLA+: warnings about its configuration. */
+  /** TLA+ only: warnings about the configuration. */
   readonly remarks?: readonly {
     readonly name: string;
     readonly message: string;
     readonly location: Place | null;
   }[];
-  /** The operators of a spec in TLA+ that give only some of the possible values, in words; left out if there are none. */
+  /** TLA+ only: descriptions of the operators that yield only some of their possible values; absent if none. */
   readonly uncovered?: readonly string[];
   /** The name of the VIEW, if one was applied. */
   readonly view?: string;
-  /** Set if a formula uses the level of a state. */
+  /** Set if a formula reads `TLCGet("level")`. */
   readonly hasLevel?: true;
   /** All parameter values, in the order of their declaration. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The command that gives the same verdict and trace again. */
+  /** The command that reproduces the verdict and trace. */
   readonly command: string;
   readonly declared: Declared;
-  /** State variables that are networks; in text their changes are told as messages sent and received. */
+  /** The state variables that are networks. Text reports show their changes as sent and received messages. */
   readonly networks: readonly string[];
-  /** State variables that are budgets; told in one line where the whole state is told. */
+  /** The state variables that are budgets. A full state shows them together on one line. */
   readonly budgets: readonly string[];
-  /** One line for each property that has one: what it means. */
+  /** The one-line description of each property, by name. */
   readonly meanings: Readonly<Record<string, string>>;
-  /** The limits of the run, which is told when it stopped at one. */
+  /** The limits of the run, for the message of a run that stopped at one. */
   readonly limits: {
     readonly states: number | null;
     readonly depth: number | null;
     readonly seconds: number | null;
     readonly memoryBytes: number;
   };
-  /** How many of the declared properties were checked, when only some were selected. */
+  /** How many of the declared properties were checked; null unless the user selected properties. */
   readonly selected: {
     readonly checked: number;
     readonly declared: number;
-    /** Those of them that were not selected, and are checked because a reduction of the spec rests on them. */
+    /** The properties that were not selected, but are checked because a reduction depends on them. */
     readonly added?: readonly AddedProperty[];
   } | null;
-  /** What the reductions of the spec rest on, as it says with `m.restsOn`; left out where it has none. */
+  /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
   /** The claims of `m.assume`; left out if there are none. */
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;
-  /** The steps after which the search began, where it did not begin at the start. */
+  /** The steps that lead to the search's first state; absent if it began at the initial states. */
   readonly startAfter?: readonly string[];
-  /** Left out where there are none. */
+  /** Absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
   readonly deadlockChecked: boolean;
   readonly audited: boolean;
 }
 
-/** A property that is checked though it was not selected. */
 export interface AddedProperty {
   readonly property: string;
-  /** The reductions of the spec that rest on it. */
+  /** The reductions that depend on the property. */
   readonly reductions: readonly string[];
 }
 
-/** `the reduction payload rests on it`. */
+/** Returns a phrase such as `the reduction payload rests on it`. */
 export function onIt(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions)} ${reductions.length === 1 ? "rests" : "rest"} on it`;
 }
 
-/** One sentence with the claims of `m.assume`. */
+/** Formats the claims of `m.assume` as one sentence. */
 export function assumedInWords(claims: readonly string[]): string {
   return `ASSUMED, not checked: ${claims.join("; ")}.`;
 }
 
-/** Why nothing holds for certain: a reduction rests on a property that is violated. Null where that is not so. */
+/** If a reduction depends on a violated property, so that no "holds" is certain, says so. Else returns null. */
 export function lostGround(
   { reductions = [] }: Pick<RunInfo, "reductions">,
   { properties }: Pick<SearchResult, "properties">,
@@ -160,13 +157,13 @@ export function lostGround(
   return null;
 }
 
-/** What `--expect` asked and whether it came so. */
+/** The outcome that `--expect` asked for, and whether the run had it. */
 export interface Expected {
   readonly outcome: string;
   readonly met: boolean;
 }
 
-/** Whether every state was explored that the bounds allow, so that counts speak of all of them. */
+/** Whether the search explored every state within the bounds and found no violation. */
 export function isComplete(result: SearchResult): boolean {
   return (
     result.stopped === null &&
@@ -176,10 +173,10 @@ export function isComplete(result: SearchResult): boolean {
   );
 }
 
-/** Whether the search saw all there is to see, also with violations, so that what it did not find is not there. */
+/** Whether the search explored every state within the bounds, with or without violations. */
 export function sawAll(result: SearchResult): boolean {
   const { stopped, failure, states, properties, violations } = result;
-  // Temporal properties are decided when all states are known.
+  // A stop by "bounds" means that a temporal property is undecided, which is known only after a full search.
   const isUndecidable = stopped?.by === "bounds";
   return (
     isComplete(result) ||

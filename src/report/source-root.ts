@@ -1,4 +1,4 @@
-/** How CI systems name files: relative to the root of the repository, with slashes. */
+/** Converts paths to the form that CI systems expect: relative to the repository's root, with slashes. */
 
 const DRIVE = /^[A-Za-z]:(?:\/|$)/;
 
@@ -9,16 +9,13 @@ export interface SourceRoot {
   readonly directory: string;
 }
 
-/**
- * A file as a reader of a repository knows it. Without a root, or for a file outside it, the path as the run has it:
- * relative to the working directory, or absolute.
- */
+/** Returns a path relative to the repository's root. Without a root, or outside it, only normalizes the slashes. */
 export function repositoryPath(file: string, source: SourceRoot | undefined): string {
   const path = slashed(file);
   if (source === undefined) return path;
   const absolute = simplified(isAbsolute(path) ? path : `${slashed(source.directory)}/${path}`);
   const root = simplified(slashed(source.root));
-  // Windows ignores case: an editor may start a shell in c:/, and git says C:/.
+  // Windows ignores case: an editor may start a shell in c:/ while git reports C:/.
   const folded = (text: string): string => (DRIVE.test(root) ? text.toLowerCase() : text);
   return folded(absolute).startsWith(folded(`${root}/`)) ? absolute.slice(root.length + 1) : path;
 }
@@ -39,7 +36,7 @@ function slashed(path: string): string {
   return path.replaceAll("\\", "/");
 }
 
-/** Without `.`, `..` and empty parts. */
+/** Resolves `.` and `..`, and removes empty segments. */
 function simplified(path: string): string {
   const parts: string[] = [];
   for (const part of path.split("/")) {

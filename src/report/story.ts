@@ -1,6 +1,6 @@
 /**
- * What made a run fail, in a few sentences: the values that decided, when they came to be, and the faults on the way there
- * with what would have happened without them. For whoever has not seen the spec; the trace tells the rest.
+ * Summarizes a counterexample in a few sentences, for readers who do not know the spec: the values that caused the
+ * failure, the steps that wrote them, and the faults that contributed.
  */
 import type { Cause, Violation } from "../walk/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
@@ -10,14 +10,13 @@ import { listed, plural } from "./layout.ts";
 import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 
-/** Values that are told, and characters of one. */
+/** The maximum number of values in a summary, and of characters in each value. */
 const VALUES_MAX = 4;
 const VALUE_LENGTH_MAX = 100;
 
-/** Faults that are told. */
 const FAULTS_MAX = 2;
 
-/** No sentence where the causes are not known; of a temporal property, what stays undone. */
+/** Returns the sentences of the summary; none if the causes are unknown. For a lasso, see `undone` in lasso.ts. */
 export function storyOf(
   violation: Violation,
   run: Pick<RunInfo, "budgets"> & Partial<Pick<RunInfo, "declared">>,
@@ -37,7 +36,7 @@ export function storyOf(
   ]).filter((text) => text !== "");
 }
 
-/** `, a fault (restart)`: by the budget that it is of. */
+/** Returns a suffix such as `, a fault (restart)`, which names the budget spent; "" if the step is no fault. */
 function faultText({ trace }: Violation, step: number, budgets: readonly string[]): string {
   if (!trace[step].fault) return "";
   const [before, after] = [trace[step - 1].state, trace[step].state];
@@ -45,7 +44,7 @@ function faultText({ trace }: Violation, step: number, budgets: readonly string[
   return spent.length === 0 ? ", a fault" : `, a fault (${spent.join(", ")})`;
 }
 
-/** What the failure itself needed, in the order in which it came to be. */
+/** Returns the direct causes of the failure, without duplicates, in the order of their steps. */
 function deciding(causes: readonly Cause[]): Cause[] {
   const own = causes.filter(({ by }) => by === null);
   return own
@@ -65,7 +64,7 @@ function decidingValues(causes: readonly Cause[], faultAt: (step: number) => str
   return `It failed because ${listed(told)}${more === 0 ? "" : `, after ${plural(more, "other change")}`}.`;
 }
 
-/** The first thing that each fault changed and that mattered to a later step. */
+/** Returns one cause for each fault that affected a later step and is not itself a direct cause. */
 function faultCauses({ trace }: Violation, causes: readonly Cause[]): Cause[] {
   const isTold = new Set(deciding(causes).map(({ step }) => step));
   const steps = [...new Set(causes.map(({ step }) => step))].filter(
@@ -77,7 +76,7 @@ function faultCauses({ trace }: Violation, causes: readonly Cause[]): Cause[] {
     .slice(0, FAULTS_MAX);
 }
 
-/** A field says more than the record that it is in. */
+/** Orders causes by the length of their values, because a field is more specific than its record. */
 function byDetail(a: Cause, b: Cause): number {
   return format(a.after).length - format(b.after).length || (a.what < b.what ? -1 : 1);
 }
@@ -102,7 +101,7 @@ function faults(
   });
 }
 
-/** What changed, in a value that has parts: `server[n1].log[1] became {term: 2}`. */
+/** Describes a change, down to the changed part if there is only one: `server[n1].log[1] became {term: 2}`. */
 function changeOf({ what, before, after }: Cause): string {
   const changes = changesOf({ [what]: before }, { [what]: after });
   const [change] = changes;

@@ -1,7 +1,4 @@
-/**
- * Warnings: what a reader should know before relying on a verdict. They do not change the verdict. Every report of a
- * run has them, and the JSON document has them in this form. Each has a place in the spec, if one is known.
- */
+/** Warnings that a reader should see before relying on a verdict. They never change the verdict. */
 import type { SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
 import { isTemporal } from "./lasso.ts";

@@ -1,13 +1,12 @@
 /**
- * Lets one process at a time search with a directory of checkpoints: two would remove each other's files.
+ * Locks a checkpoint directory, because two searches in it would remove each other's files.
  *
- * The process that searches holds the file `checkpoint.lock`, which names the process, and writes it again every few
- * seconds. If a process was killed, the next one takes its lock over. It does so at once if it can see that the process
- * is gone: on the same machine, not restarted since, and in the same container. Otherwise it does so when the file has
- * not been written for a minute.
+ * The holder writes its identity to `checkpoint.lock`, and rewrites the file every few seconds. Another process may
+ * break the lock at once if it can see that the holder is dead (same machine, same boot, same container), and otherwise
+ * when the file has not been written for a minute.
  *
- * It does not notice a process on another machine that was suspended for longer than that. Then a checkpoint may be
- * damaged, which its checksum shows. Results are not affected.
+ * So a holder on another machine that is suspended for over a minute can lose its lock. That may damage a checkpoint,
+ * but the checksum detects the damage, and results are not affected.
  */
 import { randomUUID } from "node:crypto";
 import {
@@ -34,10 +33,10 @@ const SILENT_MS_MAX = 60_000;
 
 interface Holder {
   readonly pid: number;
-  /** When the process was started, as the system counts it. Another process may later get the same number. */
+  /** The process's start time as the system reports it, or null. It guards against reuse of the pid. */
   readonly started: string | null;
   readonly host: string;
-  /** Names the system in which process numbers mean the same; see `placeHere`. */
+  /** Identifies the host, boot and namespace in which `pid` is valid; see `placeHere`. */
   readonly place: string;
 }
 
@@ -49,14 +48,14 @@ export function lockCheckpoint(directory: string): () => void {
   const path = join(directory, LOCK);
   const { pid } = process;
   const me: Holder = { pid, started: startOf(pid), host: hostname(), place: placeHere() };
-  // The text is different from that of any other lock, also one of this process.
+  // The random id makes the text differ from every other lock, including locks of this process.
   const text = `${JSON.stringify({ ...me, id: randomUUID() })}\n`;
   const file = create(path, text, directory);
   const renew = setInterval(() => {
     try {
       writeSync(file, text, 0);
     } catch {
-      // The disk may fail for a moment, and the search goes on.
+      // A transient disk error must not stop the search.
     }
   }, RENEWED_MS).unref();
   return () => {
@@ -66,7 +65,7 @@ export function lockCheckpoint(directory: string): () => void {
       if (readFileSync(path, "utf8") === text) rmSync(path);
       rmdirSync(directory);
     } catch {
-      // The directory has a checkpoint in it, or is gone.
+      // The directory still holds a checkpoint, or is already gone.
     }
   };
 }
@@ -86,7 +85,7 @@ function create(path: string, text: string, directory: string): number {
   }
 }
 
-/** Removes the lock of a process that is gone. Throws a UserError if it is not, or may not be. */
+/** Removes the lock of a dead process. Throws a UserError if the holder is, or may be, alive. */
 function takeOver(path: string, directory: string): void {
   let text: string;
   let silentMs: number;
@@ -102,7 +101,7 @@ function takeOver(path: string, directory: string): void {
   const gone = isGone(holder);
   if (gone === false || (gone === null && silentMs <= SILENT_MS_MAX))
     throw new UserError(EXIT.option, `${directory} is in use by ${whoHolds(holder, gone === null, path)}`);
-  // Another process may have taken the lock over since it was read. Then this gives it back.
+  // Another process may have acquired the lock since we read it. In that case, put its lock file back.
   const removed = `${path}.${randomUUID()}`;
   try {
     renameSync(path, removed);
@@ -124,7 +123,7 @@ function whoHolds(holder: Holder | null, isUnsure: boolean, path: string): strin
 function isGone(holder: Holder | null): boolean | null {
   if (holder === null || holder.place !== placeHere()) return null;
   if (holder.started !== null) return startOf(holder.pid) !== holder.started;
-  // Another process may have its number by now.
+  // Without a start time, an existing pid proves nothing: it may have been reused.
   return hasNone(holder.pid) ? true : null;
 }
 
@@ -146,9 +145,8 @@ function fileTimeNow(path: string): number {
   return mtimeMs;
 }
 
-// --- processes: Linux tells when one was started, other systems only whether a number is in use ---------------------
 
-/** Returns the host, with the start of its system and the container's own numbering of processes. */
+/** Returns the host name and, on Linux, the boot id and the pid namespace. */
 function placeHere(): string {
   const told = [hostname()];
   try {
@@ -160,11 +158,11 @@ function placeHere(): string {
   return told.join(" ");
 }
 
-/** Returns when a process was started; null if there is no such process, or the system does not tell. */
+/** Returns the start time of a process; null if there is no such process, or on systems other than Linux. */
 function startOf(pid: number): string | null {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, "utf8");
-    // The name may have blanks in it. After it come the state and, as field 22 of the line, the start time.
+    // The process name may contain spaces. It is followed by the state; field 22 of the line is the start time.
     const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
     return /[ZX]/.test(fields[0]) ? null : fields[19];
   } catch {

@@ -1,6 +1,6 @@
 /**
- * Which search a checkpoint belongs to, and what becomes of it. A directory is the one that the user named; upgrade/versions.ts
- * says where in it each version has its files.
+ * Finds, validates and removes checkpoints. Each version of dscheck has its own directory in the one that the user
+ * named; see versions.ts.
  */
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
@@ -23,19 +23,16 @@ import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
 /** The search that a checkpoint belongs to. */
 export interface CheckpointAbout extends SearchedSpec {
-  /** Whether states for which memory had no room are stored there. */
+  /** Whether the directory also stores the states that did not fit in memory (`--disk`). */
   readonly isDisk: boolean;
 }
 
-/**
- * Returns what a checkpoint in this directory stores. The path is relative to the directory, so it still leads to the
- * spec if both are moved together.
- */
+/** Returns `about` as it is stored, with the spec's path relative to `directory` so that both can be moved together. */
 export function writtenIn(directory: string, about: CheckpointAbout): CheckpointAbout {
   return { ...about, path: relative(resolve(directory), about.path).replaceAll("\\", "/") };
 }
 
-/** Returns what a manifest says of its search. One of format 1 has an absolute path, and less to compare. */
+/** Returns the search that a manifest describes. Format 1 stores an absolute path, and lacks some fields. */
 export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
   const stored = about as CheckpointAbout;
   const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
@@ -43,7 +40,7 @@ export function aboutIn(directory: string, { about, engine }: Manifest): Checkpo
 }
 
 export interface FoundCheckpoint {
-  /** Where its files are. */
+  /** The directory that holds the checkpoint's files. */
   readonly place: string;
   readonly manifest: Manifest;
   readonly about: CheckpointAbout;
@@ -62,9 +59,8 @@ export function checkpointIn(directory: string): FoundCheckpoint {
 }
 
 /**
- * Checks the directory of a search that begins. Throws a UserError if the search would write over the checkpoint of
- * another one, cannot write there, or could not be resumed later. A search that only needs the disk for its states may
- * begin even if it cannot be resumed.
+ * Prepares the directory for a new search. Throws a UserError if it holds another checkpoint, is not writable, or the
+ * search could not be resumed later. `--disk` may start a search that cannot be resumed, as it needs the space.
  */
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
   const reader = now.isDisk ? null : readerOf(now);
@@ -83,12 +79,12 @@ export function expectNoCheckpoint(directory: string, now: CheckpointAbout): voi
   prepareCheckpoint(directory);
 }
 
-/** Makes the directory. Throws a UserError if nothing can be written there. */
+/** Creates the directory. Throws a UserError if it is not writable. */
 export function prepareCheckpoint(directory: string): void {
   wrong(() => prepareDirectory(directory));
 }
 
-/** Throws a UserError that names the difference if the checkpoint is of another search. */
+/** Throws a UserError that names the difference if the checkpoint belongs to a different search. */
 export function expectSameSearch(directory: string, about: SearchedSpec, now: SearchedSpec): void {
   const difference = differenceFrom(about, now);
   if (difference === null) return;
@@ -100,8 +96,8 @@ export function expectSameSearch(directory: string, about: SearchedSpec, now: Se
 }
 
 /**
- * Called after the result was reported. Removes this version's checkpoint if the search has come to its end. Returns a line
- * about what is left in the directory; null if there is nothing to say.
+ * Removes this version's checkpoint if the search has finished. Call it after the result was reported. Returns a
+ * message about what remains in the directory, or null.
  */
 export function settleCheckpoint(directory: string, result: SearchResult, keepGoing: boolean): string | null {
   const own = ownDirectory(directory);
@@ -124,7 +120,7 @@ function removeIfEmpty(directory: string): void {
   try {
     rmdirSync(directory);
   } catch {
-    // It holds other files, or is gone.
+    // The directory holds other files, or is already gone.
   }
 }
 

@@ -1,8 +1,7 @@
 /**
- * Tells whether something stored belongs to the same search: of the same spec, with the options that decide the result.
- * It compares source files, and not the bundle, which depends on the build of dscheck.
- *
- * Within one build of dscheck it compares bundles as well: they are equal if only comments differ.
+ * Decides whether a stored result or checkpoint belongs to the same spec and options. It compares source files, because
+ * the bundle depends on the build of dscheck. Within one build, equal bundles also suffice, so edits to comments do not
+ * count as changes.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
@@ -29,7 +28,7 @@ import { packageVersion } from "../version.ts";
 export interface SearchedSpec {
   /** The version of dscheck. */
   readonly version: string;
-  /** The hash of this very build of dscheck. */
+  /** The hash of this build of dscheck. */
   readonly tool: string;
   /** See src/formats.ts. */
   readonly engine: number;
@@ -39,18 +38,15 @@ export interface SearchedSpec {
   readonly code: string;
   /** Source files, relative to the spec's directory, with their hashes. */
   readonly files: readonly (readonly [name: string, hash: string])[];
-  /** The hash of what else decides the bundle: where imports lead, and `tsconfig.json`. Empty if it is not known. */
+  /** The hash of the bundle's other inputs: the targets of imports, and `tsconfig.json`. Empty if unknown. */
   readonly settings: string;
-  /** Environment variables that the spec may ask for, with hashes of their values. */
+  /** The environment variables that the spec may read, with hashes of their values. */
   readonly environment: readonly (readonly [name: string, hash: string])[];
   /** The environment variables and files that the search has read. */
   readonly variablesRead?: VariablesRead;
-  /**
-   * Source files that import modules which read files or the network. What they read is in no hash, and may have
-   * changed.
-   */
+  /** Source files that import Node.js modules for files or the network. No hash covers the data that they read. */
   readonly readers: readonly string[];
-  /** The words that the command takes after the file for the same result. */
+  /** The command-line arguments, after the file name, that reproduce the result. */
   readonly words: readonly string[];
 }
 
@@ -80,10 +76,7 @@ export async function searchedSpec(
   };
 }
 
-/**
- * Returns the name of a file relative to a directory. For a file of a package the name begins at `node_modules`,
- * wherever that is.
- */
+/** Returns a file's path relative to `directory`. For a file of a package, the path begins at `node_modules`. */
 function nameFrom(directory: string, file: string): string {
   const name = relative(directory, file).replaceAll("\\", "/");
   const inPackage = name.lastIndexOf("node_modules/");
@@ -92,7 +85,7 @@ function nameFrom(directory: string, file: string): string {
 
 const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg", ".launch"];
 
-/** Git may change how lines end. In code and JSON that means nothing; other files are data. */
+/** Reads a file for hashing. Normalizes line endings, which git may change, in code and JSON but not in data files. */
 function contentOf(file: string): string | Uint8Array {
   return TEXTS.includes(extname(file))
     ? readFileSync(file, "utf8").replaceAll("\r\n", "\n")
@@ -105,9 +98,7 @@ function linksOf(directory: string, { links }: BundleFile): string[] {
   );
 }
 
-/**
- * Returns the text of the `tsconfig.json` nearest to each source file, and of those that it extends by a relative path.
- */
+/** Returns the text of each source file's nearest `tsconfig.json`, and of the files it extends by relative path. */
 function compilerSettings({ inputs }: BundleFile): string[] {
   const found = new Map<string, string>();
   const add = (file: string): void => {
@@ -128,10 +119,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
   return [...found.values()].sort();
 }
 
-/**
- * Returns why a search cannot go on from a stored one, to follow "the checkpoint", and what to do about it. Returns
- * null if it can.
- */
+/** Returns why a stored search cannot be resumed, worded to follow "the checkpoint", and a remedy; null if it can. */
 export function differenceFrom(
   about: SearchedSpec,
   now: SearchedSpec,
@@ -155,7 +143,7 @@ export function differenceFrom(
   return null;
 }
 
-/** Returns the first source file that is different, or what else differs; null if the spec is the same. */
+/** Returns the name of the first source file or setting that has changed; null if the spec is the same. */
 export function changedFile(about: SearchedSpec, now: SearchedSpec): string | null {
   if (about.tool === now.tool && about.code === now.code) return null;
   const before = new Set(about.files.map((file) => file.join(" ")));
@@ -172,9 +160,7 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
 
 export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
 
-/**
- * Returns why it is not known whether a spec is the same as before, as "that may read files ..."; null if it is known.
- */
+/** Returns a phrase "that may read files ..." if the spec may have inputs that no hash covers; else null. */
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
   const [first] = readers;
   if (first === undefined) return null;

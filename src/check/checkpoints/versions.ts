@@ -1,8 +1,7 @@
 /**
- * Where each version of dscheck keeps its search in the directory that a user names.
- *
- * The first version writes into the directory itself. Any other one writes into a subdirectory with its own name, and only
- * reads the rest. So every version still finds its files, and `resume` with one directory serves all of them.
+ * Locates the checkpoint of each version of dscheck in the directory that the user names. The first version writes to
+ * the directory itself. Every other version writes to a subdirectory named after it, and only reads the rest. So
+ * `resume` with the same directory works in all versions.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,11 +17,11 @@ export interface OtherSearch {
   readonly version: string;
   readonly engine: number;
   readonly states: number;
-  /** Whether it has a format or corrections that this version lacks. */
+  /** Whether the checkpoint has a newer format or engine than this version. */
   readonly isLater: boolean;
 }
 
-/** Returns the searches of other versions. The first is the best one to continue. */
+/** Returns the checkpoints of other versions, with the best one to resume first. */
 export function otherSearches(directory: string): OtherSearch[] {
   return [directory, ...subdirectories(directory)]
     .flatMap((place) => otherSearchIn(place) ?? [])
@@ -37,7 +36,7 @@ export function ownDirectory(directory: string): string {
   return otherSearches(directory).length === 0 ? directory : beside;
 }
 
-/** Returns the directory of the checkpoint that `resume` reads: that of this version, if it has one. */
+/** Returns the directory of the checkpoint that `resume` reads. This version's own checkpoint takes precedence. */
 export function resumedDirectory(directory: string): string {
   const own = ownDirectory(directory);
   return hasManifest(own) ? own : (otherSearches(directory)[0]?.directory ?? own);
@@ -58,7 +57,7 @@ function subdirectories(directory: string): string[] {
   }
 }
 
-/** Reads only the fields that every format has. A manifest that is not JSON is of no use to any version. */
+/** Reads only the fields that all formats share. Returns null if the manifest is unreadable or is this version's. */
 function otherSearchIn(directory: string): OtherSearch | null {
   let fields: { format?: unknown; engine?: number; states?: number; about?: { version?: string } } | null;
   try {

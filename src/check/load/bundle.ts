@@ -1,8 +1,6 @@
 /**
- * A bundle is a spec and all its imports as one linted module that every worker thread can import.
- *
- * The module is a file in a directory of its own under the system's temporary directory; it is removed
- * when the owner disposes of it, and at the latest when the process exits.
+ * A bundle is a spec and all its imports as one linted module that every worker thread can import. The module is in a
+ * temporary directory, which is removed by `dispose`, or at the latest when the process exits.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
@@ -17,32 +15,28 @@ import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
 import { type Locator, locator } from "./source-map.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 
-/** By directory: all bundles that are not disposed of; null while one is being made. */
+/** All live bundles by directory; null while a bundle is being built. */
 const bundles = new Map<string, Bundle | null>();
 
-/** Another thread needs these to open a bundle on disk. */
+/** The data that another thread needs to open a bundle. */
 export interface BundleFile {
-  /** The module, with its source map beside it. */
+  /** The path of the module. Its source map is next to it. */
   readonly file: string;
-  /** The source files in it; absolute, in order. */
+  /** The absolute paths of the source files, sorted. */
   readonly inputs: readonly string[];
-  /** Source files outside of packages that import a module with which files or the network can be read, or one by a computed name. */
+  /** The spec's own files that import a Node.js module for files or the network, or a module by a computed name. */
   readonly readers: readonly string[];
-  /** The files that imports of source files lead to, without those in packages; all absolute. */
+  /** The imports of the spec's own files (not of packages), resolved to absolute paths. */
   readonly links: readonly Link[];
 }
 
 export interface Bundle extends BundleFile, Locator {
-  /** URL of the module. */
   readonly url: string;
   /** Removes the module's file. */
   readonly dispose: () => void;
 }
 
-/**
- * Returns the first place in a loaded spec that the stack of an error names, as `specs/raft.ts:12`; null if it names
- * none.
- */
+/** Returns the first location in a loaded spec on an error's stack, such as `specs/raft.ts:12`; null if none. */
 export function placeInSpec(thrown: unknown): string | null {
   for (const bundle of bundles.values()) {
     const place = bundle?.locateError(thrown) ?? null;
@@ -65,7 +59,7 @@ export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<
   return compiledFiles(path);
 }
 
-/** `rules`: lint rules to apply besides the usual ones. */
+/** Compiles and lints a TypeScript or JavaScript file. `rules` are applied in addition to the usual lint rules. */
 export async function bundle(
   path: string,
   texts: Texts = new Map(),
@@ -86,8 +80,7 @@ export async function bundle(
     ]);
     const inputs = filesOf(metafile);
     const text = readFileSync(file, "utf8");
-    // The compiler writes this character for what is not UTF-8. In comments, which are not in the bundle, it does no
-    // harm.
+    // esbuild writes U+FFFD for invalid UTF-8. Invalid bytes in comments are harmless, and never reach the bundle.
     if (text.includes("\ufffd")) refuseEncoding(inputs);
     const own = inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))

@@ -1,10 +1,9 @@
 /**
  * Compiles a spec and its imports into one module, with esbuild.
  *
- * `dscheck` and `immutable` are not bundled: the module refers to this package and to the one immutable
- * that the engine uses, so that a spec's values are the engine's values, whatever the spec's own directory
- * has installed. Their names are listed in the bundle, so that a misspelt import is found while bundling,
- * with its line. `Record`, `update` and `updateIn` are those of src/spec/immutable.ts.
+ * `dscheck` and `immutable` stay external, and resolve to the instances that the engine uses, whatever is installed
+ * next to the spec. Their exports are listed by name, so that esbuild reports a misspelt import with its line.
+ * `Record`, `update` and `updateIn` come from src/spec/immutable.ts.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -17,7 +16,7 @@ import { refuseEncoding } from "./encoding.ts";
 import { filesOf } from "./metafile.ts";
 import { importCandidates } from "./spec-path.ts";
 
-// The directory of this package, from src/check/load as from dist/check/load. Threads import the built package.
+// The package root, from both src/check/load and dist/check/load. Threads always import the built package.
 const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
 const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
@@ -25,10 +24,10 @@ export const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).h
 // The copy that the engine uses; see src/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
-/** The places of dscheck and Immutable.js in a bundle. They depend on the machine, and have no effect on a result. */
+/** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
 export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL, RUNTIME_URL];
 
-/** The name of the entry point, instead of the path of the file: in that, esbuild reads * as a pattern. */
+/** A placeholder for the entry point. In a real path, esbuild would treat `*` as a glob. */
 const ENTRY = "entry";
 
 const BUILD_OPTIONS = {
@@ -43,7 +42,7 @@ const BUILD_OPTIONS = {
   logLevel: "silent",
 } satisfies BuildOptions;
 
-/** Texts that are used instead of those of files, by path. */
+/** Replacement contents for source files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
 /** Writes the module and its source map. */
@@ -58,7 +57,7 @@ export async function compile(path: string, outfile: string, texts: Texts): Prom
       charset: "utf8",
       // CommonJS packages in the bundle call require() for Node's own modules.
       banner: {
-        // Written in pieces, because packing replaces `import.meta.url` by the place of this module.
+        // `import.meta.url` is written in pieces, because src/pack.js would otherwise replace it.
         js: `import { createRequire as __createRequire } from "node:module"; const require = __createRequire(${["import", "meta", "url"].join(".")});`,
       },
       plugins: [entryIs(path), ownPackages(), ...(texts.size === 0 ? [] : [otherTexts(texts)])],
@@ -67,20 +66,17 @@ export async function compile(path: string, outfile: string, texts: Texts): Prom
   } catch (error) {
     throw describeFailure(path, error);
   }
-  // esbuild's process is left running: it ends with this one and keeps nothing alive, and a process that has
-  // reserved memory for a search may not be able to start another.
+  // Leave esbuild's process running. It exits with this process and does not keep it alive, and a process that has
+  // reserved memory for a search may be unable to start a new one.
 }
 
 export interface BundledFiles {
   readonly files: readonly string[];
-  /** False when the spec does not compile, so that there may be more. */
+  /** False if the spec does not compile; `files` may then be incomplete. */
   readonly complete: boolean;
 }
 
-/**
- * Returns the files whose change may change the bundle of a spec: those in it, and those that relative imports lead to,
- * also if there is no such file yet. If the spec does not compile, returns the files that it found.
- */
+/** Returns the files in a spec's bundle, and all files that its relative imports may name, even missing ones. */
 export async function compiledFiles(path: string): Promise<BundledFiles> {
   const { build } = esbuild();
   const found = new Set([path]);
@@ -108,7 +104,7 @@ export async function compiledFiles(path: string): Promise<BundledFiles> {
   }
 }
 
-/** Returns TypeScript as JavaScript. Throws an Error with the text of the first mistake. */
+/** Compiles TypeScript to JavaScript. Throws an Error with the first compiler message. */
 export async function withoutTypes(text: string): Promise<string> {
   try {
     return (await esbuild().transform(text, { loader: "ts", target: "es2023", logLevel: "silent" })).code;
@@ -117,16 +113,13 @@ export async function withoutTypes(text: string): Promise<string> {
   }
 }
 
-/** Returns a module without comments, and without blanks that mean nothing. */
+/** Strips comments and insignificant whitespace from a module. */
 export async function withoutBlanks(text: string): Promise<string> {
   const options = { loader: "js", minifyWhitespace: true, legalComments: "none", charset: "utf8" } as const;
   return (await esbuild().transform(text, { ...options, target: "esnext", logLevel: "silent" })).code;
 }
 
-/**
- * Loads esbuild when it is first needed. It uses require(), because for an import Node.js would read all of it in
- * search of names.
- */
+/** Loads esbuild lazily. require() is faster than an import, for which Node.js would scan the file for exports. */
 function esbuild(): typeof import("esbuild") {
   return createRequire(import.meta.url)("esbuild");
 }
@@ -181,10 +174,7 @@ function otherTexts(texts: Texts): Plugin {
   };
 }
 
-/**
- * Returns a module that exports what another one does. Those of dscheck and Immutable.js are packed, and end with the
- * list of their exports: to read it is faster than to load them.
- */
+/** Returns a module that re-exports a packed module. Parsing the export list at its end is faster than importing it. */
 function reExport(url: string, without: readonly string[]): string {
   const text = readFileSync(fileURLToPath(url), "utf8");
   const list = /\{([^}]*)\}/.exec(text.slice(text.lastIndexOf("\nexport {")))![1];
@@ -193,10 +183,7 @@ function reExport(url: string, without: readonly string[]): string {
   return `export { ${kept.join(", ")} } from ${JSON.stringify(url)};`;
 }
 
-/**
- * Returns a column from 1, in UTF-16 units as everywhere else. esbuild counts bytes of UTF-8 from 0 (its API,
- * `Location`).
- */
+/** Converts esbuild's column (UTF-8 bytes from 0) to the one that dscheck uses (UTF-16 units from 1). */
 function columnOf({ lineText, column }: Location): number {
   return Buffer.from(lineText).subarray(0, column).toString().length + 1;
 }

@@ -1,8 +1,8 @@
 /**
- * Hashes of what decides a result: the code of a spec, what it can read of the environment, and dscheck itself.
+ * Hashes the inputs that decide a result: the spec's code, the environment that it reads, and dscheck itself.
  *
- * Data that a spec in TypeScript reads from files or from the network is in no hash. A bundle names the files that could do so
- * (`BundleFile.readers`), and results and checkpoints of such a spec are not used for another run.
+ * No hash covers data that a TypeScript spec reads from files or the network. `BundleFile.readers` lists the source
+ * files that might do so, and the results and checkpoints of such a spec are never reused.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -20,22 +20,21 @@ export function hashOf(content: string | Uint8Array): string {
 }
 
 /**
- * Returns the hash of a bundle without comments, and without the places where dscheck and Immutable.js are installed.
- * All other text counts as it is: a string that a spec compares may look like a URL or like a comment.
+ * Hashes a bundle without its comments and without the installation paths of dscheck and Immutable.js. All other text
+ * is hashed unchanged, because a string in the spec may look like a URL or a comment.
  */
 export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<string> {
   const code = await withoutBlanks(readPrinted(file).text);
   const urls = OWN_URLS.map((url) => url.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
-  // Every second piece is one of the URLs, and its number stands for it. So two bundles have one hash only if all other
-  // text is equal.
+  // Every second piece is a URL. Replacing it by its index in a JSON array cannot collide with any other text.
   const pieces = code.split(new RegExp(`(${urls.join("|")})`));
   return hashOf(JSON.stringify(pieces.map((piece, at) => (at % 2 === 0 ? piece : OWN_URLS.indexOf(piece)))));
 }
 
 /**
- * Returns the environment variables that a spec may ask for, with hashes of their values: those whose names are words
- * of its code. Returns none if the code never names `process`. This is only a guess, by which results for different
- * values are stored side by side; `variablesRead` decides whether a result is valid.
+ * Guesses the environment variables that a spec reads, and hashes their values: if the code mentions `process`, all
+ * variables whose names occur in it. The guess only lets results for different values be cached side by side.
+ * `variablesRead` decides whether a result is valid.
  */
 export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: string, hash: string][] {
   const words = new Set(readPrinted(file).text.match(/[A-Za-z_]\w*/g));
@@ -46,7 +45,7 @@ export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: st
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Environment variables and the files of load/data-files.ts by name, with hashes of their values. */
+/** The names of environment variables and data files (load/data-files.ts), with hashes of their contents. */
 export type VariablesRead = readonly (readonly [name: string, hash: string])[];
 
 /** Returns the environment variables and files that the workers have read since a spec was bundled. */
@@ -54,7 +53,7 @@ export function variablesRead({ file }: Pick<BundleFile, "file">): VariablesRead
   return [...environmentReads(file).map((name) => [name, variableHash(name)] as const), ...filesRead(file)];
 }
 
-/** Returns "the environment variable X" for the variable that has another value now; null if none has. */
+/** Returns "the environment variable X" for a variable whose value has changed since it was read; null if none has. */
 export function changedVariable(read: VariablesRead): string | null {
   const [name] =
     read.findLast(([name, hash]) => pathOfRead(name, "") === null && variableHash(name) !== hash) ?? [];
@@ -75,12 +74,12 @@ function variableHash(name: string): string {
   );
 }
 
-/** Shells put the path of the command there. In code the name stands for something unused. */
+/** Shells set `_` to the path of the command. In code, `_` is usually just an unused variable. */
 const LAST_COMMAND = "_";
 
 let tool: string | null = null;
 
-/** Returns the hash of dscheck as it runs, with Immutable.js. It also tells builds apart that have the same version. */
+/** Hashes the running build of dscheck and Immutable.js. Two builds of the same version can have different hashes. */
 export function toolHash(): string {
   if (tool !== null) return tool;
   const directory = fileURLToPath(new URL("../../../dist/", import.meta.url));

@@ -1,4 +1,3 @@
-/** The encoding of source files. */
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { utf16Of } from "../../report/decoded.ts";

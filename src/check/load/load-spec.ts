@@ -1,4 +1,4 @@
-/** From a spec file to its Spec and Model: bundles, imports and checks it. Errors say in one line what is wrong. */
+/** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
 
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { whileTold } from "../../search/spec-calls.ts";
@@ -18,14 +18,14 @@ import type { TlaFiles } from "./tla-files.ts";
 
 export interface LoadedFile {
   readonly spec: Spec;
-  /** The path as a user reads it. */
+  /** The spec's path, formatted for display. */
   readonly file: string;
   readonly bundle: Bundle;
   /** Checks parameter values and fills in the defaults. */
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
   /** Declares the model for resolved parameter values. */
   instantiate(values: Readonly<Record<string, ParameterValue>>): Model;
-  /** Returns a location that the spec's definitions remember as `specs/raft.ts:123`. */
+  /** Formats a location in the bundle as a source location, such as `specs/raft.ts:123`. */
   place(location: SourceLocation | null): string | null;
   dispose(): void;
 }
@@ -41,12 +41,12 @@ export async function loadSpec(given: string | URL, files: TlaFiles = {}): Promi
   }
 }
 
-/** Loads the spec in a bundle. `file`: the path as a user reads it. */
+/** Loads the spec from a bundle. `file` is the spec's path, formatted for display. */
 export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFile> {
   return loadedFile(file, bundled, await importSpec(file, bundled));
 }
 
-/** Returns the default export of any file. The file is bundled as specs are. */
+/** Bundles any file like a spec, and returns its default export. */
 export async function loadDefaultExport(path: string): Promise<unknown> {
   const bundled = await bundle(path);
   try {
@@ -70,10 +70,7 @@ async function importSpec(file: string, bundled: Bundle): Promise<Spec> {
 
 let importing: string | null = null;
 
-/**
- * Returns the file whose module is being imported, or null. If a module awaits something that never happens, its thread
- * has nothing left to do and ends; this says why.
- */
+/** Returns the file that is being imported, or null. It explains a thread that exits at a top-level await. */
 export function fileBeingImported(): string | null {
   return importing;
 }
@@ -119,7 +116,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
       try {
         return whileTold("model()", () => withoutNondeterminismNow(bundled, () => spec.instantiate(values)));
       } catch (error) {
-        // The command asks for a fault that the model cannot have.
+        // The user asked for a fault that the model cannot have.
         if (error instanceof ParameterError) throw new UserError(exitCodeOfError(error), error.message);
         throw failure(file, bundled, error, "threw while the model was declared");
       }
@@ -129,10 +126,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
   };
 }
 
-/**
- * Returns an error of one line with the place in the spec. The text of a SpecError says what is wrong; others need the
- * context.
- */
+/** Returns a one-line error with the location in the spec. `when` adds context unless the error is a SpecError. */
 function failure(file: string, bundled: Bundle, error: unknown, when: string): Error {
   if (error instanceof UserError) return error;
   const placed = placedError(error);
@@ -145,7 +139,7 @@ function failure(file: string, bundled: Bundle, error: unknown, when: string): E
   return new UserError(EXIT.spec, `${where}: ${what}`, place);
 }
 
-/** Returns where the methods that a spec can use are listed, if it called one that does not exist. */
+/** Returns a pointer to the API reference if the spec called a method that does not exist; else "". */
 function hintFor(error: unknown): string {
   return error instanceof TypeError && error.message.endsWith("is not a function")
     ? `; all that a spec can use is in ${documentPath("REFERENCE.md")}`

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Metafile } from "esbuild";
 import type { SourceFile } from "../../guard/lint/parsed-module.ts";
 
-/** Modules of Node.js with which a spec can read what is not in its bundle. `module` has createRequire(). */
+/** Node.js modules that let a spec read data from outside its bundle. `module` is listed for createRequire(). */
 const READING = /^(node:)?(fs|child_process|dgram|http|http2|https|module|net|sqlite|tls)(\/|$)/;
 
 export interface Link {
@@ -12,7 +12,7 @@ export interface Link {
   readonly to: string;
 }
 
-/** The name of a virtual module begins with a namespace and a colon. Other names are relative to the working directory. */
+/** Virtual modules are named `namespace:path`. Files are named relative to the working directory. */
 const isFile = (name: string): boolean => !/^[\w-]{2,}:/.test(name);
 
 const isOwn = (name: string): boolean => isFile(name) && !name.split("/").includes("node_modules");

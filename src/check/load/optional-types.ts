@@ -1,10 +1,9 @@
 /**
- * Finds the properties that a spec's types declare as optional: `{ slow?: boolean }`. A bundle has no types. Tokens suffice for
- * this, and cost less than parsing TypeScript.
+ * Finds the properties that a spec's types declare as optional, as in `{ slow?: boolean }`. It scans the source files,
+ * because a bundle has no types. Tokens suffice for this, and cost less than parsing TypeScript.
  */
 import { tokensOf } from "../../guard/lint/syntax.ts";
 
-/** `sources`: the texts of the spec's own TypeScript files. */
 export function optionalInTypes(sources: readonly string[]): string[] {
   return sources.filter((text) => text.includes("?:")).flatMap(optionalIn);
 }

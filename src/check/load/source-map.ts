@@ -1,4 +1,4 @@
-/** Maps places in a bundle to places in the spec's source files. */
+/** Maps locations in a bundle to locations in the spec's source files. */
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -11,18 +11,15 @@ import type { Place } from "../../walk/trace.ts";
 import { displayPath } from "../paths.ts";
 
 export interface Locator {
-  /** Returns the place in a source file for a place in the bundle; other places as they are. */
+  /** Maps a location in the bundle to its source. Returns other locations unchanged. */
   readonly locate: (location: SourceLocation) => SourceLocation;
-  /** Returns the first place in a source file that the stack of an error names. */
+  /** Returns the source location of the first stack frame in the bundle; null if there is none. */
   readonly locateError: (thrown: unknown) => SourceLocation | null;
-  /** Returns a text with the bundle's places replaced by those in source files. */
+  /** Replaces the bundle locations in a text by their source locations. */
   readonly rewrite: (text: string) => string;
 }
 
-/**
- * Returns functions that find places in sources for places in the bundle. The source map is read when it is first
- * needed.
- */
+/** Returns the Locator for a bundle file. The source map is read lazily. */
 export function locator(file: string): Locator {
   let map: SourceMap | null = null;
   let shifts: Shifts = {};
@@ -37,7 +34,7 @@ export function locator(file: string): Locator {
     const { line, column } = beforeEdits(shifts, location);
     const entry = map.findEntry(line - 1, column - 1);
     if (!("originalSource" in entry)) return location;
-    // A relative URL, in which all but letters and digits may be percent-encoded.
+    // `originalSource` is a relative URL, and may be percent-encoded.
     const source = new URL(entry.originalSource, pathToFileURL(file));
     if (source.protocol !== "file:") return location;
     return {
@@ -60,7 +57,7 @@ export function locator(file: string): Locator {
   return { locate, locateError, rewrite };
 }
 
-/** Returns the place in a source file, as a user reads it, for a place that a spec's definitions remember. */
+/** Maps a location in the bundle to its source, with the path formatted for display. */
 export function sourcePlace(
   location: SourceLocation | null,
   { locate }: Pick<Locator, "locate">,
@@ -70,7 +67,7 @@ export function sourcePlace(
   return { ...at, file: displayPath(at.file) };
 }
 
-/** Returns the declarations with their places in source files instead of in the bundle. */
+/** Maps the locations of all declared actions and properties from the bundle to the source files. */
 export function placed(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
   const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
     ...one,

@@ -1,4 +1,4 @@
-/** The paths that can name a spec and its modules. */
+/** Resolves the paths of a spec and its imports. */
 import { extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
@@ -8,7 +8,7 @@ import { isTla } from "./tla-files.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
 
-/** Returns the path of a spec given as a path, a `file:` URL as text, or a URL. Throws a UserError if it is no file. */
+/** Returns the absolute path for a path or `file:` URL. Throws a UserError unless it names a spec file. */
 export function specPath(spec: string | URL): string {
   const given = String(spec);
   let path: string;
@@ -39,10 +39,7 @@ export function specPath(spec: string | URL): string {
   return path;
 }
 
-/**
- * Returns the files that an import of this path may mean: the file, one of its extensions, the TypeScript behind a
- * `.js`.
- */
+/** Returns the files that an import may name: the path itself, with an extension added, or with `.ts` for `.js`. */
 export function importCandidates(path: string): string[] {
   const extension = extname(path);
   if (extension === ".js" || extension === ".mjs") return [path, path.replace(/js$/, "ts")];

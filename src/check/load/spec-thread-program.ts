@@ -30,8 +30,7 @@ beginSpecThread(calls, 0);
 useTemporaryRoot(scratch);
 parentPort!.on("message", ({ name, given }: ThreadCall) => {
   isAsked = true;
-  // If the spec awaits something that never happens, the thread now has nothing left to do, and `beforeExit` reports
-  // it.
+  // If the spec awaits a promise that never settles, the event loop now drains, and `beforeExit` reports the error.
   parentPort!.unref();
   functions
     .then((all) => all[name](...given))

@@ -1,6 +1,6 @@
 /**
- * Calls the functions of a module in a thread of their own, because they run functions of a spec. If one of those never
- * returns, the command can still end, and an error that a spec throws later ends only its thread.
+ * Calls a module's functions in a separate thread, because they evaluate spec code. The command can then exit even if a
+ * spec function never returns, and an error that the spec throws asynchronously ends only that thread.
  */
 import { Worker } from "node:worker_threads";
 import { threadOptions } from "../../search/node-options.ts";
@@ -13,7 +13,7 @@ import { removeDirectory, temporaryDirectory } from "../system/temporary-directo
 export interface SpecThreadData {
   /** URL of the module. */
   readonly module: string;
-  /** The directory for its temporary files, as the thread may be ended without notice. */
+  /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
   readonly scratch: string;
   readonly calls: SharedArrayBuffer;
 }
@@ -34,16 +34,13 @@ type Functions<Module> = {
     : never;
 };
 
-/**
- * How often this thread looks which function of the spec runs, and after how long a function counts as one that does
- * not return.
- */
+/** The interval for polling which spec function is running, and the time after which a function counts as stuck. */
 const LOOK_MS = 250;
 const UNENDED_MS = 1000;
 
 /**
- * `Module`: the type of the module, such as `typeof import("./describe.ts")`. Calls are answered one after
- * another. An interrupt ends them with an error, if the command is interruptible.
+ * `Module` is the module's type, such as `typeof import("./describe.ts")`. Calls are answered in order. If the command
+ * is interruptible, an interrupt rejects them.
  */
 export class SpecThread<Module> {
   /** Rejects when the thread fails, ends by itself, or is interrupted; also while no call is waiting. */
@@ -56,7 +53,7 @@ export class SpecThread<Module> {
   readonly #timer: NodeJS.Timeout;
   readonly #reader: CallReader;
 
-  /** `module`: its URL, as it is built. */
+  /** `module` is the URL of the compiled module in dist. */
   constructor(module: URL) {
     this.failure = new Promise((_, reject) => {
       this.#fail = reject;
@@ -67,7 +64,7 @@ export class SpecThread<Module> {
       workerData,
       ...threadOptions(),
     });
-    // A caller that does not use `failure` has its answer by then, so this is no unhandled rejection.
+    // This also prevents an unhandled rejection: a caller that does not await `failure` already has its answer.
     this.failure.catch(() => {
       this.#hasFailed = true;
     });
@@ -89,7 +86,7 @@ export class SpecThread<Module> {
     return this.#hasFailed;
   }
 
-  /** Calls a function of the module with data. Rejects with the error that it throws. */
+  /** Calls a function of the module with cloneable arguments. Rejects with the error that the function throws. */
   async call<Name extends keyof Functions<Module> & string>(
     name: Name,
     ...given: Parameters<Functions<Module>[Name]>
@@ -101,7 +98,7 @@ export class SpecThread<Module> {
     return answer.answer as Awaited<ReturnType<Functions<Module>[Name]>>;
   }
 
-  /** The same, for a thread that gets no other call. Ends the thread. */
+  /** Like `call`, but ends the thread afterwards. */
   async callOnce<Name extends keyof Functions<Module> & string>(
     name: Name,
     ...given: Parameters<Functions<Module>[Name]>
@@ -113,7 +110,7 @@ export class SpecThread<Module> {
     }
   }
 
-  /** Ends the thread. Calls that are waiting get no answer any more. */
+  /** Ends the thread. Pending calls get no answer. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     interrupted.removeEventListener("abort", this.interrupt);
@@ -121,7 +118,7 @@ export class SpecThread<Module> {
     removeDirectory(this.#scratch);
   }
 
-  /** Rejects all calls that are waiting, with the reason. The thread must then be ended. */
+  /** Rejects all pending calls as interrupted. The caller must then end the thread. */
   readonly interrupt = (): void => {
     const unended = this.#reader.unended(performance.now(), UNENDED_MS);
     const why = unended === null ? "" : `; ${unended} had not returned`;

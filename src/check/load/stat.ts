@@ -1,12 +1,9 @@
-/** Looks at files that users name. */
+/** Inspects the files that users name. */
 import { type Stats, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
 
-/**
- * Returns what is at a path; undefined if nothing is, also if a part of the path is a file. Throws a UserError if the
- * path cannot be looked at.
- */
+/** Returns undefined if the path does not exist or leads through a file. Throws a UserError if it is inaccessible. */
 export function statOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
@@ -19,7 +16,7 @@ export function statOf(path: string): Stats | undefined {
   }
 }
 
-/** Whether a path or `file:` URL that a user wants to read is the file at a path that would be written. */
+/** Whether an input, `given` as a path or `file:` URL, is the same file as the output `path`. */
 export function isSameFile(given: string, path: string): boolean {
   const written = identityOf(path);
   return written !== null && written === identityOf(pathOf(given));
@@ -27,7 +24,7 @@ export function isSameFile(given: string, path: string): boolean {
 
 function identityOf(path: string): string | null {
   if (statOf(path) === undefined) return null;
-  // Windows numbers files with 64 bits, and as doubles the numbers of two files may be equal.
+  // Windows has 64-bit file ids, so two different ids may round to the same double.
   const { dev, ino } = statSync(path, { bigint: true });
   return `${dev} ${ino}`;
 }
@@ -36,7 +33,7 @@ function pathOf(given: string): string {
   try {
     return given.startsWith("file:") ? fileURLToPath(given) : given;
   } catch {
-    // The code that reads the file reports what is wrong.
+    // The code that reads the file reports the invalid URL.
     return given;
   }
 }

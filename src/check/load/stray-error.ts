@@ -2,7 +2,7 @@
 import { describeThrown, EXIT, InternalError, UserError } from "../errors.ts";
 import { placeInSpec } from "./bundle.ts";
 
-/** Returns an error that a timer or a promise of a spec threw as a UserError, as it is no error of dscheck. */
+/** Converts an error thrown by a spec's timer or promise into a UserError. Returns other errors unchanged. */
 export function strayError(thrown: unknown): unknown {
   if (thrown instanceof UserError || thrown instanceof InternalError) return thrown;
   const place = placeInSpec(thrown);

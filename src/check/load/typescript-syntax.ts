@@ -1,12 +1,12 @@
-/** Parses TypeScript. The plugin takes long to load, and a check does not need it. */
+/** Parses TypeScript. This is a separate module because the plugin loads slowly, and a check does not need it. */
 import { tsPlugin } from "@sveltejs/acorn-typescript";
 import { Parser } from "acorn";
 import type { Node } from "../../guard/lint/syntax.ts";
 
 const TypeScriptParser = Parser.extend(tsPlugin());
 
-/** Throws a SyntaxError, which names line and column, for what the parser does not know. */
+/** Throws a SyntaxError with line and column if the source cannot be parsed. */
 export function parse(source: string): Node {
-  // The plugin reads line numbers.
+  // The plugin requires `locations`.
   return TypeScriptParser.parse(source, { sourceType: "module", ecmaVersion: "latest", locations: true });
 }

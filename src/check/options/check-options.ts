@@ -1,28 +1,28 @@
-/** The options of `check()`. Those of the command have the same names. */
+/** The options of `check()`. The command's flags have the same names. */
 import type { Progress } from "../../search/result.ts";
 
 export interface CheckOptions {
-  /** For a spec in TLA+: its configuration; the `.cfg` of the same name unless given. */
+  /** TLA+ only: the configuration file. The default is the `.cfg` file with the spec's name. */
   readonly config?: string;
-  /** For a spec in TLA+: directories with the modules that are not beside it. */
+  /** TLA+ only: directories to search for modules that are not next to the spec. */
   readonly library?: readonly string[];
-  /** For a spec in TLA+: apply its VIEW even if that may hide a violation. */
+  /** TLA+ only: apply the VIEW even if it may hide a violation. */
   readonly trustView?: boolean;
-  /** For a spec in TLA+: apply its SYMMETRY without testing that the spec is symmetric. */
+  /** TLA+ only: apply the SYMMETRY without testing that the spec is symmetric. */
   readonly trustSymmetry?: boolean;
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;
-  /** Parameter values by name; the others have their defaults. */
+  /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the parameters that are fault budgets, by name. */
   readonly faults?: Readonly<Record<string, number>>;
-  /** Worker threads; all cores unless given. */
+  /** The number of worker threads (default: all cores). */
   readonly workers?: number;
   /** False turns symmetry reduction off. */
   readonly symmetry?: boolean;
   /** False: a state without a successor is not an error. */
   readonly deadlock?: boolean;
-  /** Check only these; none when the list is empty. */
+  /** Check only these properties. An empty list checks none. */
   readonly properties?: readonly string[];
   /** Stop, without a verdict, at this many distinct states. */
   readonly maxStates?: number;
@@ -31,35 +31,32 @@ export interface CheckOptions {
   readonly maxSeconds?: number;
   /** Bytes, or text such as "4GiB" or "75%" (of the machine's or container's memory). */
   readonly maxMemory?: number | string;
-  /** Go on after a violation until every property is decided. */
+  /** Continue after a violation until every property is decided. */
   readonly continue?: boolean;
   /**
-   * By default every evaluation is audited for purity and symmetry. "full" tries all renamings for each, "sample" audits
-   * only some, and false none.
+   * Audits purity and symmetry. By default every evaluation is audited. "full" also tries every renaming, "sample"
+   * audits only some evaluations, and false audits none.
    */
   readonly audit?: boolean | "full" | "sample";
-  /** False keeps the Sets and Maps of cells whole. */
+  /** False turns off splitting the Sets and Maps of cells by key. */
   readonly split?: boolean;
-  /** Go on from some states of each level only, chosen at random, for models that are too large; proves nothing. */
+  /** Expand only a random sample of each level, for models that are too large to search. Proves nothing. */
   readonly simulate?: boolean;
-  /** Chooses the states of a simulation, and the random values of a spec in TLA+. */
+  /** Seeds the sample of a simulation, and the random values of a TLA+ spec. */
   readonly seed?: number;
-  /**
-   * A directory in which the search is kept while it runs, so that another process can resume it: with `resume`, or
-   * with `dscheck resume`. It is removed when there is a verdict.
-   */
+  /** The directory for checkpoints, for `resume` or `dscheck resume`. It is removed once there is a verdict. */
   readonly checkpoint?: string;
-  /** The same, and states for which memory has no room are stored there. */
+  /** Like `checkpoint`, but the directory also stores the states that do not fit in memory. */
   readonly disk?: string;
-  /** Write at most one checkpoint in so many minutes (10 unless given); 0: as often as possible. */
+  /** The minimum time between checkpoints (default: 10). 0 writes them as often as possible. */
   readonly checkpointMinutes?: number;
-  /** Resume the search that is kept in `checkpoint` or `disk`. It must be of the same spec and options. */
+  /** Resume from the checkpoint in `checkpoint` or `disk`. The spec and the options must be the same. */
   readonly resume?: boolean;
   /** Full states at every step of a trace, not only at the first and the last. */
   readonly fullStates?: boolean;
-  /** An outcome, as for `--expect`. It changes `exitCode` alone. */
+  /** The expected outcome, as for `--expect`. It changes only `exitCode`. */
   readonly expect?: string;
   readonly onProgress?: (progress: Progress) => void;
-  /** Aborting ends the check with what it has so far. */
+  /** Aborting the signal ends the check with a partial result. */
   readonly signal?: AbortSignal;
 }

@@ -1,18 +1,18 @@
-/** The command line that runs a check again. */
+/** Builds the command line that repeats a check. */
 
 import { shellCommand } from "../system/shell.ts";
 import { optionWords, parameterWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /**
- * Returns the command for the same verdict and trace. It has all options that decide them, and none about machine or
- * output. Limits of states, time and memory decide nothing unless the run stopped at one (`stopped`).
+ * Returns a command that reproduces the verdict and trace, without options about the machine or the output. Limits on
+ * states, time and memory are included only if the run `stopped` at a limit.
  */
 export function commandFor(file: string, options: CheckedOptions, stopped: boolean): string {
   return options.command ?? shellCommand([file, ...wordsFor(options, stopped)]);
 }
 
-/** Returns the same without the file, as words. */
+/** Returns the arguments that follow the file name in `commandFor`. */
 export function wordsFor({ parameters, given }: CheckedOptions, stopped: boolean): string[] {
   const decides = stopped ? ["search", "stopped"] : ["search"];
   return [...parameterWords(parameters), ...optionWords(given, (row) => decides.includes(row.decides))];

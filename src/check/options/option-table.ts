@@ -1,9 +1,7 @@
 /**
- * The options of a check, each in one row: the flags of the command line that give it, the commands that take them,
- * their help, and what the option decides. The parser, the help, printed commands, the fields of a configuration, the
- * key of the cache of results and `--watch` are made of these rows.
- *
- * A new option is a row here, a field of CheckOptions in check-options.ts, and the code that uses it.
+ * One row for each option of a check: its flags, the commands that accept them, their help, and which results it
+ * affects. The parser, the help, printed commands, configuration fields, the result cache's key and `--watch` are all
+ * derived from these rows. A new option needs a row here and a field in CheckOptions (check-options.ts).
  */
 import type { CheckOptions } from "./check-options.ts";
 
@@ -27,32 +25,30 @@ export const COMMANDS = [
 ] as const;
 export type Command = (typeof COMMANDS)[number];
 
-/** A flag of the command line. */
 export interface Flag {
-  /** The commands that take it. */
+  /** The commands that accept the flag. */
   readonly of: readonly Command[];
-  /** How help names its value. A flag without one is a switch. */
+  /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
   readonly value?: string;
-  /** May be given several times. */
   readonly repeatable?: true;
   readonly help: string;
-  /** For commands on which the flag has another meaning. */
+  /** Replaces `help` for commands in which the flag has a different meaning. */
   readonly helpOf?: Partial<Readonly<Record<Command, string>>>;
 }
 
 export interface OptionRow {
-  /** The flag that gives the value, or `true` if it takes none. */
+  /** The flag that sets the option: to the flag's value, or to `true` if the flag is a switch. */
   readonly on?: Flag & { readonly name: string };
-  /** The flag that stands for `false`, or for an empty list. */
+  /** The flag that sets the option to `false` or to an empty list. */
   readonly off?: Flag & { readonly name: string };
   /**
-   * Tells which results the option decides. `search`: verdict and trace. `stopped`: the same, if the search ended at this limit.
-   * `ending`: the exit code alone. `nothing`: where and how fast the search runs, or what is printed.
+   * Which results the option affects. `search`: the verdict and trace. `stopped`: both, but only if the search stopped
+   * at this limit. `ending`: only the exit code. `nothing`: only where and how fast the search runs, or the output.
    */
   readonly decides: "search" | "stopped" | "ending" | "nothing";
-  /** Whether a check in a configuration has a field of this name. */
+  /** Whether a check in dscheck.config.ts has a field of this name. */
   readonly inConfig?: true;
-  /** Whether it is about one search, so that it does not go with `--watch`. */
+  /** Whether the option applies to a single search, and so cannot be combined with `--watch`. */
   readonly isOfOneSearch?: true;
 }
 
@@ -70,7 +66,7 @@ const SPEC_COMMANDS: readonly Command[] = [
 
 const TLA_COMMANDS: readonly Command[] = ["check", "describe", "replay", "explore", "repl"];
 
-/** The rows are in the order of help and of printed commands. */
+/** The help and printed commands list the options in this order. */
 export const OPTION_TABLE = {
   nodes: {
     on: { name: "nodes", of: SPEC_COMMANDS, value: "N", help: "short for --set nodes=N" },
@@ -313,7 +309,7 @@ export const OPTION_TABLE = {
     decides: "nothing",
     isOfOneSearch: true,
   },
-  // The command `dscheck resume` sets it.
+  // Set by the command `dscheck resume`.
   resume: { decides: "nothing", isOfOneSearch: true },
   fullStates: {
     on: {
@@ -323,14 +319,14 @@ export const OPTION_TABLE = {
     },
     decides: "nothing",
   },
-  // Only programs can give these.
+  // Only callers of `check()` can set these.
   onProgress: { decides: "nothing" },
   signal: { decides: "nothing" },
 } as const satisfies { readonly [K in keyof CheckOptions]-?: OptionRow };
 
 export type OptionName = keyof typeof OPTION_TABLE;
 
-/** The options that a check in a configuration has as fields. */
+/** The options that a check in dscheck.config.ts has as fields. */
 export type ConfigOption = {
   [K in OptionName]: (typeof OPTION_TABLE)[K] extends { readonly inConfig: true } ? K : never;
 }[OptionName];
@@ -342,14 +338,14 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = Object.fromEntries(
   OPTION_ROWS.flatMap(([, { on, off }]) => [on, off].flatMap((flag) => (flag ? [[flag.name, flag]] : []))),
 );
 
-/** Returns the flag that messages name an option by, or its name if it has none. */
+/** Returns the option's flag for use in messages, or the option's name if it has no flag. */
 export function flagOf(name: OptionName): string {
   const { on, off }: OptionRow = OPTION_TABLE[name];
   const flag = on ?? off;
   return flag === undefined ? name : `--${flag.name}`;
 }
 
-/** Returns the words of the command line that give these options. For parameters see `parameterWords`. */
+/** Returns the command-line arguments for these options. For spec parameters, see `parameterWords`. */
 export function optionWords(
   values: { readonly [K in OptionName]?: unknown },
   isWanted: (row: OptionRow) => boolean = () => true,
@@ -360,7 +356,7 @@ export function optionWords(
     const { on, off } = row;
     if (off !== undefined && (value === false || (Array.isArray(value) && value.length === 0)))
       return [`--${off.name}`];
-    // The other value of a switch is its default.
+    // No flag expresses this value, so it is the default.
     if (on === undefined || value === false || (value === true && on.value !== undefined)) return [];
     if (on.value === undefined) return [`--${on.name}`];
     return (Array.isArray(value) ? value : [value]).flatMap((one) => [`--${on.name}`, String(one)]);
@@ -374,7 +370,7 @@ export interface GivenParameter {
   readonly by: "nodes" | "set" | "faults";
 }
 
-/** Returns the words of the command line that give these parameters. */
+/** Returns the command-line arguments for these parameters. */
 export function parameterWords(parameters: readonly GivenParameter[]): string[] {
   return parameters.flatMap(({ name, value, by }) => [
     `--${by}`,

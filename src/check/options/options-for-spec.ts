@@ -1,4 +1,4 @@
-/** Checks options against the spec that they are given for. */
+/** Validates options against the loaded spec. */
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
@@ -48,7 +48,7 @@ export function givenParameters(
   return given;
 }
 
-/** Checks that the options name parts of the model that exist, and that every option has an effect on it. */
+/** Throws a UserError if an option names something that the model lacks, or has no effect on the model. */
 export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
   const names = [...new Set(model.properties.map((property) => property.name))];
@@ -73,7 +73,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   const seed = model.frontEnd?.seed ?? null;
   const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} draws nothing at random`;
-  // `dscheck tlc` takes a seed for any spec, and its checkpoint has that seed.
+  // `dscheck tlc` accepts a seed for any spec, and stores that seed in its checkpoint.
   const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
   if (
     !takesAny &&
@@ -90,7 +90,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   checkExpectation(spec, model, options, label("expect"));
 }
 
-/** The same for what only specs in TLA+ have. Throws an UnsupportedError if a property is checked that cannot be decided. */
+/** Validates the TLA+ options. Throws an UnsupportedError if a selected property cannot be decided. */
 function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, caller);
   const { frontEnd } = model;

@@ -1,7 +1,6 @@
 /**
- * The options of a check, from text (the command line) or data (`check()`), checked before anything runs.
- * An option that is unknown, has no value that it could take, or would have no effect is an error: a run
- * that ignores what it was told gives a verdict on another question.
+ * Parses and validates the options of a check, from the command line or from `check()`. An option that is unknown,
+ * invalid or without effect is an error, because ignoring it would give a verdict on a different question.
  */
 
 import type { TlaFiles } from "../../report/run-info.ts";
@@ -16,17 +15,17 @@ import { processorCount } from "../system/processors.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 
-/** Defaults for a simulation, which may have no end of its own. */
+/** Defaults for a simulation, which might otherwise never end. */
 const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
-/** Minutes between two checkpoints, unless given. */
+/** The default time between two checkpoints. */
 const CHECKPOINT_MINUTES = 10;
 
-/** Whether the options are from the command line or from a program. Messages name them accordingly. */
+/** Where the options come from. Messages name an option by its flag for "command", and by its field for "program". */
 export type Caller = "command" | "program";
 
-/** Options as they are given: numbers may still be text, and nothing has been checked. */
+/** Unvalidated options. Numbers may still be strings. */
 export type RawOptions = { readonly [K in keyof CheckOptions]?: unknown };
 
 export interface CheckedOptions {
@@ -34,13 +33,13 @@ export interface CheckedOptions {
   readonly search: SearchOptions;
   readonly parameters: readonly GivenParameter[];
   readonly files: TlaFiles;
-  /** The other options as they were given, but for those that are functions or signals. */
+  /** The unparsed options, without spec parameters, callbacks and signals. */
   readonly given: GivenOptions;
   readonly fullStates: boolean;
   readonly expect: Expectation | null;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
-  /** The command that repeats the run, if the options do not give it. */
+  /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
 }
 
@@ -51,7 +50,7 @@ export function wrongOption(message: string): UserError {
   return new UserError(EXIT.option, message);
 }
 
-/** Checks what can be checked without the spec. */
+/** Validates the options as far as possible without loading the spec. */
 export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   for (const key of Object.keys(raw))
     if (!Object.hasOwn(OPTION_TABLE, key))

@@ -2,37 +2,37 @@
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
-/** A step whose text fits several steps, and what tells it from the others. */
+/** A step with details that select it when several enabled steps have the same name. */
 export interface ReplayStep {
   /** The step as traces name it: `HandleVote(n1->n2)`. */
   readonly action: string;
-  /** For a delivery: a part of the message, in ITF. */
+  /** For a delivery: some fields of the message, in ITF. */
   readonly message?: Itf;
-  /** A part of the arguments by name, in ITF. */
+  /** Some of the arguments by name, in ITF. */
   readonly arguments?: Readonly<Record<string, Itf>>;
-  /** The number, from 1, of the next state among those that are left. */
+  /** Selects a successor by its number, from 1, among those that match the other fields. */
   readonly choice?: number;
 }
 
 export interface ReplayOptions {
-  /** For a spec in TLA+: its configuration, relative to the spec's directory. */
+  /** TLA+ only: the configuration file, relative to the spec's directory. */
   readonly config?: string;
-  /** For a spec in TLA+: directories with further modules, relative to the spec's directory. */
+  /** TLA+ only: directories with further modules, relative to the spec's directory. */
   readonly library?: readonly string[];
   /** Short for `set: { nodes }`. */
   readonly nodes?: number;
-  /** Parameter values by name; the others have their defaults. */
+  /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the parameters that are fault budgets, by name. */
   readonly faults?: Readonly<Record<string, number>>;
-  /** The initial state, if there are several: its number, from 1, or a part of it. */
+  /** Selects one of several initial states: by its number, from 1, or by the values of some variables. */
   readonly initial?: number | ItfState;
   readonly steps: readonly (string | ReplayStep)[];
-  /** A claim about the end, as for `expect` of a scenario. Changes `expected` and `exitCode` alone. */
+  /** A claim about the last state, like `expect` in a scenario. It changes only `expected` and `exitCode`. */
   readonly expect?: string;
 }
 
 export interface Replay extends ReplayReport {
-  /** Names of what fails at the end: properties, actions that throw, `deadlock`. */
+  /** The failures at the last step: names of properties, names of actions that throw, or `deadlock`. */
   readonly failed: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** The function `replay()`: checks its options before anything runs. */
+/** Implements `replay()`: validates the options, then replays the steps in a separate thread. */
 
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
@@ -51,7 +51,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
     },
     Object.fromEntries(given) as RawOptions,
   );
-  // The parameters are those of this call, so they override none of a scenario.
+  // There is no scenario file whose parameters this call could override.
   return { ...report, overridden: [], failed: report.trace.at(-1)?.failed ?? [] };
 }
 

@@ -1,4 +1,4 @@
-/** One replay from steps to report, for `dscheck replay` and the function `replay()`. */
+/** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
 
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
@@ -49,26 +49,26 @@ import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario } from "./scenario-model.ts";
 
-/** A part of a scenario that an error may be about: a parameter, the initial state (0) or a step, the claim. */
+/** The part of a scenario that an error refers to: a parameter, a step (0 is the initial state), or the claim. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {
   readonly spec: string | URL;
-  /** For a spec in TLA+; relative to its directory. */
+  /** TLA+ only. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
   /** Parameters that the scenario sets. */
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
   readonly claim: Claim | null;
-  /** Whether only the steps of a recorded trace are followed if its values do not fit. */
+  /** If the recorded values do not match the spec, follow only the steps instead of failing. */
   readonly mayDiffer?: boolean;
   /** Whether another version of dscheck recorded the trace. */
   readonly isOfOtherVersion?: boolean;
-  /** The file of the scenario as a user reads it; null if there is none. */
+  /** The scenario's path, formatted for display; null if the steps do not come from a file. */
   readonly source: string | null;
-  /** Returns the place of a part of the scenario for errors, as `file:12: `; may be empty. */
+  /** Returns an error prefix such as `file:12: ` for a part of the scenario; may return "". */
   readonly placeOf: (part: Part) => string;
-  /** Whole states at every step of the document. */
+  /** Whether the report has the full state at every step. */
   readonly fullStates: boolean;
 }
 
@@ -80,10 +80,7 @@ export interface ReplayRun {
   readonly input: ReportInput;
 }
 
-/**
- * Runs a replay. `overrides`: nodes, set and faults. Throws a UserError for wrong inputs and for a step that cannot be
- * taken.
- */
+/** Runs a replay. `overrides` has nodes, set and faults. Throws a UserError for wrong inputs or impossible steps. */
 export async function runReplay(
   request: ReplayRequest,
   overrides: RawOptions,
@@ -108,7 +105,7 @@ export async function runReplay(
     const exact = modelForScenario(instantiate(), instantiate, request);
     useNotation(declaredBy(exact).notation);
     checkNames(spec, exact, request);
-    // An upgrade may change what a packaged spec or module stores, and the user cannot take that back.
+    // An upgrade of dscheck may change the state of a packaged spec or module, which the user cannot undo.
     const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
     const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
@@ -124,7 +121,7 @@ export async function runReplay(
   }
 }
 
-/** Returns the further files of a spec in TLA+: those of the options, else those of the scenario. */
+/** Returns the configuration and libraries of a TLA+ spec. The options take precedence over the scenario. */
 export function filesOf(
   { spec, files = {} }: Pick<ReplayRequest, "spec" | "files">,
   options: CheckedOptions,
@@ -132,7 +129,7 @@ export function filesOf(
   return { ...restoredFiles(specPath(spec), files), ...options.files };
 }
 
-/** Replays steps that a program gives. They have no place in a file. */
+/** Replays steps that were passed to `replay()`, and so have no location in a file. */
 export function replaySteps(
   request: Omit<ReplayRequest, "placeOf">,
   overrides: RawOptions,
@@ -140,7 +137,7 @@ export function replaySteps(
   return runReplay({ ...request, placeOf: () => "" }, overrides, "program");
 }
 
-/** Takes the steps of a scenario. Throws a UserError for one that cannot be taken. */
+/** Takes the steps of a scenario. Throws a UserError if a step cannot be taken. */
 export function takeSteps(
   stepper: Stepper,
   { scenario, placeOf }: Pick<ReplayRequest, "scenario" | "placeOf">,
@@ -153,10 +150,7 @@ export function takeSteps(
   }
 }
 
-/**
- * Returns the error of a function of the spec that belongs to no step, with its exit code and place; other errors as
- * they are.
- */
+/** Converts a spec error that belongs to no step into a UserError. Returns other errors unchanged. */
 export function stepError(error: unknown): unknown {
   if (error instanceof EvaluationError) return new UserError(exitCodeOfError(error), error.message);
   const place = error instanceof RuleError ? placeInSpec(error) : null;
@@ -168,15 +162,14 @@ function scenarioValue(spec: Spec, { parameters }: ReplayRequest, name: string):
   return readParameter(name, parameter, parameters[name] ?? parameter.default);
 }
 
-/** A fault that `--faults` added is recorded among the parameters. */
+/** Returns a parameter's declaration, or null. Standard faults that `--faults` added count as parameters too. */
 function parameterOf({ parameters }: Spec, name: string): Parameter | null {
   if (Object.hasOwn(parameters, name)) return parameters[name];
   return isStandardFault(name) ? STANDARD_FAULT : null;
 }
 
-// --- names that the scenario uses ------------------------------------------------------------------------
 
-/** Throws a UserError for a parameter that the spec does not have, or not with this value. */
+/** Throws a UserError if the scenario sets an unknown parameter or an invalid value. */
 export function checkParameters(
   spec: Spec,
   { parameters, placeOf }: Pick<ReplayRequest, "parameters" | "placeOf">,
@@ -198,10 +191,7 @@ export function checkParameters(
   }
 }
 
-/**
- * Whether the spec had a parameter once, and now always does what this value of it meant. Throws a UserError if it does
- * something else.
- */
+/** Whether the spec has removed this parameter. Throws a UserError unless the spec now behaves as `value` asks. */
 function isRemoved(spec: Spec, parameter: string, value: ParameterValue, place: string): boolean {
   try {
     return !Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter);
@@ -211,10 +201,7 @@ function isRemoved(spec: Spec, parameter: string, value: ParameterValue, place: 
   }
 }
 
-/**
- * Checks the names that a scenario uses. An action that does not exist is a mistake of the scenario, whatever is
- * enabled.
- */
+/** Throws a UserError if the scenario names an action or property that the spec does not declare. */
 export function checkNames(
   spec: Spec,
   model: Model,
@@ -222,7 +209,7 @@ export function checkNames(
 ): void {
   const actions = model.actions.map(({ name }) => name);
   for (const [at, { action }] of scenario.steps.entries()) {
-    // A name may have brackets of its own: `Crash (power loss)(n1)`.
+    // An action's name may itself contain parentheses: `Crash (power loss)(n1)`.
     if (actions.some((name) => action === name || action.startsWith(`${name}(`))) continue;
     const name = action.replace(/\(.*$/s, "");
     throw wrongOption(
@@ -244,7 +231,7 @@ export function checkNames(
     );
 }
 
-/** Returns the claim in a text, or null if it has none. */
+/** Parses a claim; returns null if the text is not one of `CLAIM_FORMS`. */
 export function parseClaim(text: string): Claim | null {
   const [word, ...rest] = text.split(":");
   const outcome = CLAIMS.find((known) => known === word);
@@ -257,7 +244,6 @@ export function parseClaim(text: string): Claim | null {
 
 export const CLAIM_FORMS = "holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]";
 
-// --- the report ------------------------------------------------------------------------------------------
 
 function assembled(
   run: RunInfo,
@@ -269,7 +255,7 @@ function assembled(
 ): ReplayRun {
   const { claim, fullStates } = request;
   const claimed = claim === null ? null : claimedFinding(replayed, claim);
-  // The marked steps are those that matter for the claim, also if more fails at the end.
+  // Mark only the steps that matter for the claim, even if other properties also fail at the end.
   const marked = claimed === null ? replayed.trace : withRelevance(replayed.trace, claimed.reads);
   const trace = marked.map((step) => ({ ...step, location: sourcePlace(step.location, loaded.bundle) }));
   const findings = replayed.findings.map(
@@ -340,7 +326,7 @@ function assembled(
   };
 }
 
-/** Returns a result as if a search had found this one trace. It says nothing about other states. */
+/** Wraps the trace in a SearchResult, as if a search had found it. The result says nothing about other states. */
 function resultOf(ending: Violation): SearchResult {
   const verdict: Verdict =
     ending.kind === "scenario"

@@ -1,7 +1,4 @@
-/**
- * Errors that say in one line why a scenario cannot be replayed: which step, what is possible instead, and how to tell
- * the possible steps apart.
- */
+/** One-line errors for a scenario that cannot be replayed: the step, and the alternatives to choose from. */
 import { changesOf } from "../../report/changes.ts";
 import { differenceText } from "../../report/formats/replay-json.ts";
 import { format } from "../../report/itf.ts";
@@ -11,16 +8,13 @@ import type { Alternative, Reason, Scenario, ScenarioError } from "../../walk/sc
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 
-/** Number of texts that are listed; further ones are only counted. */
+/** A message lists at most this many alternatives, and only counts the rest. */
 const LISTED_MAX = 12;
 const DIFFERENCES_MAX = 3;
 
 const STEPS_ONLY = "; replay with --steps-only to follow the steps although values differ";
 
-/**
- * The exit code is 1 if the spec does not do what the scenario says: then a claim about it is not met either. A step
- * that fits several is a wrong input.
- */
+/** Exits with 1 if the spec does not allow a step, as for an unmet claim. An ambiguous step is a wrong input. */
 export function scenarioError(error: ScenarioError, { steps, initial }: Scenario, place: string): UserError {
   const { step, reason } = error;
   const code = reason.kind === "ambiguous" ? EXIT.option : EXIT.different;
@@ -113,7 +107,7 @@ function differences(
   return `${changes.slice(0, 3).join(", ")}${changes.length > 3 ? ", ..." : ""}`;
 }
 
-/** Returns arguments as a scenario writes them: `message: {term: 2}`. */
+/** Formats arguments as a scenario writes them: `message: {term: 2}`. */
 function argumentsText(given: Readonly<Record<string, Itf>>): string {
   const names = Object.keys(given);
   return names.length === 1 && names[0] === "message"

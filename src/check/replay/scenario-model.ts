@@ -1,6 +1,6 @@
 /**
- * Chooses on which networks `m.ignore` applies to a scenario. A scenario does not say whether the check that wrote it kept
- * ignored messages, so its steps are tried both ways.
+ * Chooses the networks on which `m.ignore` applies to a scenario. A scenario does not record whether its check kept
+ * ignored messages, so the steps are tried with and without the reduction.
  */
 
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
@@ -21,13 +21,13 @@ interface Attempt {
   readonly model: Model;
   /** Null if a step cannot be taken. */
   readonly run: ScenarioRun | null;
-  /** The first step that cannot be taken. */
+  /** The number of the first step that cannot be taken; greater than the number of steps if none is refused. */
   readonly failsAt: number;
 }
 
 /**
- * Returns `preferred`, unless another choice lets more steps be taken, or keeps more messages and shows another result.
- * `instantiate` declares the model once more.
+ * Returns `preferred`, unless turning `m.ignore` off on some networks allows more steps or gives a different result.
+ * `instantiate` returns a fresh model.
  */
 export function modelForScenario(
   preferred: Model,
@@ -56,7 +56,7 @@ export function modelForScenario(
   }
 }
 
-/** Whether a recorded trace can be replayed with all its values. It can also if the spec throws: the replay reports that. */
+/** Whether a recorded trace replays with all its values. Also true if the spec throws, which the replay reports. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   mute(true);
   try {
@@ -75,23 +75,23 @@ function attempt(model: Model, scenario: Scenario): Attempt {
       throw error;
     }
   });
-  // The spec broke a rule or threw. The replay itself reports that.
+  // The spec threw, or has an error. The real replay reports it.
   return made ?? { model, run: null, failsAt: scenario.steps.length + 1 };
 }
 
-/** The largest come first. */
+/** Returns all subsets, largest first. */
 function subsetsOf(names: readonly string[]): string[][] {
   return names
     .reduce<string[][]>((all, name) => all.flatMap((some) => [[...some, name], some]), [[]])
     .sort((a, b) => b.length - a.length);
 }
 
-/** Whether the run with more messages is the one to report. */
+/** Whether to report the replay that kept more messages instead of the reduced one. */
 function showsMore(kept: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
   const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
   if (stepsOf(kept) !== stepsOf(reduced))
     return claim !== null && judge(kept, claim) === null && judge(reduced, claim) !== null;
-  // A deadlock of the reduced run comes later in the other: when the ignored messages have been delivered.
+  // Without the reduction, the same deadlock occurs later, after the ignored messages have been delivered.
   const isLater = reduced.findings.some(({ kind }) => kind === "deadlock");
   const resultOf = ({ findings, reached, outside }: ScenarioRun): string =>
     JSON.stringify([

@@ -1,6 +1,6 @@
 /**
- * A search that begins anew, without `m.ignore` on some networks, when the workers find that the reduction could change a
- * verdict (engine/ignore/ignore-off.ts). Each repetition has fewer reduced networks, so there are few.
+ * Restarts a search without `m.ignore` on the networks where the workers find that it could change a verdict
+ * (engine/ignore/ignore-off.ts). Each restart leaves fewer reduced networks, so there are few restarts.
  */
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import { anew } from "./restarted-search.ts";
@@ -23,7 +23,7 @@ export async function ignoringSearch(
   }
 }
 
-/** Returns the options with the networks on which the search of the checkpoint kept ignored messages. */
+/** When resuming, restores from the checkpoint the networks on which `m.ignore` was turned off. */
 async function resumed(options: SearchOptions): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint?.resume !== true) return options;

@@ -1,10 +1,6 @@
-/** A search that begins again within one check. */
 import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 
-/**
- * Returns the options of a search that begins where another may have left a checkpoint. `why`: what is wrong with a
- * checkpoint that was resumed.
- */
+/** Returns the options for restarting a search that may have left a checkpoint. `why` says what is wrong with it. */
 export async function anew(
   options: SearchOptions,
   { onBegunAnew }: SearchHooks,

@@ -1,7 +1,7 @@
 /**
- * A search that splits slow Sets and Maps. It begins on whole values, and anew when the workers want variables split. If
- * the split search meets what it cannot do, a broken rule or another second opinion, the search on whole values decides,
- * and the result says why.
+ * A search that splits slow Sets and Maps. It starts with whole values, and restarts when the workers ask for a split.
+ * If the split search fails (an unsupported operation, a spec error, a failed cross-check), a search with whole values
+ * decides the verdict, and `whyWhole` in the result gives the reason.
  */
 import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
@@ -10,8 +10,8 @@ import { search } from "../../search/search.ts";
 import { anew } from "./restarted-search.ts";
 
 /**
- * Variables are split when they have so many values in one level, or fewer under symmetry. To begin anew costs as much as to
- * search these.
+ * A variable is split once it has this many values in one level (fewer under symmetry). A restart costs about as much
+ * as searching that many values.
  */
 const VALUES_MIN = 80;
 
@@ -20,7 +20,7 @@ export async function splitSearch(
   options: SearchOptions,
   given: SearchHooks,
 ): Promise<SearchResult> {
-  // A sample is chosen by the hashes of parts, so a seed would choose other states.
+  // A simulation samples by the hashes of parts, so splitting would change the states that a seed selects.
   if (options.sample !== undefined) return search(spec, options, given);
   const hooks = { startedAt: performance.now(), ...given };
   const { checkpoint } = options;
@@ -46,7 +46,7 @@ async function searchBy(
 ): Promise<SearchResult> {
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
-  // Any other failure may come of splitting: the model may be too large, or make steps that the spec does not have.
+  // Splitting may have caused any other failure: the split model may be too large, or have steps that the spec lacks.
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
     ...(await search(spec, stayingWhole(await anew(options, hooks)), hooks)),
@@ -54,7 +54,7 @@ async function searchBy(
   };
 }
 
-/** Without this mark, each resumption would split, fail and begin anew, and a search in short runs might never end. */
+/** Marks the checkpoint as unsplit. Otherwise each resumed run would split, fail and restart, perhaps forever. */
 function stayingWhole(options: SearchOptions): SearchOptions {
   const { checkpoint } = options;
   return checkpoint === undefined ? options : { ...options, checkpoint: { ...checkpoint, staysWhole: true } };

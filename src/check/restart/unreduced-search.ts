@@ -1,4 +1,4 @@
-/** A search of a spec in TLA+ that begins anew without symmetry reduction if the spec turns out not to be symmetric. */
+/** Restarts the search of a TLA+ spec without symmetry reduction if the spec turns out not to be symmetric. */
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import { anew } from "./restarted-search.ts";
@@ -10,7 +10,7 @@ export async function unreducedIfAsymmetric(
 ): Promise<SearchResult> {
   const hooks = { startedAt: performance.now(), ...given };
   const unreduced = async (now: SearchOptions, symmetryOff: Remark): Promise<SearchResult> => {
-    // Without the reason in its checkpoints, a resumed search would try symmetry again.
+    // Store the reason in the checkpoint, or a resumed search would try symmetry again.
     const checkpoint = now.checkpoint && { checkpoint: { ...now.checkpoint, symmetryOff } };
     return { ...(await search({ ...now, ...checkpoint, symmetry: false }, hooks)), symmetryOff };
   };
@@ -22,7 +22,7 @@ export async function unreducedIfAsymmetric(
   const found = await search(options, hooks);
   const why = found.failure?.symmetryOff;
   if (why === undefined) return found;
-  // A trusted SYMMETRY is given up only if it cannot be applied, as when a counterexample cannot be followed.
+  // A trusted SYMMETRY is dropped only if it cannot be applied, such as when a counterexample cannot be replayed.
   const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
   const again = await anew(options, hooks, "rests on a SYMMETRY that the spec does not have");
   return unreduced(again, { ...why, message });

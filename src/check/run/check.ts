@@ -1,6 +1,6 @@
 /**
- * One check from options to report, for `dscheck check` and the function `check()`. It runs in a process of its own for
- * the command, or if that gives it huge pages; else in this one.
+ * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
+ * `check()` does so only to get huge pages, and otherwise searches in this process.
  */
 
 import type { CheckpointOptions } from "../../search/result.ts";
@@ -11,12 +11,12 @@ import { withHugePages } from "../system/huge-pages.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
-/** Options of Node.js with which a developer debugs or profiles this process, and so expects the search in it. */
+/** Node.js flags for debugging and profiling. A developer who sets them expects the search to run in this process. */
 const LOOKING = /--(inspect|cpu-prof|heap-prof)/;
 
 /**
- * Starts the process that a check will run in, before all options are known. Returns null if the check is to run in
- * this process. `isApart` starts one also without huge pages, so that a large trace does not keep this one from its signals.
+ * Starts the child process for a check, before all options are known. Returns null if the check should run in this
+ * process. `isApart` starts a child even without huge pages, so that a large trace cannot delay signal handling here.
  */
 export function startCheck(isApart = false): CheckProcess | null {
   const isLookedInto = LOOKING.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
@@ -25,14 +25,11 @@ export function startCheck(isApart = false): CheckProcess | null {
 }
 
 export interface OfCommand extends Pick<CheckHooks, "onEnding"> {
-  /** Adds what no option of a check gives. */
+  /** Adds settings that have no public option. */
   readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
 }
 
-/**
- * Runs a check. Throws a UserError for wrong inputs; whatever the search found is in the result. `started`: the process
- * for it, if there is one already.
- */
+/** Runs a check, in the process `started` if there is one. Throws a UserError only for wrong inputs. */
 export async function runCheck(
   specFileOrUrl: string | URL,
   raw: RawOptions,
@@ -61,9 +58,7 @@ export async function runCheck(
   }
 }
 
-/**
- * Locks the directory for this process: it lives as long as the one that searches, and is the one that a user knows.
- */
+/** Locks the checkpoint directory in the name of this process, which the user started and which outlives its child. */
 async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
   const { checkpointIn, prepareCheckpoint } = await import("../checkpoints/checkpoints.ts");
   if (resume) checkpointIn(directory);

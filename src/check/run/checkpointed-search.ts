@@ -1,4 +1,4 @@
-/** Prepares a search that keeps a checkpoint. */
+/** Prepares a search that writes checkpoints. */
 import type { CheckpointOptions, SearchHooks } from "../../search/result.ts";
 import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "../checkpoints/checkpoints.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
@@ -9,7 +9,7 @@ import { variablesRead } from "../load/content-hash.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { upgrade } from "../upgrade/upgrade.ts";
 
-/** Decides whether the search resumes from the checkpoint or begins anew. Throws a UserError if it may do neither. */
+/** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
 export async function keeping(
   path: string,
   bundled: Bundle,
@@ -18,7 +18,7 @@ export async function keeping(
 ): Promise<{ readonly hooks: SearchHooks; readonly checkpoint: CheckpointOptions }> {
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
-  // These are the files as they are now. If they change later, that is another spec.
+  // Hash the source files now: after a later edit they would describe a different spec.
   const about = { ...(await searchedSpec(path, bundled, options)), isDisk };
   const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
   const onBegunAnew = (why: string): void =>
@@ -36,7 +36,7 @@ export async function keeping(
   const hooks: SearchHooks = {
     aboutCheckpoint: {
       ...writtenIn(own, about),
-      // An action may read a variable late in the search, so each checkpoint asks again.
+      // An action may first read an environment variable late in the search, so each checkpoint recomputes the list.
       get variablesRead() {
         return [...new Map([...readBefore, ...variablesRead(bundled)])];
       },

@@ -1,6 +1,6 @@
 /**
- * One check from options to report, by worker threads of this process. The spec's functions run only in those threads,
- * from the first line of the spec on, so that this thread can end them.
+ * Runs one check, from options to report, with worker threads of this process. All of the spec's code, including its
+ * top level, runs in the workers, so that this thread can terminate it.
  */
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import { type CheckReport, checkReport } from "../../report/formats/json.ts";
@@ -42,14 +42,14 @@ export interface FinishedRun {
   readonly fullStates: boolean;
   readonly report: CheckReport;
   readonly variablesRead?: VariablesRead;
-  /** The text that a report of an error of dscheck itself needs; else null. */
+  /** The text for a bug report if the run ended with an internal error; else null. */
   readonly internalError: string | null;
 }
 
 export interface CheckHooks extends SearchHooks {
-  /** Is called at the end, also after an error. */
+  /** Called at the end, even after an error, with the environment variables and data files that the spec read. */
   readonly onRead?: (read: VariablesRead) => void;
-  /** Is called before a result arrives from another process. If it is given, an interrupt does not wait for a large result. */
+  /** Called just before the child process sends its result. If set, an interrupt does not wait for a large result. */
   readonly onEnding?: () => void;
 }
 
@@ -60,10 +60,7 @@ export type SearchWith = (
   hooks: SearchHooks,
 ) => Promise<SearchResult>;
 
-/**
- * Runs a check. Throws a UserError for wrong inputs; whatever the search found is in the result. `path`: of the spec's
- * file.
- */
+/** Checks the spec at `path`. Throws a UserError only for wrong inputs; the search's findings are in the result. */
 export async function checkHere(
   path: string,
   options: CheckedOptions,
@@ -120,7 +117,7 @@ function withCheckpoint(options: CheckedOptions, checkpoint: CheckpointOptions):
   return { ...options, search: { ...options.search, checkpoint } };
 }
 
-/** `told`: what the first worker has reported of the spec; null if it never loaded it. Places are in the bundle. */
+/** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
 async function searched(
   file: string,
   bundling: Promise<Bundle>,
@@ -151,13 +148,13 @@ async function searched(
   }
 }
 
-/** Returns the error that says why there is nothing to report. */
+/** Converts an error from loading or searching the spec into the error to show to the user. */
 function refusal(file: string, error: unknown): unknown {
   if (error instanceof RefusedSpec) return thrownFrom(error.why as ErrorData);
   return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 
-/** Returns what is known of a run that ended before its spec was loaded. */
+/** Returns the RunInfo of a run that ended before its spec was loaded. */
 function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunInfo {
   const { statesMax, depthMax, secondsMax, memoryBytesMax } = search;
   const unknown = unknownRun(packageVersion(), file, "");
@@ -171,7 +168,7 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
   };
 }
 
-/** Returns every property that was to be checked, also if the workers could not go on and reported none. */
+/** Returns the verdicts of the properties. If the workers failed and reported none, all selected ones are undecided. */
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
@@ -188,7 +185,7 @@ function undecided(
     .map(({ name, kind }) => ({ name, kind, verdict: "undecided" }));
 }
 
-/** Replaces places in the bundle, which worker threads report, by places in the spec. */
+/** Maps the locations that the workers report from the bundle to the spec's source files. */
 function withSourcePlaces(
   result: SearchResult,
   run: RunInfo,
@@ -221,7 +218,7 @@ function withSourcePlaces(
   };
 }
 
-/** Adds the place in the spec that the failure is about, if it is known. */
+/** Maps the failure's location, if it has one, to a source file, and prefixes the message with it. */
 function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
   const message = firstLine(bundled.rewrite(failure.message));
   const location = sourcePlace(failure.location, bundled);

@@ -1,6 +1,6 @@
 /**
- * Describes a run by its loaded spec and model, as data for reports. Places are in the bundle until `placed` replaces
- * them. That takes a source map, and time that the worker which begins a search does not have.
+ * Describes a loaded spec and its model for reports. Locations still refer to the bundle: mapping them needs the source
+ * map, and loading it would delay the worker that starts the search.
  */
 import { capital } from "../../report/layout.ts";
 import { type Declared, onIt, type RunInfo } from "../../report/run-info.ts";
@@ -49,7 +49,7 @@ export function runInfo(
   };
 }
 
-/** Returns what a run of a spec in TLA+ has besides, or instead. */
+/** Returns the fields of RunInfo that a TLA+ spec adds or overrides. */
 export function frontEndInfo(
   file: string,
   { frontEnd }: Model,
@@ -60,7 +60,7 @@ export function frontEndInfo(
   const applied = appliedView(frontEnd, search.trustsView);
   return {
     files: storedFiles(file, files),
-    // A model value that stands for itself tells a reader nothing.
+    // Omit constants that are assigned the model value of the same name; they carry no information.
     parameters: Object.fromEntries(
       Object.entries(parameters).filter(
         ([name, value]) => name !== value && (name !== SEED || frontEnd.seed !== null),
@@ -99,7 +99,7 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
   return [{ name: "VIEW", message, location }];
 }
 
-/** Returns the last property of each name: the kinds of a formula's parts come in the order invariant, step, temporal. */
+/** Returns the last property of each name. The parts of one TLA+ formula are ordered invariant, step, temporal. */
 export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }
@@ -116,12 +116,12 @@ function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selec
   };
 }
 
-/** Returns the reductions that rest on a property. */
+/** Returns the reductions whose soundness depends on a property. */
 function reductionsOn({ reductions }: Model, property: string): string[] {
   return [...new Set(reductions.filter(({ restsOn }) => restsOn.includes(property)).map(({ name }) => name))];
 }
 
-/** Returns what each property means, and which reductions rest on it: a reader of its violation should know that. */
+/** Returns the description of each property, extended by the reductions that depend on the property. */
 export function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {

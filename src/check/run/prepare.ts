@@ -1,7 +1,4 @@
-/**
- * Prepares the first worker of a check: loads the spec, and checks the options against it. All that can be checked
- * without the spec's functions has been checked before.
- */
+/** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 import { watchEnvironment } from "../../guard/environment-reads.ts";
 import type { Prepared } from "../../search/worker-thread.ts";
 import { errorData } from "../error-data.ts";
@@ -13,7 +10,7 @@ import { checkAgainstModel, givenParameters } from "../options/options-for-spec.
 import { runInfo } from "./model-info.ts";
 
 export interface CheckAsk {
-  /** The path of the spec's file as a user reads it. */
+  /** The spec's path, formatted for display. */
   readonly file: string;
   readonly bundle: BundleFile;
   readonly options: CheckedOptions;

@@ -8,9 +8,9 @@ import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 
-// Node.js 20 spends a third of a short search on compiling it, in other threads. If functions inline less and loops are
-// not duplicated, that is half as much, and long searches are no slower. Threads that are started from here use these
-// flags. Since version 22 a quicker compiler comes first, and they make no difference.
+// Node.js 20 spends a third of a short search on JIT compilation in background threads. Less inlining and no loop
+// peeling halve that cost without slowing long searches. Worker threads inherit these flags. Node.js 22 and later use a
+// faster compiler first, so the flags make no difference there.
 if (Number.parseInt(process.versions.node, 10) < 22) {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
   setFlagsFromString("--interrupt-budget=100000");
@@ -19,7 +19,7 @@ if (Number.parseInt(process.versions.node, 10) < 22) {
 
 const stopping = new AbortController();
 
-/** For temporary files. The process that made the directory removes it, unless that process was killed. */
+/** The directory for temporary files. The parent removes it, unless the parent is killed. */
 let directory: string | null = null;
 
 function tell(message: FromProcess): Promise<void> {
@@ -44,7 +44,7 @@ async function answer({ path, options, scratch }: Extract<ToProcess, { type: "ch
   await tell(told);
 }
 
-/** Returns the memory that another process uses; 0 if the system does not tell it in this form. */
+/** Returns the resident memory of another process; 0 if /proc does not provide it. */
 function residentBytes(pid: number): number {
   try {
     const [, kibibytes] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
@@ -62,8 +62,8 @@ process.on("message", (message: ToProcess) => {
 process.on("uncaughtException", (error) => void tell({ type: "error", error: errorData(error) }));
 process.on("disconnect", () => {
   if (directory !== null) removeDirectory(directory);
-  // process.exit() would wait for a thread that is in a system call.
+  // process.exit() would wait for a thread that is blocked in a system call.
   process.kill(process.pid, "SIGKILL");
 });
-// Signals go to all processes of a terminal or group. The process that started this one decides what follows.
+// A terminal signals the whole process group. Ignore the signal here; the parent decides how to react.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const) process.on(signal, () => {});

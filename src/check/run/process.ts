@@ -1,7 +1,6 @@
 /**
- * A check in a process of its own: for huge pages, which a process has from its start or not at all, and so that its
- * memory is given back when it ends. The process sends its progress and its result. It ends when this process ends, for
- * whatever reason.
+ * Runs a check in a child process, because huge pages can be enabled only when a process starts, and so that the memory
+ * is freed afterwards. The child sends its progress and its result, and exits whenever the parent does.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -33,7 +32,7 @@ export type FromProcess =
   | { readonly type: "done"; readonly checked: FinishedRun }
   | { readonly type: "error"; readonly error: ErrorData };
 
-/** After an interrupt, a process that reports no progress for so long is busy with a large result, and is given up. */
+/** After an interrupt, a child that is silent for this long is assumed to be building a large result, and is killed. */
 const SILENT_MS = 1500;
 
 const running = new Set<ChildProcess>();
@@ -97,7 +96,7 @@ export class CheckProcess {
         );
         child.once("exit", (code, by) => {
           const judge = (): void => reject(noResult(code, by, seen));
-          // Messages that the process sent before it ended may still be on their way.
+          // Messages that the child sent before it exited may still be in transit.
           if (child.connected) child.once("disconnect", () => setImmediate(judge));
           else setImmediate(judge);
         });
@@ -108,20 +107,20 @@ export class CheckProcess {
     } finally {
       signal?.removeEventListener("abort", stop);
       clearTimeout(silence);
-      // The process may have much memory, and this does not wait until all of it has been given back.
+      // Do not wait for the exit: freeing the memory of a large search takes a while.
       child.kill("SIGKILL");
       removeDirectory(scratch);
     }
   }
 
-  /** Ends the process, whether it has answered or not. Resolves when its memory has been given back. */
+  /** Kills the child, whether or not it has answered. Resolves when its memory has been freed. */
   async end(): Promise<void> {
     this.#child.kill("SIGKILL");
     await this.#exited;
   }
 
   #send(message: ToProcess): void {
-    // If the process has ended, its exit event tells that, so an error here is ignored.
+    // Ignore send errors: if the child has ended, the "exit" event reports that.
     this.#child.send(message, () => {});
   }
 }

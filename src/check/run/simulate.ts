@@ -1,7 +1,6 @@
 /**
- * `--simulate`: a series of searches that leave most states out. Each of them expands four times as many states of
- * every level as the one before. So a deep violation that can be reached in many ways is found soon, and a small model
- * is searched completely in the end.
+ * `--simulate`: a series of searches that expand only a sample of each level, four times as many states each time. This
+ * soon finds a deep violation that many paths reach, and eventually searches a small model completely.
  */
 import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -15,7 +14,7 @@ interface Searched {
 
 type Search<Found> = (options: CheckedOptions, hooks: SearchHooks) => Promise<Found>;
 
-/** Returns the search that found something or was complete, or else the last that ended before the time was up. */
+/** Returns the first search that found something or was complete; else the last one that finished in time. */
 export async function simulate<Found extends Searched>(
   options: CheckedOptions,
   seed: number,
@@ -49,7 +48,7 @@ export async function simulate<Found extends Searched>(
       last = round;
       continue;
     }
-    // A search that ran out of time has seen less than the one before.
+    // A search that ran out of time has covered less than the previous one.
     const told = stopped?.by === "seconds" && violations.length === 0 ? (last ?? round) : round;
     return { ...told, found: { ...told.found, seconds: secondsSoFar() } };
   }

@@ -1,7 +1,6 @@
 /**
- * Breadth-first search whose levels are kept by a cluster. The cluster expands a level with as many processes as it
- * likes, and makes the states that are new the next level. What it has committed is kept, whatever becomes of the
- * processes. This file decides what is done next; it sees no states.
+ * The control loop of a breadth-first search on a cluster. The cluster stores the levels, expands each with any number
+ * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
 
 import { CONTROL_WORDS } from "../../engine/store/memory.ts";
@@ -13,23 +12,23 @@ import { type Counted, NOTHING, type Progressed, sumOf } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
 import type { Found } from "./level-tables.ts";
 
-/** The cluster that keeps the levels. Each answer is about a level as a whole. */
+/** The cluster that stores the levels. Each operation applies to a whole level. */
 export interface Cluster {
-  /** Returns what was committed before, for a search that is resumed; null if there is nothing. */
+  /** Returns the last committed progress, for resuming a search; null if there is none. */
   committed(): Promise<Progressed | null>;
   /** The number of partitions that states are divided into, by a hash of their content. */
   readonly partitions: number;
   /** Writes the first level. */
   begin(blocks: readonly Found[]): Promise<void>;
-  /** Expands a level, and writes the next one. If it is asked again, it writes the same. */
+  /** Expands a level and writes the next one. Idempotent. */
   expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }>;
-  /** Stores how far the search has come. A search that is resumed goes on from here. */
+  /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
-  /** Returns the states of a level that are on shortest ways to a finding. `above`: those of the next level. */
+  /** Returns the states of a level that lie on shortest paths to a violation. `above` has those of the next level. */
   mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
 }
 
-/** The methods of `Coordinator`, which may be in a thread of its own. */
+/** The methods of `Coordinator`, made asynchronous because it may run in another thread. */
 export interface AskedHead {
   begin(partitions: number): Promise<{ readonly blocks: readonly Found[]; readonly progressed: Progressed }>;
   endOf(progressed: Progressed): Promise<number | null>;
@@ -45,7 +44,7 @@ export interface ClusterFound {
   readonly failure: SearchFailure | null;
 }
 
-/** Returns the result in the form that every search has. */
+/** Converts the cluster's findings into an ordinary SearchResult. */
 export function resultOnCluster(
   found: ClusterFound,
   options: SearchOptions,

@@ -1,4 +1,4 @@
-/** The thread that runs functions of the spec on this machine for a search on Spark; see coordinator.ts. */
+/** The local thread that evaluates the spec for a search on Spark. It wraps a Coordinator. */
 
 import type { SearchOptions } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
@@ -15,7 +15,7 @@ import { type Found, reserveTables } from "./level-tables.ts";
 
 let head: Coordinator | null = null;
 
-/** Loads the spec. `told`: what every search reports of a spec when it has loaded it. */
+/** Loads the spec. Returns its RunInfo, for the `onLoaded` hook, and its resolved parameters. */
 export async function open(
   ask: CheckAsk,
   options: SearchOptions,

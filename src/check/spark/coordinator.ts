@@ -1,6 +1,6 @@
 /**
- * The coordinator of a search on a cluster. It has no states but the first ones and those of traces. It says where the
- * search begins, whether it goes on, and what it has found.
+ * Coordinates a search on a cluster: computes the initial states, decides when to stop, and builds the results. It
+ * stores only the initial states and the states on paths to violations.
  */
 
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
@@ -64,7 +64,7 @@ export class Coordinator {
     };
   }
 
-  /** Stores states in this order, each once. */
+  /** Replaces the stored states by these, in order and without duplicates. Retries if the layout must be widened. */
   #store(states: readonly Int32Array[]): void {
     const tables = this.#tables;
     do tables.empty();
@@ -76,7 +76,7 @@ export class Coordinator {
     return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
   }
 
-  /** Takes over what all processes have counted and found. */
+  /** Loads the totals and findings of all processes into the local engine. */
   #know({ levels, stats, notes, boundsHit, returnedSame }: Progressed): void {
     const { memory } = this.#tables.engine;
     const { control } = memory;
@@ -89,7 +89,7 @@ export class Coordinator {
     this.#notes.set(notes);
   }
 
-  /** Returns why the search ends at the level that it has reached (see STOP), or null if it goes on. */
+  /** Returns the reason to stop at the current level (see STOP), or null to continue. */
   endOf(progressed: Progressed): number | null {
     this.#know(progressed);
     const { levels } = progressed;
@@ -100,14 +100,14 @@ export class Coordinator {
     return levels.length - 1 === depthMax ? STOP.depth : null;
   }
 
-  /** Returns the violations to be explained: for each the depth of the level that shows it, -1 for initial states. */
+  /** For each violation that needs a trace, returns the depth of the level that shows it; -1 for an initial state. */
   targets(progressed: Progressed): number[] {
     this.#know(progressed);
     const depths = this.#tables.engine.findings.violations().map(({ levelDepth }) => levelDepth);
     return this.#options.keepGoing ? depths : depths.slice(0, 1);
   }
 
-  /** Explains a violation. `marked`: for each depth, the states on all shortest ways to it. */
+  /** Builds the trace of a violation. `marked` has, for each depth, the states on all shortest paths to it. */
   explain(progressed: Progressed, target: number, marked: readonly (readonly Marked[])[]): Violation {
     this.#know(progressed);
     const { engine } = this.#tables;
@@ -139,8 +139,8 @@ export class Coordinator {
   }
 
   /**
-   * Returns the outcomes of the search. They lack what only all states or all values of variables would show: what kept
-   * growing, warnings about the spec, and the number of stored bytes.
+   * Returns the outcomes of the search. They omit the figures that need all states or values in one process: growing
+   * variables, warnings about the spec, and the number of stored bytes.
    */
   outcomes(progressed: Progressed, stop: number): Outcomes {
     this.#know(progressed);

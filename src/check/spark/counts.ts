@@ -1,34 +1,31 @@
-/**
- * The counts and findings of a search whose levels are expanded by many processes, as plain data. Each process counts,
- * and the results are added up.
- */
+/** The counts and findings of a search on a cluster, as plain data that can be summed across processes. */
 
 import { STATS } from "../../engine/store/memory.ts";
 import type { SearchFailure } from "../../search/result.ts";
 
-/** One process has counted and found this while it expanded some states of a level. */
+/** The counts and findings of one process for its share of a level. */
 export interface Counted {
-  /** As in `memory.stats`. */
+  /** The same layout as `memory.stats`. */
   readonly stats: readonly number[];
-  /** Bounds that cut something off, as bits. */
+  /** A bit for each bound that was hit. */
   readonly boundsHit: number;
-  /** Whether an action returned the state that it was given; idle states are told only then. */
+  /** Whether an action returned its input state. Stuttering steps are reported only in that case. */
   readonly returnedSame: boolean;
-  /** The findings as in `memory.tables`: for each thing that can be found, its depth. */
+  /** The depth of each possible finding, laid out as in `memory.tables`; 0 if it was not found. */
   readonly notes: readonly number[];
-  /** Why nothing can be said of the model. If several processes failed, the first by its text. */
+  /** The failure that prevents a verdict, or null. Of several failures, the one whose message sorts first. */
   readonly failure: SearchFailure | null;
 }
 
-/** The same of all levels so far. */
+/** The totals over all levels so far. */
 export interface Progressed extends Counted {
-  /** Distinct states of each depth. */
+  /** The number of distinct states at each depth. */
   readonly levels: readonly number[];
 }
 
 export const NOTHING: Counted = { stats: [], boundsHit: 0, returnedSame: false, notes: [], failure: null };
 
-/** Returns what two processes have counted together. Their order does not matter. */
+/** Combines the counts of two processes. Commutative. */
 export function sumOf(a: Counted, b: Counted): Counted {
   return {
     stats: longer(a.stats, b.stats).map((_, at) => (a.stats[at] ?? 0) + (b.stats[at] ?? 0)),
@@ -43,7 +40,7 @@ function longer(a: readonly number[], b: readonly number[]): readonly number[] {
   return a.length > b.length ? a : b;
 }
 
-/** Returns the lesser of two depths at which something was found; 0 means that it was not. */
+/** Returns the smaller of two depths, where 0 means not found. */
 function first(a: number, b: number): number {
   return a === 0 || b === 0 ? a + b : Math.min(a, b);
 }
@@ -53,7 +50,7 @@ function firstFailure(a: SearchFailure | null, b: SearchFailure | null): SearchF
   return a.message <= b.message ? a : b;
 }
 
-/** Returns the numbers that are shown while the search goes on. */
+/** Returns the numbers for the progress line. */
 export function progressOf({ levels, stats }: Progressed): {
   readonly depth: number;
   readonly generated: number;

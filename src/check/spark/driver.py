@@ -1,9 +1,9 @@
 """
-The driver of a search on Spark: does with data sets what `dscheck spark` asks for, through a socket, until that is closed. What is
-to be done next, and what it means, is decided there.
+The Spark driver of a search. It executes the requests that `dscheck spark` sends through a socket, until the socket is
+closed. All decisions are made by dscheck.
 
-A level is a Parquet data set: rows of many states each, with the partition that they belong to. Expanding a level reads it, and
-all before it, and writes the next. It counts when it is written down in `committed`; a level that is written again is the same.
+A level is a Parquet data set. Each row holds a block of states and their partition. Expanding a level reads it and all
+earlier levels, and writes the next. A level is valid once it is listed in `committed`; writing it again is harmless.
 """
 
 import json
@@ -24,14 +24,14 @@ class Driver:
         self.spark = SparkSession.builder.appName(asked["name"]).getOrCreate()
         self.context = self.spark.sparkContext
         self.context.setLogLevel("ERROR")
-        # Few bytes are many states: a task for each file that is not tiny.
+        # A few bytes hold many states, so give every file that is not tiny its own task.
         self.spark.conf.set("spark.sql.files.openCostInBytes", "1024")
         for module in (expanding.__file__, os.path.abspath(__file__)):
             self.context.addPyFile(module)
         self.send(expanding.PACKAGE, asked)
 
     def send(self, name, asked):
-        """Executors fetch it when they need it: it stays until the command has ended."""
+        """Sends files as an archive. Executors fetch it lazily, so it must exist until the command ends."""
         archive = os.path.join(asked["scratch"], name + ".tar")
         with tarfile.open(archive, "w") as tar:
             for file, name_there in asked["files"]:
@@ -39,7 +39,7 @@ class Driver:
         self.context.addArchive(archive + "#" + name)
 
     def open(self, asked):
-        """Begins a search, or goes on with one."""
+        """Starts or resumes a search."""
         self.search = asked["search"]
         self.send(self.search, asked)
         self.storage = asked["storage"].rstrip("/")
@@ -56,7 +56,7 @@ class Driver:
         self.spark.createDataFrame(rows, SCHEMA).write.mode("overwrite").parquet(self.path(depth))
 
     def committed(self):
-        """What was committed last, or None."""
+        """Returns the last commit, or None."""
         directory = self.files("committed")
         if not self.file_system.exists(directory):
             return None
@@ -65,7 +65,7 @@ class Driver:
         return max(levels, key=lambda level: level["depth"], default=None)
 
     def commit(self, what):
-        """One small file, which is there as a whole or not at all."""
+        """Writes the commit as one small file, atomically."""
         name = "%06d" % what["depth"]
         unfinished, file = self.files("unfinished-" + name), self.files("committed/" + name)
         stream = self.file_system.create(unfinished, True)
@@ -129,7 +129,7 @@ class Driver:
 
 
 def parts_of(data, lengths):
-    """Bytes that stand one after the other."""
+    """Splits `data` into consecutive pieces of these lengths."""
     parts = []
     for length in lengths:
         parts.append(data[:length])
@@ -138,7 +138,7 @@ def parts_of(data, lengths):
 
 
 def answer(driver, asked, data):
-    """The head and the bytes of an answer."""
+    """Executes a request. Returns the head and the bytes of the answer."""
     do = asked["do"]
     if do == "open":
         return driver.open(asked), b""
@@ -157,7 +157,7 @@ def answer(driver, asked, data):
 
 
 def serve(path):
-    """Does what is asked through the socket at a path, with the Spark session that there is, or a new one."""
+    """Serves requests from the socket at `path`, in the current Spark session or a new one."""
     connection = socket.socket(socket.AF_UNIX)
     connection.connect(path)
     stream = connection.makefile("rwb")
@@ -173,7 +173,7 @@ def serve(path):
                 head, data = {}, b""
             else:
                 head, data = answer(driver, asked, data)
-        except Exception as error:  # Told where it is asked.
+        except Exception as error:  # dscheck reports it to the user.
             head, data = {"error": str(error)}, b""
         expanding.write_frame(stream, head, data)
 

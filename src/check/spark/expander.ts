@@ -1,11 +1,9 @@
 /**
- * Expands states of a level for a cluster. States come in as blocks. Their successors go out in as many partitions as
- * wanted, by a hash of their content. The expander remembers how the spec behaves, and never which states it gave out:
- * if an answer is lost and the cluster asks again, it gets the same.
+ * Expands blocks of states for a cluster, and partitions the successors by a hash of their content. The expander caches
+ * transitions, but never which states it has emitted, so a retried task gets the same answer.
  *
- * A check is skipped if a step changes nothing that the check has ever read (checks.ts). What it has read is known to
- * the process that checked the state before the step. That may have been another one, so every state is checked when it
- * comes in.
+ * The engine skips a check if a step changes nothing that the check has ever read (checks.ts). Those reads are known
+ * only to the process that checked the parent state, which may be another one. So every incoming state is rechecked.
  */
 
 import { type Finding, Findings } from "../../engine/properties/findings.ts";
@@ -20,19 +18,19 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Counted } from "./counts.ts";
 import { type Found, LevelTables } from "./level-tables.ts";
 
-/** Largest number of states that are expanded before their successors are given out. */
+/** The maximum number of states to expand before their successors are emitted. */
 const STATES_MAX = 2 ** 17;
 
-/** Largest share of the tables for the states to be expanded. The rest is for their successors. */
+/** The maximum share of the tables for the states being expanded. The rest is for their successors. */
 const SOURCE_SHARE = 0.25;
 
-/** A level to be expanded, and what was found before it. */
+/** A level to expand, and the findings of earlier levels (see `Counted.notes`). */
 export interface Level {
   readonly depth: number;
   readonly notes: readonly number[];
 }
 
-/** States on shortest ways to a finding, and their marks; see marking.ts. */
+/** States on shortest paths to a finding, and their marks; see marking.ts. */
 export interface Marked {
   readonly block: Uint8Array;
   readonly marks: Uint8Array;
@@ -61,10 +59,7 @@ export class Expander {
     return roots.idCount >= roots.room || inner.idCount >= inner.room;
   }
 
-  /**
-   * Expands states. Each successor is in one of the blocks that it yields, or is one of the given states. `partitions`:
-   * the number of partitions that successors are divided into.
-   */
+  /** Yields the successors of the given states in blocks by partition. It may omit successors that are given states. */
   *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
     const { engine, specErrors } = this.#tables;
     const { control, stats } = engine.memory;
@@ -102,10 +97,7 @@ export class Expander {
     findings.retire();
   }
 
-  /**
-   * Expands the first of the states until the tables are full, and returns the others. In the tables successors come
-   * after the expanded states.
-   */
+  /** Expands states until the tables are full, and returns the rest. Successors are stored after their sources. */
   #expandSome(states: Int32Array): Int32Array {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -125,10 +117,7 @@ export class Expander {
     return left;
   }
 
-  /**
-   * Checks states that come in, so that what any check reads in them is noted. No check may find anything that was not
-   * found when the states were new.
-   */
+  /** Rechecks incoming states to record the checks' reads. A new finding here means that the spec is impure. */
   #check(states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;
@@ -143,14 +132,14 @@ export class Expander {
     this.#tables.forgetOutdated();
   }
 
-  /** Empties the tables and stores states, under a layout that has room for them. */
+  /** Replaces the stored states by these. Retries if the layout must be widened. */
   #store(states: Int32Array): void {
     const tables = this.#tables;
     do tables.empty();
     while (!tables.insertAll(states));
   }
 
-  /** Expands the states of the range. Returns those for which there was no room. */
+  /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
   #run(pass: BreadthFirst | Marking): number[] {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -172,11 +161,10 @@ export class Expander {
     }
   }
 
-  // --- marking ---------------------------------------------------------------------------------------
 
   /**
-   * Yields those of the states that are on a shortest way to a finding. `above`: those of the next level. `target`: the
-   * position of the finding among the violations.
+   * Yields the given states that lie on a shortest path to a violation. `above` has the marked states of the next
+   * level. `target` is the index of the violation.
    */
   *mark(
     blocks: Iterable<Uint8Array>,
@@ -191,7 +179,7 @@ export class Expander {
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[CONTROL.targetDepth] = finding.levelDepth;
-    // In the tables the states of the level come after those of the next level, as if they were read from disk.
+    // This level is stored after the next level, which is the order that marking expects of states from disk.
     control[CONTROL.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
@@ -202,7 +190,7 @@ export class Expander {
     }
   }
 
-  /** Notes what the check reads in the states before the step that breaks it. */
+  /** Records what the violated check reads in the states before the violating step. */
   #noteReads({ check }: Finding, states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;

@@ -1,7 +1,6 @@
 /**
- * The process that expands and merges for one Python worker of a cluster (expanding.py). The worker sends it one task
- * after another through standard input. The process waits for nothing else, so it reads and writes without an event
- * loop.
+ * The Node.js process that expands and merges states for one Python worker of a cluster (expanding.py). It reads tasks
+ * from standard input and waits for nothing else, so all its I/O is synchronous.
  */
 import { readFileSync, readSync, writeSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -22,7 +21,7 @@ import { Merge } from "./merge.ts";
 export interface Job {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly options: SearchOptions;
-  /** The path that the bundle of the spec has on the machine of the user, for places in messages. */
+  /** The path of the spec's bundle on the user's machine, for locations in messages. */
   readonly bundle: string;
 }
 
@@ -31,7 +30,7 @@ type Task =
   | { readonly do: "merge" }
   | { readonly do: "mark"; readonly level: Level; readonly target: number };
 
-/** Number of states in a block; large, so that there are few blocks. */
+/** The number of states in a block. It is large, to keep the number of blocks small. */
 const BLOCK_STATES = 2 ** 16;
 
 /** The directory with the files of the search. */
@@ -39,12 +38,11 @@ const SEARCH = pathToFileURL(`${process.argv[2]}/`);
 const SPEC = new URL("spec.mjs", SEARCH);
 const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as Job;
 
-/** Kept here because a spec may not call it (begin-spec-thread.ts). */
+/** Saved here because begin-spec-thread.ts replaces `process.exit`, so that a spec cannot call it. */
 const end = process.exit.bind(process);
 
-// --- frames ------------------------------------------------------------------------------------------------
 
-/** Returns so many bytes of standard input; null if it has ended. */
+/** Reads exactly `length` bytes from standard input; returns null at the end of the input. */
 function read(length: number): Buffer | null {
   const bytes = Buffer.allocUnsafe(length);
   for (let at = 0; at < length; ) {
@@ -69,12 +67,12 @@ function tell(head: unknown, data?: Uint8Array): void {
     for (let at = 0; at < part.length; ) at += writeSync(1, part, at, part.length - at);
 }
 
-/** Yields the data of the task. Each piece is requested when it is needed. */
+/** Yields the input frames of the current task, requesting each from the Python worker on demand. */
 function* given<Head extends object>(): Generator<Frame<Head>, void> {
   for (;;) {
     tell({ next: true });
     const frame = readFrame();
-    // The worker has ended, and waits for no answer.
+    // The Python worker has exited, and expects no answer.
     if (frame === null) return end(0);
     if ("end" in (frame.head as object)) return;
     yield frame as Frame<Head>;
@@ -85,7 +83,6 @@ function* blocks(): Generator<Uint8Array, void> {
   for (const { data } of given()) yield data;
 }
 
-// --- tasks -------------------------------------------------------------------------------------------------
 
 let model: Model | null = null;
 let expander: Expander | null = null;
@@ -110,7 +107,7 @@ function expand({ level, partitions }: Task & { readonly do: "expand" }): Counte
       tell({ partition: value.partition }, value.block);
     }
   } catch (error) {
-    // The expander may have stopped in the middle of a change, so the next task gets a new one.
+    // The expander may have stopped in the middle of an update, so the next task gets a new one.
     expander = null;
     const { message, location, ...failure } = failureOf(error, model);
     const here = fileURLToPath(SPEC);

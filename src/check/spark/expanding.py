@@ -1,9 +1,9 @@
 """
-Tasks of a search on Spark: each Python worker has one process that expands and merges, and hands it what Spark brings. It ends
-when its input does, so also when Spark ends the worker at once, as it does. Nothing here knows what a state is.
+The Spark tasks of a search. Each Python worker passes opaque blocks to one Node.js process, which expands and merges
+them. That process exits at the end of its input, so it also exits when Spark kills the worker.
 
-Both sides write frames: two little-endian lengths, JSON, and bytes. The process asks for what it wants next, so that neither
-ever waits for the other to read.
+Both sides write frames: two little-endian lengths, JSON, and bytes. The Node.js process requests each input frame, so
+that neither side blocks on a full pipe.
 """
 
 import json
@@ -15,13 +15,13 @@ import zipimport
 
 from pyspark import SparkFiles
 
-# Where the package is unpacked that the driver sends; what belongs to one search is beside it.
+# The directory into which Spark unpacks dscheck. The files of each search are in a directory next to it.
 PACKAGE = "dscheck-package"
 
-# What a shell and the loader of Linux answer where a program, or a library that it needs, is not there.
+# The exit code of shells and of the Linux loader if a program or one of its libraries is missing.
 NOT_STARTED = 127
 
-# In the key of what a partition is given, in this order.
+# The second element of a row's key. A partition receives its rows in this order.
 REPORT, FOUND, KNOWN = range(3)
 
 LENGTHS = struct.Struct("<II")
@@ -36,7 +36,7 @@ def write_frame(stream, head, data=b""):
 
 
 def read_frame(stream):
-    """None when the other side has ended."""
+    """Returns the head and the bytes of the next frame, or None if the other side has ended."""
     lengths = stream.read(LENGTHS.size)
     if len(lengths) < LENGTHS.size:
         return None
@@ -58,9 +58,9 @@ def _end():
 
 def _forget_archives():
     """
-    Before each task Python is to look for new modules, and reads the directories of Spark's own archives again, which takes longer
-    than many a task. An archive that it has forgotten is opened when a module is wanted of it. Those that the user added to the session
-    may have changed, and stay.
+    Before each task Python looks for new modules and rereads the index of Spark's own archives, which takes longer than
+    many tasks. An archive that is dropped from the cache is reopened only for an import. Archives that the user added
+    to the session stay in the cache, because they may have changed.
     """
     added = SparkFiles.getRootDirectory()
     for path, finder in list(sys.path_importer_cache.items()):
@@ -88,10 +88,7 @@ def _started(search):
 
 
 def _answers(search, task, given):
-    """
-    What the process answers to a task. `search`: the directory of what belongs to it; `given`: what the process is handed when it
-    asks, as heads with bytes.
-    """
+    """Yields the answers to a task. `search` names the search's directory; `given` yields the input frames."""
     process = _started(search)
     is_done = False
     try:
@@ -111,13 +108,13 @@ def _answers(search, task, given):
             is_done = "done" in head
             yield head, data
     finally:
-        # A task that was given up leaves the process in the middle of it.
+        # An abandoned task leaves the process in the middle of the protocol.
         if not is_done:
             _end()
 
 
 def expand(search, blocks, level, partitions):
-    """Successors by the partition that they belong to, and what was counted."""
+    """Yields blocks of successors keyed by partition, and a report with the counts."""
     task = {"do": "expand", "level": level, "partitions": partitions}
     for head, data in _answers(search, task, (({}, block) for block in blocks)):
         if "done" in head:
@@ -127,7 +124,7 @@ def expand(search, blocks, level, partitions):
 
 
 def merge(search, partition, rows):
-    """The rows of the next level that belong to a partition: what was found and is not known. Reports go on with them."""
+    """Yields a partition's rows of the next level: the successors that are not known. Passes reports through."""
     rows = iter(rows)
     first = next(rows, None)
     while first is not None and first[0][1] == REPORT:
@@ -147,7 +144,7 @@ def merge(search, partition, rows):
 
 
 def mark(search, blocks, level, target, above):
-    """The marks and the states on the shortest ways to a finding. `above`: the same of the next level."""
+    """Yields the marks and states on shortest paths to a finding. `above` has those of the next level."""
 
     def given():
         for marks, block in above:

@@ -1,7 +1,4 @@
-/**
- * The format of messages between the processes of a search on Spark: two little-endian lengths, JSON, and bytes.
- * expanding.py has the same.
- */
+/** A message between Spark processes: two little-endian lengths, JSON, and bytes. Must match expanding.py. */
 
 export interface Frame<Head = unknown> {
   readonly head: Head;
@@ -12,7 +9,7 @@ export const LENGTHS_BYTES = 8;
 
 const NO_DATA = new Uint8Array(0);
 
-/** Returns the pieces of a message, to be written one after the other. */
+/** Encodes a frame as buffers to be written in order. */
 export function frameOf(head: unknown, data: Uint8Array = NO_DATA): readonly Uint8Array[] {
   const text = Buffer.from(JSON.stringify(head));
   const lengths = Buffer.alloc(LENGTHS_BYTES);

@@ -1,6 +1,6 @@
 /**
- * The tables of a process that has a few states of a level at a time, and is given them by content. From one task to
- * the next it keeps its parts, and what it remembers of transitions and checks. It has one worker.
+ * A single-worker engine that holds a few states of a level at a time, and exchanges them by content. Between tasks it
+ * keeps its interned parts and its caches of transitions and checks.
  */
 
 import { Engine } from "../../engine/engine.ts";
@@ -16,16 +16,16 @@ import { BlockWriter, keyOf, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 14;
 
-/** Largest number of parts whose ids are remembered by content. */
+/** The maximum number of entries in the cache from a part's content to its id. */
 const KNOWN_MAX = 2 ** 20;
 
-/** States, and the partition that they belong to. */
+/** A block of states and their partition. */
 export interface Found {
   readonly partition: number;
   readonly block: Uint8Array;
 }
 
-/** Reserves memory for a process that may use so much. */
+/** Reserves the engine's memory for a limit of `bytesMax`. */
 export function reserveTables(model: Model, bytesMax: number): SharedMemory {
   return reserve(bytesMax, 1, {
     statsPerWorker: 2 * model.actions.length,
@@ -59,7 +59,7 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  /** Returns the states of a block, one after the other, by the ids of their parts. */
+  /** Decodes a block into concatenated state vectors of part ids. */
   read(block: Uint8Array): Int32Array {
     const { parts, places } = new StateBlock(block);
     const store = this.engine.parts;
@@ -76,7 +76,7 @@ export class LevelTables {
     return places.map((place) => ids[place]);
   }
 
-  /** Removes all states, and makes the layout as wide as the parts need. */
+  /** Removes all states, and widens the layout if the part ids no longer fit. */
   empty(): void {
     const { model, memory, parts, transitions, space } = this.engine;
     const { roots, inner } = space.table;
@@ -97,7 +97,7 @@ export class LevelTables {
     return this.engine.memory.control[CONTROL.layoutOverflow] === 1;
   }
 
-  /** Stores representatives, one after the other. Returns false if the layout is too narrow for one. */
+  /** Stores concatenated state vectors, which must be representatives. Returns false if the layout is too narrow. */
   insertAll(states: Int32Array): boolean {
     const { table, from } = this.engine.space;
     const { roots, inner } = table;
@@ -120,7 +120,7 @@ export class LevelTables {
     }
   }
 
-  /** Makes room in tables that were found too small. Called between two batches, while no ids are held. */
+  /** Grows the tables that need resizing. Call it between two batches, while no ids are held. */
   makeRoom(): void {
     const { memory, parts, tree, transitions } = this.engine;
     memory.control[CONTROL.pause] = 0;
@@ -138,9 +138,8 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  // --- giving states out ---------------------------------------------------------------------------------
 
-  /** Yields all states from `first` on, by partitions, which a hash of their content decides. */
+  /** Yields the stored states from index `first` on, in one block for each partition of their content hashes. */
   *stored(first: number, partitions: number): Iterable<Found> {
     const { engine, writer } = this;
     const { space } = engine;

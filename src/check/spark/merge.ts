@@ -1,7 +1,7 @@
 /**
- * Delayed duplicate detection: finds which of the states that were found in a level are in no earlier level. Both come
- * as blocks, first all states that were found, then all that are known. States are compared by the content of their
- * parts, and not by a hash, so the result is exact. Parts that only known states have are not kept.
+ * Delayed duplicate detection: finds the successors that are in no earlier level. The caller first adds all successors,
+ * then removes all known states. States are compared by content, not by hash, so the result is exact. Parts that occur
+ * only in known states are not stored.
  */
 import { avalanche } from "../../engine/parts/part-store.ts";
 import { encodeBlock, keyOf, type PartContent, StateBlock } from "./state-block.ts";
@@ -12,14 +12,14 @@ export class Merge {
   readonly #ids = new Map<string, number>();
   readonly #parts: PartContent[] = [];
   #slotCount = 0;
-  /** The parts of one state after another, each state once. */
+  /** The state vectors of the distinct successors, concatenated. */
   #states = new Int32Array(1024);
   #count = 0;
-  /** By hash of a state: its position, plus 1. */
+  /** An open-addressing hash table. Each bucket holds the index of a state plus 1, or 0 if it is empty. */
   #slots = new Int32Array(SLOTS_FIRST);
   #isKnown = new Uint8Array(0);
 
-  /** Adds states that were found. */
+  /** Adds a block of successors. */
   add(block: Uint8Array): void {
     const { parts, places, stateCount, slotCount } = new StateBlock(block);
     const ids = parts.map((part) => this.#intern(part));
@@ -44,7 +44,7 @@ export class Merge {
   }
 
   #reserve(count: number): void {
-    // There must be room for one more state: the one that is looked up is written after those that are kept.
+    // Reserve one extra state: the state being looked up is written after the stored ones.
     const words = (count + 1) * this.#slotCount;
     if (words > this.#states.length) {
       const states = new Int32Array(2 ** Math.ceil(Math.log2(words)));
@@ -56,7 +56,7 @@ export class Merge {
     for (let n = 0; n < this.#count; n++) this.#slots[this.#find(this.#states, n * this.#slotCount)] = n + 1;
   }
 
-  /** Returns the slot of the state that begins at `start`, or the empty slot where it belongs. */
+  /** Returns the bucket of the state vector at `words[start]`, or the empty bucket where it belongs. */
   #find(words: Int32Array, start: number): number {
     const length = this.#slotCount;
     const states = this.#states;
@@ -72,7 +72,7 @@ export class Merge {
     }
   }
 
-  /** Takes out states that are known. Called after all states that were found were added. */
+  /** Removes the states of a block from an earlier level. Call it only after the last `add`. */
   remove(block: Uint8Array): void {
     if (this.#count === 0) return;
     if (this.#isKnown.length === 0) this.#isKnown = new Uint8Array(this.#count);
@@ -91,7 +91,7 @@ export class Merge {
     }
   }
 
-  /** Yields the states that are new, in blocks of at most so many. */
+  /** Yields the new states, in blocks of at most `blockStates`. */
   *finish(blockStates: number): Iterable<{ readonly block: Uint8Array; readonly stateCount: number }> {
     const length = this.#slotCount;
     const placeOf = new Int32Array(this.#parts.length);

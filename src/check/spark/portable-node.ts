@@ -1,13 +1,13 @@
 /**
- * Tests that a program `node` runs on a machine that has no other file of its installation. The program from nodejs.org
- * does. Those of Debian, Ubuntu and conda-forge have most of their code in a library, which machines of a cluster lack.
+ * Tests that a `node` binary runs without the rest of its installation. The binary from nodejs.org does. The builds of
+ * Debian, Ubuntu and conda-forge keep most of their code in a shared library, which a cluster's machines lack.
  */
 import { spawnSync } from "node:child_process";
 import { copyFileSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { EXIT, oneLine, UserError } from "../errors.ts";
 
-/** Throws a UserError if `node` does not run alone. `directory`: an empty directory for a copy. */
+/** Copies `node` into the empty `directory`, and throws a UserError if the copy does not start. */
 export function expectPortable(node: string, directory: string): void {
   const copy = join(directory, "node-alone");
   copyFileSync(realpathSync(node), copy);

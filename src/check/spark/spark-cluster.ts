@@ -1,4 +1,4 @@
-/** The cluster of one search, behind a Spark driver that keeps its levels. */
+/** Implements Cluster for one search, by requests to a Spark driver. */
 
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -10,9 +10,9 @@ import type { Found } from "./level-tables.ts";
 import type { SentFiles, SparkDriver } from "./spark-driver.ts";
 
 export interface ClusterStorage {
-  /** URL of a directory that all of the cluster can write to. */
+  /** The URL of a directory that all machines of the cluster can write to. */
   readonly url: string;
-  /** The number of partitions that states are divided into; null for twice the number of tasks that run at a time. */
+  /** The number of partitions of the states; null for twice the number of concurrent tasks. */
   readonly partitions: number | null;
 }
 
@@ -24,10 +24,7 @@ interface Committed {
   readonly progressed: Progressed;
 }
 
-/**
- * Returns the difference if another build has written the search. What is stored on a cluster has no format number, so
- * only the build that wrote it can read it.
- */
+/** Rejects a search that another build of dscheck wrote, because data on a cluster has no format version. */
 function buildDifference({ tool, version }: SearchedSpec): readonly [what: string, remedy: string] | null {
   return tool === toolHash()
     ? null
@@ -37,19 +34,19 @@ function buildDifference({ tool, version }: SearchedSpec): readonly [what: strin
       ];
 }
 
-/** The number of searches of this process, so that each has a name of its own on the cluster. */
+/** Counts the searches of this process, to give each a unique name on the cluster. */
 let count = 0;
 
 export class SparkCluster implements Cluster {
   partitions = 0;
-  /** The number of tasks that run at a time. */
+  /** The number of concurrent tasks. */
   parallelism = 0;
   readonly #driver: SparkDriver;
   readonly #storage: ClusterStorage;
   readonly #about: SearchedSpec;
   readonly #files: SentFiles;
 
-  /** `files`: what the processes of the cluster need to know of the search. */
+  /** `files` are the spec and the job, which the cluster's processes need. */
   constructor(driver: SparkDriver, storage: ClusterStorage, about: SearchedSpec, files: SentFiles) {
     this.#driver = driver;
     this.#storage = storage;

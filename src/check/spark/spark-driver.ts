@@ -1,7 +1,6 @@
 /**
- * The process of a Spark driver (driver.py). This class starts it with `spark-submit`, or waits until a user who has a
- * session runs it there. It sends requests through a socket that only this user can open, one at a time. Several
- * searches may follow each other.
+ * Controls a Spark driver (driver.py): starts it with `spark-submit`, or waits for the user to run it in an existing
+ * session. Requests go one at a time through a socket that only this user can open. A driver can serve many searches.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { statSync } from "node:fs";
@@ -16,16 +15,16 @@ import { expectPortable } from "./portable-node.ts";
 export interface DriverOptions {
   /** A master for `spark-submit --master`; or `session:` and the path of a socket to which a driver will connect. */
   readonly master: string;
-  /** Settings of Spark, as `name=value`. */
+  /** Spark settings, as `name=value`. */
   readonly settings: readonly string[];
-  /** The Node.js that is sent to the cluster. */
+  /** The path of the Node.js binary to send to the cluster. */
   readonly node: string;
 }
 
 /** Files and directories that are sent to the cluster, each with its name there. */
 export type SentFiles = readonly (readonly [file: string, name: string])[];
 
-/** Texts that Spark writes when it cannot start, and what to tell the user. */
+/** Patterns in Spark's log that explain a failed start, each with a message for the user. */
 const MISSING: readonly (readonly [RegExp, string])[] = [
   [
     /JAVA_HOME is not set|java: (?:command )?not found|Unable to locate a Java/i,
@@ -43,10 +42,10 @@ const MISSING: readonly (readonly [RegExp, string])[] = [
 
 const SESSION = "session:";
 
-/** Time that Spark may take to end. */
+/** How long Spark may take to shut down before it is killed. */
 const END_MS = 20_000;
 
-/** Number of pieces of Spark's log that are kept. They say why it ended. */
+/** The number of recent chunks of Spark's log to keep, for explaining why it ended. */
 const LOG_MAX = 1000;
 
 const PACKAGE_URL = new URL("../../../", import.meta.url);
@@ -54,9 +53,9 @@ export const DIST_URL = new URL("dist/", PACKAGE_URL);
 export const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 export class SparkDriver {
-  /** The directory for files that are sent. */
+  /** The directory for files that are sent to the cluster. */
   readonly scratch = temporaryDirectory("dscheck-spark");
-  /** Null if the driver runs in a session of the user. */
+  /** Null if the driver runs in the user's own session. */
   readonly #child: ChildProcess | null;
   readonly #log: string[] = [];
   #socket: Socket | null = null;
@@ -66,7 +65,7 @@ export class SparkDriver {
   #changed: () => void = () => {};
 
   constructor({ master, settings, node }: DriverOptions) {
-    // Another program may be for another kind of machine, and not start here.
+    // A binary that the user named may be built for another kind of machine, so it cannot be tested here.
     if (node === process.execPath) expectPortable(node, this.scratch);
     const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.scratch, "socket");
     const ended = (why: string): void => {
@@ -78,7 +77,7 @@ export class SparkDriver {
       server.close();
       this.#socket = socket;
       socket.on("error", () => {});
-      // If there is a child process, its own end says why.
+      // If the driver is a child process, its "close" event gives a better reason.
       if (this.#child === null) socket.once("close", () => ended("the driver in the session has ended"));
       socket.on("data", (bytes: Buffer) => {
         this.#received.push(bytes);
@@ -94,8 +93,7 @@ export class SparkDriver {
     }
     const given = ["spark.ui.showConsoleProgress=false", ...settings].flatMap((one) => ["--conf", one]);
     const driver = fileURLToPath(new URL("./driver.py", import.meta.url));
-    // Spark gets a process group of its own. An interrupt of the terminal then reaches only this process, which ends
-    // Spark in order.
+    // Give Spark its own process group, so that Ctrl-C reaches only this process, which then shuts Spark down.
     this.#child = spawn(sparkSubmit(), ["--master", master, ...given, driver, path], {
       stdio: ["ignore", "pipe", "pipe"],
       detached: true,
@@ -109,7 +107,7 @@ export class SparkDriver {
     this.#child.once("close", (code) => ended(whyEnded(code, this.#log.join(""))));
   }
 
-  /** Sends Node.js, this package and Immutable.js to the cluster. `name`: the name of the application in Spark. */
+  /** Sends Node.js, this package and Immutable.js to the cluster. `name` becomes the Spark application's name. */
   async start(name: string, node: string): Promise<void> {
     const immutable = fileURLToPath(IMMUTABLE_URL);
     const files: SentFiles = [
@@ -150,7 +148,7 @@ export class SparkDriver {
     return all.subarray(0, length);
   }
 
-  /** Ends Spark. `isDone`: it has nothing left to do, and ends by itself when the socket is closed. */
+  /** Shuts Spark down. If `isDone`, Spark is idle, and exits by itself when the socket is closed. */
   async end(isDone: boolean): Promise<void> {
     const child = this.#child;
     if (child === null) this.#socket?.end();

@@ -1,6 +1,6 @@
 /**
- * A search on Spark. It takes the same arguments as a search in threads, and returns the same result. The states are on
- * the cluster. The spec runs there, and in one thread here, which is the coordinator.
+ * A search on Spark, with the same arguments and result as a search in threads. The cluster stores the states. The spec
+ * is evaluated on the cluster, and in one local coordinator thread.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -17,7 +17,7 @@ import type { Job } from "./expanding-program.ts";
 import { type ClusterStorage, SparkCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
 
-/** Searches with a Spark of its own. */
+/** Returns a search function that starts and stops its own Spark driver. */
 export function sparkSearch(options: DriverOptions, storage: ClusterStorage): SearchWith {
   return async (spec, search, hooks) => {
     const stopped = stoppedBy(hooks, storage);
@@ -38,7 +38,7 @@ export function sparkSearch(options: DriverOptions, storage: ClusterStorage): Se
   };
 }
 
-/** Searches with a Spark that also serves other searches. */
+/** Returns a search function that uses an existing Spark driver. */
 export function searchBy(driver: SparkDriver, storage: ClusterStorage): SearchWith {
   return (spec, options, hooks) => searched(async () => driver, storage, spec, options, hooks);
 }
@@ -107,15 +107,15 @@ async function searched(
 }
 
 /**
- * A search that begins anew with `m.ignore` off has other states, and so a directory of its own. A resumed command finds it
- * again, because the reduced search ends once more at its last level.
+ * Returns a separate directory for a search that restarted with `m.ignore` off, because its states differ. A resumed
+ * command finds that directory again: the reduced search stops at its last level once more, and restarts.
  */
 function storageFor(storage: ClusterStorage, { ignoreOff = [] }: SearchOptions): ClusterStorage {
   if (ignoreOff.length === 0) return storage;
   return { ...storage, url: `${storage.url.replace(/\/+$/, "")}/ignore-off-${ignoreOff.length}` };
 }
 
-/** Writes the files of the search: the spec, as a module that finds this package beside it, and the job. */
+/** Writes the files to send: the job, and the spec with its imports redirected to the cluster's copy of dscheck. */
 function filesOf(scratch: string, job: Job): SentFiles {
   const module = readFileSync(job.bundle, "utf8")
     .replaceAll(`"${DIST_URL.href}`, '"../dscheck-package/dist/')

@@ -1,25 +1,24 @@
 /**
- * States as one string of bytes that any process understands: all parts that occur, each once by its canonical
- * encoding, and for each state the positions of its parts among them. Ids of parts mean something to one process alone,
- * so content is sent.
+ * A block encodes states for other processes. Part ids are local to a process, so a block lists each distinct part
+ * once, in its canonical encoding, and stores each state as indices into that list.
  *
- * Little-endian words: the numbers of states, parts and locations; the kind of each part; where each part ends; the
- * bytes of all parts, filled up to a word; then the states, each position in as few bytes as the number of parts needs.
+ * Layout, in little-endian words: the numbers of states, parts and slots; the state variable of each part; the end
+ * offset of each part; the bytes of all parts, padded to a word; then the states, with 1, 2 or 4 bytes for each index.
  */
 
 const HEADER_WORDS = 3;
 
-/** A part: its kind, and its canonical encoding. */
+/** A part: the index of its state variable (`kind`), and its canonical encoding. */
 export interface PartContent {
   readonly kind: number;
   readonly bytes: Uint8Array;
 }
 
-/** Collects states for one block after another. */
+/** Collects states into blocks. It can be reused after `finish`. */
 export class BlockWriter {
   readonly #kindAt: Int32Array;
   readonly #bytesOf: (kind: number, part: number) => Uint8Array;
-  /** By kind and part: its position in the block, plus 1. */
+  /** By state variable and part id: the part's index in the block plus 1, or 0 if the block lacks the part. */
   readonly #placeOf: Int32Array[];
   #kinds: number[] = [];
   #ids: number[] = [];
@@ -53,7 +52,7 @@ export class BlockWriter {
     return places[id] - 1;
   }
 
-  /** Returns a block of all states that were added since the last one. */
+  /** Returns a block of the states that were added since the previous call. */
   finish(): Uint8Array {
     const contents = this.#ids.map((id, n) => this.#bytesOf(this.#kinds[n], id));
     for (const [n, id] of this.#ids.entries()) this.#placeOf[this.#kinds[n]][id] = 0;
@@ -75,7 +74,7 @@ function grown(words: Int32Array, length: number): Int32Array<ArrayBuffer> {
   return made;
 }
 
-/** `places`: the positions of the parts of one state after another. */
+/** Encodes a block. `places` has `slotCount` indices into `parts` for each state. */
 export function encodeBlock(
   parts: readonly PartContent[],
   places: Int32Array,
@@ -109,12 +108,12 @@ export function encodeBlock(
   return block;
 }
 
-/** Reads a block. */
+/** A decoded block. */
 export class StateBlock {
   readonly stateCount: number;
   readonly slotCount: number;
   readonly parts: readonly PartContent[];
-  /** The positions of the parts of one state after another. */
+  /** `slotCount` indices into `parts` for each state. */
   readonly places: Int32Array;
 
   constructor(block: Uint8Array) {
@@ -150,10 +149,10 @@ function widthFor(partCount: number): number {
   return partCount <= 2 ** 8 ? 1 : partCount <= 2 ** 16 ? 2 : 4;
 }
 
-// In this encoding every byte is one character.
+// This encoding maps each byte to one character.
 const LATIN = new TextDecoder("latin1");
 
-/** Returns a text that is the same for equal parts only. */
+/** Returns a string that is equal only for equal parts. */
 export function keyOf({ kind, bytes }: PartContent): string {
   return `${kind} ${LATIN.decode(bytes)}`;
 }

@@ -1,14 +1,14 @@
-/** Linux's control groups, by which containers and batch systems limit what a process may use. */
+/** Reads Linux control groups, which containers and batch systems use to limit a process. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export interface ControlGroup {
   readonly version: 1 | 2;
-  /** Reads a file of the group; null if it has none of that name. */
+  /** Reads a file of the group; returns null if there is no such file. */
   readonly read: (file: string) => string | null;
 }
 
-/** Returns this process's group of a controller and all groups around it, of versions 2 and 1. `root` is for tests. */
+/** Returns this process's groups for a controller, with all their ancestors (cgroup v1 and v2). `root` is for tests. */
 export function controlGroups(controller: string, root = "/"): ControlGroup[] {
   const membership = read(join(root, "proc/self/cgroup")) ?? "";
   return membership.split("\n").flatMap((line) => {
@@ -20,7 +20,7 @@ export function controlGroups(controller: string, root = "/"): ControlGroup[] {
   });
 }
 
-// In a container the path may name a directory that only the host sees; then the mount's root is the group.
+// In a container, `path` may name a directory that only the host sees. The group is then the root of the mount.
 function groupsFrom(mount: string, path: string, version: 1 | 2): ControlGroup[] {
   const names = path.split("/").filter((name) => name !== "" && name !== "..");
   return Array.from({ length: names.length + 1 }, (_, depth) => {

@@ -1,21 +1,18 @@
 /**
- * Huge pages for the memory of a search, which is accessed at random: large searches take half the time with them. If
- * Linux gives them only on request (`madvise`), the C library requests them when an environment variable says so at the
- * start of the process. On other systems they are always there, or never.
+ * Enables huge pages, which halve the time of large searches because those access memory at random. In Linux's
+ * `madvise` mode, glibc requests huge pages only if an environment variable is set when the process starts. On other
+ * systems huge pages are either always on or always off.
  */
 import { readFileSync } from "node:fs";
 
 const TUNABLE = "glibc.malloc.hugetlb";
 
-/**
- * Returns the environment in which a new process has huge pages. Returns null if that would make no difference: on
- * other systems, and if this process was started with it.
- */
+/** Returns an environment that gives a new process huge pages; null if it would have no effect or is already set. */
 export function withHugePages(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv | null {
   const { GLIBC_TUNABLES: given } = environment;
   if (process.platform !== "linux" || given?.includes(TUNABLE) === true) return null;
   if (!read("/sys/kernel/mm/transparent_hugepage/enabled").includes("[madvise]")) return null;
-  // The loader of the C library contains the names of all settings that it knows. musl has none.
+  // glibc's loader contains the names of all tunables that it supports. musl has no tunables.
   const [loader] = /\/\S*\/ld-linux\S*/.exec(read("/proc/self/maps").toString()) ?? [];
   if (loader === undefined || !read(loader).includes(TUNABLE)) return null;
   const tunables = given === undefined || given === "" ? "" : `${given}:`;

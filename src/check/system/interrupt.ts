@@ -1,14 +1,13 @@
 /**
- * Ctrl-C, a closed terminal, and requests to terminate. Before a command can report anything, they end the process.
- * After that the first one ends the work that is under way, and the command reports what it has.
+ * Handles Ctrl-C, a closed terminal, and requests to terminate. Until a command has something to report, such a signal
+ * ends the process. After that, the first signal stops the work, and the command reports its partial result.
  */
 import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 
 /**
- * Signals, and the exit codes of a process that they end: 128 plus the number of the signal. SIGHUP comes when the
- * terminal is closed or its connection is lost. It also reaches a process under `nohup`, as Node.js does not keep that
- * a signal was ignored. SIGBREAK is Ctrl-Break on Windows; other systems never send it.
+ * The exit code for each signal: 128 plus its number. SIGHUP arrives when the terminal is closed or disconnected, even
+ * under `nohup`, because Node.js resets ignored signals. SIGBREAK is Ctrl-Break, and exists only on Windows.
  */
 const SIGNALS = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143, SIGBREAK: 149 } as const;
 
@@ -17,22 +16,19 @@ type Signal = keyof typeof SIGNALS;
 const NAMES = Object.keys(SIGNALS) as Signal[];
 const INTERRUPT = new AbortController();
 
-/** Aborted when the user has asked to end. */
+/** Aborted by the first interrupt. */
 export const interrupted: AbortSignal = INTERRUPT.signal;
 
-/**
- * `timeout` and other programs signal the process that they started, and then its group. Two signals so close together
- * are one interrupt.
- */
+/** Signals this close together count as one interrupt: programs like `timeout` signal a child, then its group. */
 const SAME_MS = 50;
 
-/** After an interrupt, a report is given up when this time has passed and it has had this much processor time. */
+/** After an interrupt, a report is abandoned once it has used up both this wall-clock time and this processor time. */
 const REPORT_MS = 1500;
 const REPORT_PROCESSOR_MS = 500;
 
 let interruptedAt = 0;
 
-/** Called at the start of the process: an interrupt then ends it. */
+/** Makes an interrupt end the process. Call it at start-up. */
 export function exitOnInterrupt(): void {
   for (const name of NAMES) process.on(name, exit);
 }
@@ -48,11 +44,12 @@ export function interruptible(): void {
 }
 
 /**
- * Call this before work that may block the main thread, such as formatting a report. A handler would not run meanwhile, so the
- * handlers are removed, and a signal ends the process without its exit handlers. `interruptible` puts them back.
+ * Removes the signal handlers, so that a signal kills the process without running its exit handlers. Call it before
+ * work that may block the main thread, and with it the handlers, such as formatting a report. `interruptible` undoes
+ * it.
  */
 export async function stopHandlingInterrupts(): Promise<void> {
-  // A signal that has arrived would be lost with its handler. The event loop polls between two immediates.
+  // Deliver pending signals first, or they are lost with their handlers. The event loop polls between two immediates.
   await immediate();
   await immediate();
   if (interrupted.aborted) await timeout(Math.max(0, interruptedAt + SAME_MS - performance.now()));

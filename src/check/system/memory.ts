@@ -1,29 +1,26 @@
-/** How much memory this process may use: that of the machine, or of its container if that is less. */
+/** The memory that this process may use: the machine's, or its container's if that is less. */
 import { totalmem } from "node:os";
 import { positiveNumber } from "../../spec/numbers.ts";
 import { controlGroups } from "./control-groups.ts";
 
-/**
- * The share of the limit that a search uses if the user names no amount. The rest is for other processes and the
- * system.
- */
+/** Returns the share of the limit that a search uses by default. The rest is for other processes and the system. */
 export function defaultShare(platform = process.platform): number {
   return commitsAtOnce(platform) ? 0.1 : 0.75;
 }
 
 /**
- * Whether the system charges memory to RAM and page file when it is reserved, and not when it is first touched. A search
- * reserves over four times its limit, and there all of that must fit.
+ * Whether the system commits memory (RAM and page file) when it is reserved, rather than when it is first touched. A
+ * search reserves over four times its limit, and on such a system the whole reservation must fit.
  */
 export function commitsAtOnce(platform = process.platform): boolean {
   return platform === "win32";
 }
 
-/** Returns the bytes that the machine or the innermost limiting control group allows. `root` is for tests. */
+/** Returns the lowest memory limit of the machine and the control groups. `root` is for tests. */
 export function memoryLimitBytes(machineBytes = totalmem(), root = "/"): number {
   const limits = controlGroups("memory", root).flatMap(({ version, read }) => {
     const text = read(version === 2 ? "memory.max" : "memory.limit_in_bytes");
-    // "max" (version 2) and a number near 2^63 (version 1) both say that there is no limit.
+    // "max" (version 2) and a number near 2^63 (version 1) both mean no limit.
     const bytes = Number(text?.trim());
     return text !== null && Number.isFinite(bytes) && bytes > 0 ? [bytes] : [];
   });
@@ -39,7 +36,7 @@ const UNITS: Readonly<Record<string, number>> = {
   tib: 2 ** 40,
 };
 
-/** Returns the bytes of `4GiB`, `512MiB`, `75%` (of the limit) or a plain number; null if the text is none of these. */
+/** Parses `4GiB`, `512MiB`, `75%` (of the limit) or a plain number into bytes; returns null for any other text. */
 export function parseMemory(text: string, limitBytes: number): number | null {
   const match = /^([\d_]+(?:\.\d+)?(?:e\+?\d+)?)\s*(%|[a-z]*)$/i.exec(text.trim());
   if (match === null) return null;

@@ -1,18 +1,14 @@
 /**
- * The number of threads that can run at a time. Node.js sees the limits of a container only with libuv 1.49 or later,
- * which version 20 does not have: there a container with two processors of 64 would have 64 workers, which wait for
- * each other.
+ * Counts the usable processors. Node.js sees a container's limit only with libuv 1.49 or later, which Node.js 20 lacks.
+ * There, a container limited to 2 of 64 processors would otherwise start 64 workers that wait for each other.
  */
 import { availableParallelism } from "node:os";
 import { controlGroups } from "./control-groups.ts";
 
-/**
- * Returns the processors of the machine, or what the innermost limiting control group allows, rounded down as libuv
- * does.
- */
+/** Returns the lowest processor limit of the machine and the control groups, rounded down as in libuv. */
 export function processorCount(machine = availableParallelism(), root = "/"): number {
   const limits = controlGroups("cpu", root).map(({ version, read }) => {
-    // "max" (version 2) and -1 (version 1) say that there is no limit.
+    // "max" (version 2) and -1 (version 1) mean no limit.
     const [quota, period] =
       version === 2
         ? (read("cpu.max") ?? "").split(" ").map(Number)

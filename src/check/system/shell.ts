@@ -1,4 +1,4 @@
-/** Commands as text that can be pasted into a shell: sh, bash and zsh, or on Windows PowerShell and cmd.exe. */
+/** Quotes commands so that they can be pasted into sh, bash or zsh, or on Windows into PowerShell or cmd.exe. */
 
 export function shellCommand(words: readonly string[]): string {
   return ["npx", "dscheck", ...words].map(shellWord).join(" ");
@@ -20,8 +20,8 @@ export function posixWord(word: string): string {
 }
 
 /**
- * Double quotes mean the same to PowerShell and cmd.exe. The two have no common form for a word with characters that are
- * special even there, so such a word is written for PowerShell, which also takes typographic quotes for quotes.
+ * Quotes a word with double quotes, which PowerShell and cmd.exe both understand. If the word has characters that are
+ * special even inside them, it is quoted for PowerShell only. PowerShell also treats typographic quotes as quotes.
  */
 export function windowsWord(word: string): string {
   // In PowerShell a comma makes a list, and @ at the beginning names a variable.

@@ -1,7 +1,4 @@
-/**
- * Directories for temporary files. The code that makes one removes it; those that are left are removed when the process
- * or thread exits.
- */
+/** Temporary directories. Their creator removes them; any leftovers are removed when the process or thread exits. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +12,7 @@ process.once("exit", () => {
   for (const directory of directories) removeDirectory(directory);
 });
 
-/** Makes further directories in this one, for a thread or process that may be ended before it removes them. */
+/** Creates all later temporary directories inside `directory`, for a thread or process that may be killed. */
 export function useTemporaryRoot(directory: string): void {
   root = directory;
 }
@@ -35,13 +32,13 @@ export function temporaryDirectory(name: string): string {
   }
 }
 
-/** Never throws: a temporary file that is left must not cost the result of a search. */
+/** Never throws: failing to remove a temporary file must not lose the result of a search. */
 export function removeDirectory(directory: string): void {
   try {
     // On Windows a virus scanner, or a process that was just killed, may still have a file open.
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
     directories.delete(directory);
   } catch {
-    // The handler of "exit" tries again.
+    // The "exit" handler tries again.
   }
 }

@@ -1,4 +1,4 @@
-/** Continues the search of another version, from a checkpoint of this version that has the same content. */
+/** Copies the checkpoint of another version, so that this version can resume it. */
 import { randomUUID } from "node:crypto";
 import { copyFileSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,8 +13,8 @@ import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import { EXIT, UserError } from "../errors.ts";
 
 /**
- * Writes into `to` the checkpoint that is in `from`, with another `about`. It changes nothing in `from`. The manifest comes last,
- * so an attempt that is killed leaves no checkpoint. Throws a UserError if the files cannot be written.
+ * Copies the checkpoint in `from` to `to` with a new `about`, leaving `from` unchanged. The manifest is written last,
+ * so an interrupted copy leaves no checkpoint. Throws a UserError if the files cannot be written.
  */
 export function takeOver(from: string, to: string, manifest: Manifest, about: unknown): void {
   try {
@@ -33,7 +33,7 @@ export function takeOver(from: string, to: string, manifest: Manifest, about: un
   }
 }
 
-/** No version writes to a file after a checkpoint has named it, so a hard link is as safe as a copy, and takes no room. */
+/** Hard-links a file, which saves space and is safe: no version writes to a file once a checkpoint names it. */
 function share(from: string, to: string): void {
   try {
     linkSync(from, to);

@@ -1,8 +1,8 @@
 /**
- * The corrections that each engine number made (src/formats.ts), and how a checkpoint shows that one does not affect it.
+ * The corrections of each engine version (src/formats.ts), each with a test of whether it affects a checkpoint.
  *
- * A search never evaluates the spec again on states that it has expanded. So a test here must show that the corrected engine
- * would have done the same in all of them, and would have refused none. If that is not certain, the correction affects the search.
+ * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
+ * that the corrected engine would have had the same result in all those states, and would have rejected none.
  */
 import { readFileSync } from "node:fs";
 import { ENGINE } from "../../formats.ts";
@@ -12,35 +12,35 @@ import type { Manifest } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import { isTla } from "../load/tla-files.ts";
 
-/** The facts about a stored search that the tests of corrections read. */
+/** The facts about a stored search that `Correction.affects` reads. */
 export interface Evidence {
   readonly search: Pick<StoredSearch, "model" | "tables">;
-  /** The options of the check, as words of the command. */
+  /** The options of the check, as command-line arguments. */
   readonly words: readonly string[];
-  /** The text of all files of a spec in TLA+, with their comments; null for a spec in TypeScript. */
+  /** The text of all files of a TLA+ spec, including comments; null for a TypeScript spec. */
   readonly tla: string | null;
 }
 
 interface Correction {
-  /** Follows "the correction of". */
+  /** Names the correction in messages; worded to follow "the correction of". */
   readonly subject: string;
   readonly affects: (evidence: Evidence) => boolean;
 }
 
 const always = (): boolean => true;
 
-/** By the engine number that made them. A number without an entry affects every search. */
+/** The corrections by the engine version that made them. A version without an entry affects every search. */
 export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   2: [{ subject: 'symmetry, m.ignore and faults ("Corrected verdicts" of 0.2.0)', affects: always }],
   3: [{ subject: "the layout of stored states", affects: always }],
   4: [{ subject: "the choice of representatives", affects: always }],
   5: [{ subject: "representatives under m.ignore, split variables and update()", affects: always }],
   6: [
-    // Only an evaluation shows whether a function compares equal values or reads a clock. TLA+ can do neither.
+    // Only an evaluation would show whether a function compares by identity or reads a clock. TLA+ can do neither.
     { subject: "comparisons by identity and clocks", affects: ({ tla }) => tla === null },
     {
       subject: "the audit",
-      // Engine 5 audited a sample. A formula of TLA+ is pure, so its audit is only about symmetry.
+      // Engine 5 audited only a sample. TLA+ formulas are pure, so their audit checks only symmetry.
       affects: ({ search, words, tla }) =>
         !words.includes("--no-audit") &&
         !hasOption(words, "--audit", "full") &&
@@ -55,7 +55,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     },
     {
       subject: "warnings about EXCEPT and UNCHANGED",
-      // They change no verdict, but this option makes them decide the exit code.
+      // Warnings change no verdict, but with this option they decide the exit code.
       affects: ({ words, tla }) => tla !== null && hasOption(words, "--expect", "holds-without-warnings"),
     },
   ],
@@ -67,8 +67,8 @@ function hasOption(words: readonly string[], name: string, value: string): boole
 }
 
 /**
- * Returns the subjects of the corrections that may affect a search, of the first later engine that has any. `evidence`: null if
- * nothing is known, so that every correction may.
+ * Finds the first engine after `engine` with corrections that may affect the search, and returns their subjects. If
+ * `evidence` is null, every correction counts.
  */
 export function correctionsSince(engine: number, evidence: Evidence | null): string[] {
   for (let later = engine + 1; later <= ENGINE; later++) {
@@ -79,7 +79,7 @@ export function correctionsSince(engine: number, evidence: Evidence | null): str
   return [];
 }
 
-/** Returns null for format 1. `inputs`: the paths of the spec's files, which say something about the checkpoint only if they have not changed. */
+/** Returns null for a manifest of format 1. The spec's files (`inputs`) are valid evidence only if unchanged. */
 export function evidenceOf(
   { search }: Manifest,
   { path, words }: SearchedSpec,

@@ -1,4 +1,4 @@
-/** Decides what this version does with the search of another one: continue it, or begin anew beside it. */
+/** Decides whether to resume the checkpoint of another version, or to restart the search next to it. */
 import { ENGINE } from "../../formats.ts";
 import { damageIn } from "../../search/checkpoint/checkpoint-file.ts";
 import {
@@ -18,13 +18,13 @@ import { correctionsSince, evidenceOf } from "./corrections.ts";
 /** The spec as it is now. */
 export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
   readonly about: About;
-  /** The paths of its files. */
+  /** The paths of the spec's files. */
   readonly inputs: readonly string[];
 }
 
 /**
- * Returns why the states of an earlier engine cannot be used, to follow "the checkpoint"; null if no correction affects them.
- * The caller must still compare spec and options.
+ * Returns why the states of an earlier engine cannot be used, worded to follow "the checkpoint"; null if no correction
+ * affects them. The caller must still compare spec and options.
  */
 export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSpec): string | null {
   if (about.engine >= ENGINE) return null;
@@ -36,7 +36,7 @@ export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSp
   return changed === null ? corrections : `${corrections} (${changed} was changed as well)`;
 }
 
-/** Gives this version a checkpoint in `own` with the states of another version. */
+/** Copies another version's checkpoint to `own`, as a checkpoint of this version. */
 export function continueIn(
   own: string,
   { place, manifest, about }: FoundCheckpoint,
@@ -47,8 +47,8 @@ export function continueIn(
 }
 
 /**
- * Prepares this version's place in a directory that only has the search of another one. Returns whether the search continues
- * from its states, and the lines for the user. Throws a UserError if it may neither continue nor begin anew.
+ * Prepares this version's directory when only another version has a checkpoint. Returns whether the search resumes from
+ * that checkpoint, and messages for the user. Throws a UserError if it may neither resume nor restart.
  */
 export function upgrade(
   directory: string,
@@ -63,7 +63,7 @@ export function upgrade(
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
-  // A search that begins anew uses nothing that is stored: the spec may have changed, but the options must be the same.
+  // A restarted search uses no stored state, so the spec may have changed. The options must still be the same.
   const before = why === null ? about : { ...now.about, words: about.words };
   expectSameSearch(directory, before, now.about);
   const damage = damageIn(place, manifest);

@@ -1,4 +1,4 @@
-/** A run that never began, as reports can tell it: no states, no properties, and why. */
+/** Builds the report input for a run that failed before its search began. */
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { Place } from "../../walk/trace.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -7,13 +7,13 @@ import type { ReportInput } from "./kinds.ts";
 
 export interface FailedRun {
   readonly version: string;
-  /** The spec as it was given. */
+  /** The spec's path as the user gave it. */
   readonly file: string;
   readonly command: string;
   readonly exitCode: number;
   readonly message: string;
   readonly kind: SearchFailure["kind"];
-  /** The place in a source file that the message names. */
+  /** The source location that the message names. */
   readonly location: Place | null;
 }
 
@@ -52,7 +52,7 @@ export function failedInput({
   return { run, result, expected: null, fullStates: false, report };
 }
 
-/** A run of which only the spec's file is known. */
+/** Returns the RunInfo for a spec that was not loaded. */
 export function unknownRun(version: string, file: string, command: string): RunInfo {
   return {
     version,
@@ -71,7 +71,7 @@ export function unknownRun(version: string, file: string, command: string): RunI
   };
 }
 
-/** `raft` for `specs/raft.ts`: the spec's own name is not known. */
+/** Derives a name from the file, as the spec's own name is unknown: `raft` for `specs/raft.ts`. */
 function nameOf(file: string): string {
   return (
     file

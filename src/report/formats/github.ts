@@ -1,7 +1,4 @@
-/**
- * Annotations of a run as workflow commands of GitHub Actions, one a line. The runner takes them from standard
- * output (`--report github=-`) and shows them beside the lines of the spec that they name.
- */
+/** GitHub Actions annotations. The runner reads them from standard output (`--report github=-`), one per line. */
 import type { Place } from "../../walk/trace.ts";
 import { plural } from "../layout.ts";
 import { printable } from "../printable.ts";
@@ -9,7 +6,7 @@ import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import type { ReportInput } from "./kinds.ts";
 import { lastPlace, type Remark, remarksOf } from "./remarks.ts";
 
-/** The runner drops what is beyond (actions/runner, ExecutionContext.cs: `_maxIssueMessageLength`). */
+/** The runner truncates longer messages (actions/runner, ExecutionContext.cs: `_maxIssueMessageLength`). */
 const MESSAGE_MAX = 4_096;
 
 export function githubReport(input: ReportInput): string {
@@ -23,7 +20,7 @@ export interface Annotation {
   readonly place: Place;
   readonly title: string;
   readonly message: string;
-  /** What runs this again; null where another annotation of the run says it. */
+  /** The command that reproduces the run; null if another annotation of the run has it. */
   readonly command: string | null;
   readonly sourceRoot: SourceRoot | undefined;
 }
@@ -32,7 +29,7 @@ export function annotationsOf(input: ReportInput): Annotation[] {
   return remarksOf(input).flatMap((remark) => annotationsFor(remark, input));
 }
 
-/** One at the property; for a trace that ends there one more, a notice, at the action that took the last step. */
+/** Returns an annotation at the property and, unless the trace is a lasso, a notice at its last step's action. */
 function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annotation[] {
   const { level, place, message, violation } = remark;
   const title = `${remark.title} (${run.spec})`;
@@ -51,7 +48,7 @@ function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annot
   return found;
 }
 
-/** One workflow command. `others`: how many more runs say the same. */
+/** Formats an annotation as a workflow command. `others` is the number of other runs with the same annotation. */
 export function annotationLine(
   { level, place, title, message, command, sourceRoot }: Annotation,
   others = 0,
@@ -60,14 +57,14 @@ export function annotationLine(
     ...(others > 0 ? [`The same in ${plural(others, "other check")}.`] : []),
     ...(command === null ? [] : [`To run this again: ${command}`]),
   ];
-  // The command is worth more than the end of a long message.
+  // Truncate a long message rather than lose the command after it.
   const room = Math.max(0, MESSAGE_MAX - more.join("\n").length - 1);
   const text = printable(message);
   const told = text.length <= room ? text : `${text.slice(0, Math.max(0, room - 1))}…`;
   return annotation(level, place, title, [told, ...more].join("\n"), sourceRoot);
 }
 
-/** One workflow command, without the end of its line. */
+/** Formats a workflow command, without a line break. */
 export function annotation(
   level: Remark["level"],
   { file, line, column }: Place,
@@ -84,7 +81,7 @@ export function annotation(
   return `::${level} ${properties.join(",")}::${escapeMessage(message)}`;
 }
 
-/** What the runner's own toolkit escapes. */
+/** Escapes the same characters as GitHub's own toolkit. */
 function escapeMessage(text: string): string {
   return printable(text).replaceAll("%", "%25").replaceAll("\r", "%0D").replaceAll("\n", "%0A");
 }

@@ -1,6 +1,6 @@
 /**
- * The trace viewer as one file: page, script, style and data. It needs no server and no network, and its policy
- * forbids it to use any: what runs in it is named by hash, and the data is text that nothing runs.
+ * The trace viewer as one HTML file that needs no server or network. Its content security policy blocks the network,
+ * and allows only the embedded script and style, by their hashes. The data is never executed.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -14,14 +14,13 @@ import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
 import type { ReportInput } from "./kinds.ts";
 
-/** All counterexamples of a run. Without one the page says what came of the run. */
+/** Returns a page with all counterexamples of a run, or with the verdict if there are none. */
 export function htmlReport(input: ReportInput): string {
   return snapshotPage(`${input.run.spec}: ${input.result.verdict}`, snapshotOf(input));
 }
 
-/** Returns the page that shows these traces. */
 export function snapshotPage(title: string, snapshot: Snapshot): string {
-  // A long trace repeats itself: this makes a tenth of it. The page unpacks it.
+  // A long trace is repetitive, and compresses to about a tenth. The page decompresses it.
   const packed = deflateRawSync(JSON.stringify(packSnapshot(snapshot)), { level: 9 });
   const data = packed.toString("base64url");
   return viewerPage({ title, script: "viewer", data });
@@ -29,14 +28,13 @@ export function snapshotPage(title: string, snapshot: Snapshot): string {
 
 export interface Page {
   readonly title: string;
-  /** Which script of dist/viewer: `viewer` shows embedded data. */
+  /** The name of a script in dist/viewer. `viewer` shows the embedded data. */
   readonly script: string;
   readonly data: unknown;
-  /** Whether the script may speak to the server that the page came from. */
+  /** Whether the script may connect to the server that served the page. */
   readonly connects?: boolean;
 }
 
-/** A page of the viewer. */
 export function viewerPage({ title, script, data, connects = false }: Page): string {
   const code = asset(`${script}.js`).replaceAll("</script", "<\\/script");
   const style = asset("viewer.css").replaceAll("</style", "<\\/style");
@@ -49,7 +47,7 @@ export function viewerPage({ title, script, data, connects = false }: Page): str
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");
-  // What is put in is never searched again: a trace may contain any text, also `$&`.
+  // Concatenate rather than fill in a template with replace(): a trace may contain any text, including `$&`.
   return [
     "<!doctype html>",
     '<html lang="en">',
@@ -119,7 +117,6 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
   };
 }
 
-/** From src/report, as from dist/report: what the build made. */
 function asset(name: string): string {
   return readFileSync(new URL(`../../../dist/viewer/${name}`, import.meta.url), "utf8").trim();
 }
@@ -128,7 +125,7 @@ function hash(text: string): string {
   return `sha256-${createHash("sha256").update(text).digest("base64")}`;
 }
 
-/** JSON that ends no element and no line of a script. */
+/** Returns JSON that is safe inside a script element. */
 function embedded(data: unknown): string {
   return JSON.stringify(data)
     .replaceAll("<", "\\u003c")

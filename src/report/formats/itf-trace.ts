@@ -1,21 +1,21 @@
 /**
  * A counterexample in the Informal Trace Format (Apalache ADR-015, https://apalache-mc.org/docs/adr/015adr-trace.html),
- * with the two variables by which quint tells drivers of model-based tests what happened.
+ * with the two `mbt::` variables that Quint adds for model-based testing.
  *
- * ITF knows no null, no fractions and no field that begins with #, and has every integer as {"#bigint": "1"}. So null
- * is quint's None, a fraction is #unserializable, and a record with such a field is a #map of its fields.
+ * ITF has no null, no fractions and no field names that begin with #, and writes every integer as {"#bigint": "1"}. So
+ * null becomes Quint's None, a fraction becomes #unserializable, and a record with such a field becomes a #map.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { type ItfFields, mapEntries, setMembers, tupleItems } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 
-/** The whole file. Says nothing of date or machine: the same counterexample gives the same text. */
+/** Returns the file's text. It has no date or host name, so the same counterexample always gives the same text. */
 export function itfTrace(run: RunInfo, violation: Violation): string {
   const { trace, ending } = violation;
   const vars = Object.keys(trace[0]?.state ?? {});
   const picks = [...new Set(trace.flatMap((step) => Object.keys(step.arguments)))];
   const document = {
-    // Texts only: itf-rs reads no others here.
+    // Only strings: itf-rs accepts no other values here.
     "#meta": {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
@@ -28,7 +28,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
       property: violation.property + violation.instance,
       name: violation.property,
       kind: violation.kind,
-      // Not `params`: what is named there must be set in the initial state, and readers want all states alike.
+      // Not ITF's `params`: those must be set in the initial state, but readers expect the same fields in all states.
       parameters: Object.entries(run.parameters)
         .map(([name, value]) => `${name}=${value}`)
         .join(" "),
@@ -36,7 +36,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
     },
     vars: [...vars, ACTION_TAKEN, NONDET_PICKS],
     states: trace.map((step) => stateOf(step, picks)),
-    // Where the loop begins; it ends in the last state. That is the state before the loop again, but for the action taken.
+    // The first state of the loop. The last state equals the one before the loop, except for the action taken.
     ...(ending === undefined ? {} : { loop: Math.min(ending.loopTo + 1, trace.length - 1) }),
   };
   return `${text(document, 0)}\n`;
@@ -60,7 +60,7 @@ function stateOf(step: TraceStep, picks: readonly string[]): Readonly<Record<str
   };
 }
 
-/** A value as dscheck's own JSON has it, as ADR-015 wants it. */
+/** Converts a value from dscheck's JSON encoding to strict ADR-015. */
 export function toStandard(value: Itf): Itf {
   if (value === null) return NONE;
   if (typeof value === "number")
@@ -85,7 +85,7 @@ function record(fields: readonly (readonly [string, Itf])[]): Itf {
   return fields.some(([field]) => field.startsWith("#")) ? { "#map": fields } : Object.fromEntries(fields);
 }
 
-/** JSON that a person can read: what fits into a line is one. */
+/** Pretty-prints JSON, with each value on one line if it fits. */
 function text(value: unknown, depth: number): string {
   const short = JSON.stringify(value, null, 1)
     .replaceAll(/(?<=\[)\n\s*|\n\s*(?=\])/g, "")

@@ -1,7 +1,6 @@
 /**
- * The JSON document of a run, and what `check()` resolves to. Scripts and CI read it: fields are added,
- * never changed, while `schemaVersion` is 1. Everything outside `time`, `memory` and `workers` is the same
- * for any number of workers and from run to run, unless a limit or an interrupt ended the run.
+ * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
+ * changed. All but `time`, `memory` and `workers` is deterministic, unless a limit or an interrupt ended the run.
  */
 import { FORMATS } from "../../formats.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
@@ -24,14 +23,14 @@ import { type Warning, warningsOf } from "../warnings.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
 
-/** A changed value (without `before` or `after` where there is none), or the members a set gained and lost. */
+/** A changed value (an added one has no `before`, a removed one no `after`), or the members a set gained and lost. */
 export type ReportedChange =
   | { readonly before?: Itf; readonly after?: Itf }
   | { readonly added: readonly Itf[]; readonly removed: readonly Itf[] };
 
 export interface ReportedStep {
   readonly step: number;
-  /** `Timeout(n1)`; null for the initial state. */
+  /** For example `Timeout(n1)`; null for the initial state. */
   readonly action: string | null;
   readonly arguments?: Readonly<Record<string, Itf>>;
   readonly fault?: boolean;
@@ -40,50 +39,47 @@ export interface ReportedStep {
   readonly relevant?: boolean;
   readonly sent?: readonly TraceMessage[];
   readonly received?: readonly TraceMessage[];
-  /** Taken out of a network unread. */
+  /** Messages that a node removed from a network unread. */
   readonly discarded?: readonly TraceMessage[];
-  /** What the network did by itself. */
+  /** Messages that the network lost (`lost`) or duplicated (`doubled`). */
   readonly lost?: readonly TraceMessage[];
   readonly doubled?: readonly TraceMessage[];
-  /** By path, such as `server[n1].log[2]`; not at step 0. */
+  /** The changes by path, such as `server[n1].log[2]`. Absent at step 0. */
   readonly changed?: Readonly<Record<string, ReportedChange>>;
-  /** Where a list lost or gained others than its last items, and `changed` has new values of items that only moved. */
+  /** The real insertions and removals in lists for which `changed` also shows items that only moved. */
   readonly lists?: ListChanges;
-  /** At the first and the last step; at every step when full states are asked for, and in a check of TLA+. */
+  /** Present at the first and the last step; at every step with `fullStates` or for a TLA+ spec. */
   readonly state?: ItfState;
-  /** The value of the ALIAS of a spec in TLA+. */
+  /** The value of a TLA+ spec's ALIAS. */
   readonly alias?: ItfState;
 }
 
 export interface ReportedViolation {
   readonly kind: ViolationKind;
   readonly property: string;
-  /** What threw, where it is not the property itself: a constraint, or the property's premise. */
+  /** Set if a constraint or the property's premise threw, rather than the property itself. */
   readonly question?: "constraint" | "premise";
-  /** Values of the property's parameters for which it failed: `(n1, n2)`, or empty. */
+  /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
-  /** What was thrown, for assertions and errors; else empty. */
+  /** The message of a failed assertion or an error; else empty. */
   readonly message: string;
   readonly location: { readonly file: string; readonly line: number; readonly column: number } | null;
-  /** What failed, after how many steps and where it is declared, in one line. */
+  /** A one-line headline: the property, the number of steps, and the location. */
   readonly title: string;
-  /** What the property means, as the spec says it; may be empty. */
+  /** The spec's description of the property; may be empty. */
   readonly meaning: string;
-  /** What made it fail, in sentences for people; none where the causes are not known. */
+  /** Sentences that explain the failure; empty if the causes are unknown. */
   readonly story: readonly string[];
   /** Length of the trace in steps. */
   readonly steps: number;
   readonly trace: readonly ReportedStep[];
-  /**
-   * Of a temporal property, the step to whose state the last one returns, so that the steps after it can repeat for ever;
-   * the last step itself where nothing more has to happen. Else null.
-   */
+  /** For a lasso, the step whose state the loop returns to (the last step if it stutters forever). Else null. */
   readonly loopTo: number | null;
-  /** Of a temporal property, who must go on where it can, and why the run is fair to it; else left out. */
+  /** Only for a lasso: the fair actions, and why the loop is fair to each. */
   readonly fair?: readonly FairProcess[];
-  /** Of `leadsTo`, the step since which it is due. */
+  /** For `leadsTo`: the step at which the unmet obligation began. */
   readonly dueAt?: number;
-  /** Steps that the failure goes back to, and by what they changed; the latest first. */
+  /** The steps and changes that caused the failure, latest first. */
   readonly causes?: Violation["causes"];
   /** The values that the failed property read. */
   readonly reads: readonly ReadValue[];
@@ -98,47 +94,46 @@ export interface ReportedError {
 export interface CheckReport extends TlaFiles {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
-  /** The spec's name; null when it could not be loaded. */
+  /** The spec's name; null if the spec could not be loaded. */
   readonly spec: string | null;
   readonly file: string | null;
-  /** The command that gives the same verdict and trace again. */
+  /** The command that reproduces the verdict and trace. */
   readonly command: string | null;
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
-  /** The ids and variables of the model, by which its states can be read; null when it could not be loaded. */
+  /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
   readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
   readonly workers: number;
   readonly verdict: Verdict;
   readonly states: SearchResult["states"];
-  /** Distinct states of each depth. */
+  /** The number of distinct states at each depth. */
   readonly levels: readonly number[];
   readonly properties: readonly PropertyResult[];
-  /** Those that were not selected, and were checked because a reduction of the spec rests on them; left out if none. */
+  /** The properties that were not selected, but were checked because a reduction depends on them; absent if none. */
   readonly added?: readonly AddedProperty[];
-  /** The networks on which `m.ignore` was switched off, each with the reason; left out if none. */
+  /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
-  /** The claims of the spec on which the verdict rests, and which were not checked; left out if none. */
+  /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
   readonly assumed?: readonly string[];
-  /** The operators of a spec in TLA+ that give only some of the possible values, in words; left out if none. */
+  /** Descriptions of the TLA+ operators that yield only some of their possible values; absent if none. */
   readonly uncovered?: readonly string[];
   readonly bounds: readonly BoundResult[];
-  /** What each fault was applied to; left out where there are none. */
+  /** The scope of each fault; absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
   readonly violations: readonly ReportedViolation[];
   readonly reached: SearchResult["reached"];
   readonly coverage: SearchResult["coverage"];
-  /** For how many remembered runs of actions purity and symmetry were shown; null where nothing was audited. */
+  /** How many memoized evaluations of actions were audited for purity and symmetry; null without an audit. */
   readonly audit: NonNullable<SearchResult["audit"]> | null;
-  /** For how many states the spec's functions, asked without the search, said the same; null where they were not asked. */
+  /** How many states were cross-checked by evaluating the spec directly; null without a cross-check. */
   readonly secondOpinion: { readonly states: number } | null;
-  /** The construct of a spec in TLA+ for which the search had one worker, no cache and the order of TLC; left out if none. */
+  /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
   readonly inOrder?: string;
-  /** What to know before relying on the verdict. */
   readonly warnings: readonly Warning[];
-  /** Why there is no verdict, when a limit or an interrupt ended the run. */
+  /** The limit or interrupt that ended the run without a verdict, or null. */
   readonly stopped: SearchResult["stopped"];
-  /** Set when states were left out (`--simulate`): then traces are perhaps not shortest ones. */
+  /** Set if only a sample was searched (`--simulate`). Traces may then not be shortest. */
   readonly sampled?: SearchResult["sampled"];
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
@@ -205,7 +200,7 @@ export function checkReport(
   };
 }
 
-/** The document of a run that never began, because something that it was given is wrong. */
+/** Returns the report of a run that never began because of a wrong input. */
 export function errorReport(version: string, error: ReportedError): CheckReport {
   return {
     dscheck: version,

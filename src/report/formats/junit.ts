@@ -1,10 +1,10 @@
 /**
- * JUnit XML of a run: a suite for the spec with its parameters, a case for each property, one for deadlocks when they
- * were looked for, and one for each assertion or error in an action. The one importer of xmlbuilder2.
+ * JUnit XML of a run: one suite for the spec and its parameters, with a case for each property, for the deadlock check,
+ * and for each failed assertion or error in an action. This is the only importer of xmlbuilder2.
  *
- * A case fails when its property is violated or not reached, is in error when the spec threw, and is skipped, with the
- * reason, when nothing was decided or when what was decided says nothing (vacuous, parameters too small). So a case
- * that passes was checked and held. In CI a warning that is not allowed is a failure. An expectation that was met (`--expect`) lets cases pass and keeps their traces.
+ * A case passes only if it was checked and held. It fails if its property is violated or unreached, and is an error if
+ * the spec threw. It is skipped, with the reason, if it is undecided, vacuous, or needs larger parameters. In CI, a
+ * warning that is not allowed is a failure. If `--expect` was met, failed cases pass and keep their traces.
  */
 import type { PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../walk/trace.ts";
@@ -25,11 +25,11 @@ interface Case {
   readonly name: string;
   readonly place: Place | null;
   readonly outcome: "passed" | "failure" | "error" | "skipped";
-  /** In one line. */
+  /** A one-line message. */
   readonly message: string;
   /** `invariant`, `deadlock`, ... */
   readonly type: string;
-  /** The trace, or what else there is to read. */
+  /** The trace, or other details. */
   readonly text: string;
 }
 
@@ -37,13 +37,13 @@ export function junitReport(input: ReportInput): Promise<string> {
   return junitDocument([input], []);
 }
 
-/** A check of several that was not run, and why. */
+/** A check that was not run, with the reason in `message`. */
 export interface NotRun {
   readonly name: string;
   readonly message: string;
 }
 
-/** One document of several runs; what was not run is a suite with one skipped case. */
+/** Returns one document for several runs. Each check that was not run becomes a suite with one skipped case. */
 export async function junitDocument(
   inputs: readonly ReportInput[],
   notRun: readonly NotRun[],
@@ -87,15 +87,15 @@ function totalsOf(cases: readonly Case[], seconds: number): Record<string, strin
   };
 }
 
-/** After the name of the spec. */
+/** Returns the parameters as a suffix for the spec's name. */
 function parametersText({ parameters }: RunInfo): string {
   const given = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
   return given.length === 0 ? "" : ` (${given.join(", ")})`;
 }
 
 /**
- * Some readers know a case by its class and its name alone, so the class has what the suite is named by. Others take what is
- * before the last dot for a package. `before`: how many suites of the document have the same name.
+ * Includes the parameters, because some tools identify a case by class and name alone. Replaces their dots, which other
+ * tools read as package separators. `before` is the number of earlier suites with the same name.
  */
 function className(run: RunInfo, before: number): string {
   const parameters = parametersText(run).replaceAll(".", "_");
@@ -168,7 +168,7 @@ function casesOf(input: ReportInput): Case[] {
       type: result.failure.kind,
       text: verdictInWords(run, result),
     });
-  // Those about properties are told by their cases.
+  // A "vacuous" warning is reported in the case of its property.
   for (const warning of refusedWarnings(input))
     if (warning.kind !== "vacuous") cases.push(warningCase(`action ${warning.name}`, warning));
   if (expected !== null && !expected.met)

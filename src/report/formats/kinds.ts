@@ -1,7 +1,4 @@
-/**
- * What `--report kind=FILE` can write. Each kind is one module that makes a text of a run; it is imported only
- * when it is asked for. Kinds that tell one trace write a file for each counterexample.
- */
+/** The formats of `--report kind=FILE`, each loaded on demand. Trace formats write a file for each counterexample. */
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
@@ -13,25 +10,25 @@ export interface ReportInput {
   readonly run: RunInfo;
   readonly result: SearchResult;
   readonly expected: Expected | null;
-  /** Whether whole states were asked for at every step. */
+  /** Whether to include the full state at every step. */
   readonly fullStates: boolean;
-  /** Whether counts by action were asked for, where they are not told anyway. */
+  /** Whether to include the counts for each action, in formats that omit them by default. */
   readonly coverage?: boolean;
   /** The environment variables that the search read, with hashes of their values. */
   readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
   /** The JSON document. */
   readonly report: CheckReport;
-  /** In CI, where a check that holds must have covered its spec; elsewhere warnings are no more than that. */
+  /** Set in CI, where warnings that are not allowed count as errors. */
   readonly allowed?: AllowedWarnings;
-  /** Where the files are in the repository, when the run is told (in CI); paths are then relative to its root. */
+  /** Set in CI, to make paths relative to the repository's root. */
   readonly sourceRoot?: SourceRoot | undefined;
-  /** What code scanning knows the analysis by, where the user has named it; else it is made of what was checked. */
+  /** The user's category for GitHub code scanning. By default it is derived from the spec and its parameters. */
   readonly category?: string | undefined;
 }
 
 interface RunKind {
   readonly of: "run";
-  /** For the help: what it is. */
+  /** The description in the help. */
   readonly summary: string;
   readonly write: (input: ReportInput) => Promise<string>;
 }
@@ -39,7 +36,7 @@ interface RunKind {
 interface TraceKind {
   readonly of: "trace";
   readonly summary: string;
-  /** `specPath`: the spec as a file beside the report would name it, with / and beginning with . or /. */
+  /** `specPath` is the spec's path as seen from the report's directory. It has slashes, and begins with . or /. */
   readonly write: (input: ReportInput, violation: Violation, specPath: string) => Promise<string>;
 }
 
@@ -130,13 +127,13 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   },
 };
 
-/** A file to write, or `text: null` when there is no counterexample to tell. */
+/** A file to write. `text` is null if the format needs a counterexample and there is none. */
 export interface ReportFile {
   readonly file: string;
   readonly text: string | null;
 }
 
-/** The texts of a report; the second and later counterexamples go to `FILE-2.ext`, `FILE-3.ext`, ... */
+/** Returns the files of a report. The second and later counterexamples go to `FILE-2.ext`, `FILE-3.ext`, ... */
 export async function reportFiles(
   kind: ReportKind,
   file: string,

@@ -1,8 +1,6 @@
 /**
- * A run as a page for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment: the verdict, the properties, each
- * trace as a table and as a diagram, and the command to run it again. GitHub drops a summary of more than 1 MiB, so
- * what there is no room for is left out, and the page says so: diagrams first, then initial states, then steps from the
- * middle of a trace.
+ * A run as Markdown, for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment. GitHub drops a summary over 1 MiB,
+ * so a larger page omits, with a note: first diagrams, then initial states, then steps from the middle of a trace.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
@@ -22,10 +20,9 @@ import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT
 import { shortTitle } from "./remarks.ts";
 
 const CELL_MAX = 2_000;
-/** What is said of steps, a diagram and an initial state that are left out. */
+/** Room reserved for the notes about omitted steps, diagrams and initial states. */
 const NOTES_BYTES = 1_000;
 
-/** `bytesMax`: of the whole page. */
 export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX): string {
   const { violations } = input.result;
   const before = head(input, bytesMax / 8);
@@ -137,7 +134,6 @@ function runAgain({ run }: ReportInput): string {
   return ["To run this again:", "", `${fence}sh`, run.command, fence].join("\n");
 }
 
-// --- a counterexample ------------------------------------------------------------------------------
 
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {
   const { run, sourceRoot } = input;
@@ -165,7 +161,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const after = ending === undefined ? [] : ["", `After step ${last}: ${afterLast(ending, last)}.`];
   let left = room - bytesOf([...lines, legend, ...why].join("\n")) - NOTES_BYTES;
   const stepBytes = bytesOf(rows.map(rowText).join("\n"));
-  // The steps say most. What is beside them may take some of their room, and else has what they leave.
+  // The steps matter most. Another block is kept only if it needs at most a quarter of the room, or everything fits.
   const beside = (block: readonly string[], otherwise: string): readonly string[] => {
     const bytes = bytesOf(block.join("\n"));
     if (bytes > left / 4 && bytes + stepBytes > left) return [otherwise];
@@ -230,7 +226,7 @@ function stepRow(
   ];
 }
 
-/** Lines of one cell, as many as may stand there. */
+/** Joins the lines of a table cell, and drops those that exceed its size. */
 function joined(texts: readonly string[]): string {
   let length = 0;
   const kept = texts.filter((text) => {
@@ -242,7 +238,7 @@ function joined(texts: readonly string[]): string {
   );
 }
 
-/** As many rows of the beginning and of the end as there is room for: half each. */
+/** Keeps as many of the first and the last rows as fit, with half of the room for each end. */
 function keep(
   rows: readonly (readonly string[])[],
   room: number,
@@ -289,13 +285,12 @@ function whyFairLines(ending: Ending, room: number): string[] {
   return ["Why this run is fair:", "", ...tableWithin(["Must go on", ""], rows, room)];
 }
 
-// --- Markdown --------------------------------------------------------------------------------------
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
   return [rowText(header), rowText(header.map(() => "---")), ...rows.map(rowText)];
 }
 
-/** With as many rows as there is room for, those that matter first. */
+/** Returns a table with as many rows as fit, preferring the rows for which `matters` is true. */
 function tableWithin(
   header: readonly string[],
   rows: readonly (readonly string[])[],
@@ -315,7 +310,7 @@ function cutLine(text: string): string {
   return text.length <= CELL_MAX ? text : `${text.slice(0, CELL_MAX)}… (${grouped(text.length)} characters)`;
 }
 
-/** A value as it is: no markup, no mention of people, no cell's end. */
+/** Formats a value as code, so that it cannot contain markup, mention a user, or end a table cell. */
 function code(text: string): string {
   const kept =
     text.length <= CELL_MAX ? text : `${text.slice(0, CELL_MAX)}… (${grouped(text.length)} characters)`;
@@ -326,14 +321,14 @@ function placeCode({ file, line }: Place, sourceRoot: SourceRoot | undefined): s
   return code(`${repositoryPath(file, sourceRoot)}:${line}`);
 }
 
-/** Every character with a meaning in Markdown or HTML by its number, so that it has none. */
+/** Replaces each character that is special in Markdown or HTML by its numeric entity. */
 function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s+/g, " ")
     .replaceAll(/[&<>|`*_[\]~#@\\$!]/g, (char) => `&#${char.codePointAt(0)};`);
 }
 
-/** Longer than any run of backticks inside. */
+/** Returns a code fence that is longer than any sequence of backticks in `text`. */
 function fenceFor(text: string): string {
   const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
   return "`".repeat(longest + 1);

@@ -1,8 +1,7 @@
 /**
- * A trace as a Mermaid sequence diagram. Nodes are participants. A diagram of this kind has one order of events, that
- * of the steps, so a message is an arrow at the step that receives it, and its label says which step sent it; what is
- * lost ends in a cross, and what is still on its way at the end is told in a note. What a step does locally is a note
- * over its node; steps that last wrote what the property read are highlighted.
+ * A trace as a Mermaid sequence diagram, with nodes as participants. Such a diagram has a single order of events, so a
+ * message is an arrow at the step that receives it, labelled with the step that sent it. A lost message ends in a
+ * cross. Notes show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
@@ -15,7 +14,7 @@ import { toldChanges, toldReads } from "../text/step-summary.ts";
 import type { ReportInput } from "./kinds.ts";
 import { shortTitle } from "./remarks.ts";
 
-/** Mermaid refuses longer texts unless it is configured otherwise; GitHub does not. */
+/** Mermaid's default limit on the length of a diagram, which GitHub does not raise. */
 export const DIAGRAM_MAX = 50_000;
 const LINE_MAX = 72;
 const CHANGES_MAX = 8;
@@ -24,13 +23,13 @@ export function mermaidReport({ run }: ReportInput, violation: Violation): strin
   return mermaidDiagram(run, violation);
 }
 
-/** The diagram; without what steps changed, if it would be too long for Mermaid with it. */
+/** Returns the diagram. Omits the changes of the steps if they would make it too long for Mermaid. */
 export function mermaidDiagram(run: RunInfo, violation: Violation): string {
   const full = new Diagram(run, violation, true).text();
   return full.length <= DIAGRAM_MAX ? full : new Diagram(run, violation, false).text();
 }
 
-/** What a note says of a message that it sends, before the message, which may be cut off. */
+/** The label for the fate of a sent message. It precedes the message, which may be truncated. */
 const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
@@ -44,10 +43,10 @@ class Diagram {
   readonly #violation: Violation;
   readonly #withChanges: boolean;
   readonly #copies: readonly MessageCopy[];
-  /** The copies by the step that sent them, and by the steps that received or lost them. */
+  /** The message copies by the step that sent them, and by the step that received or lost them. */
   readonly #sentAt = new Map<number, MessageCopy[]>();
   readonly #endingAt = new Map<number, MessageCopy[]>();
-  /** Names of nodes, by position; in the diagram they are `p0`, `p1`, ..., which no name can break. */
+  /** The names of the nodes. The diagram refers to them as `p0`, `p1`, ..., so that no name can break its syntax. */
   readonly #participants: readonly string[];
   readonly #lines: string[] = ["sequenceDiagram"];
 
@@ -106,11 +105,11 @@ class Diagram {
   #noteLines(step: TraceStep, before: TraceStep): string[] {
     const lines = [`${step.step} ${step.action ?? ""}${step.fault ? " (fault)" : ""}`];
     for (const copy of this.#sentAt.get(step.step) ?? []) {
-      // Its arrow says it; so does the delivery for one that was delivered again.
+      // A redelivery is not a new send; the arrow of the delivery shows it.
       if (copy.duplicateOf !== null && !step.fault) continue;
       const verb = copy.duplicateOf === null ? "sends" : "doubles";
       const fate = fateOf(copy);
-      // What is on its way when the loop begins again may arrive in the next round.
+      // A message that is in flight at the end of a loop may arrive in the next iteration.
       const end = fate === "in-flight" && this.#isLoop ? " (on its way at the end)" : END_OF_SENT[fate];
       lines.push(`${verb}${end} to ${copy.to}: ${content(copy)}`);
     }
@@ -148,7 +147,7 @@ class Diagram {
     this.#note("  ", [], [...this.#titles(), ...(message === "" ? [] : [message]), ...reads, ...fair]);
   }
 
-  /** What failed; how it goes on for ever has a line of its own, as a line may be cut. */
+  /** Returns the title and, for a lasso, the description of its loop on a separate line, to avoid truncation. */
   #titles(): string[] {
     const { ending, ...violation } = this.#violation;
     const title = shortTitle(violation, this.#run);
@@ -161,7 +160,7 @@ class Diagram {
     this.#lines.push(`${indent}p${from}${arrow}p${to}: ${escaped(clip(label))}`);
   }
 
-  /** Over these nodes, or over all of them. */
+  /** Adds a note over these nodes, or over all nodes if the list is empty. */
   #note(indent: string, nodes: readonly string[], lines: readonly string[]): void {
     const places = nodes.map((name) => this.#participants.indexOf(name)).sort((a, b) => a - b);
     const [first, last] = [places[0] ?? 0, places.at(-1) ?? this.#participants.length - 1];
@@ -169,7 +168,7 @@ class Diagram {
     this.#lines.push(`${indent}Note over ${over}: ${lines.map((line) => escaped(clip(line))).join("<br/>")}`);
   }
 
-  /** Where a step happens: at who receives; else at the nodes that its arguments name; else at who sends. */
+  /** Returns the nodes at which a step happens: its receivers, else a node in its arguments, else its sender. */
   #nodesOf(step: TraceStep): string[] {
     const known = (names: readonly (string | null)[]): string[] => [
       ...new Set(names.filter((name) => name !== null && this.#participants.includes(name)) as string[]),
@@ -179,12 +178,12 @@ class Diagram {
     );
     const receivers = known(step.received.map(({ to }) => to));
     if (receivers.length > 0) return receivers;
-    // `Timeout(n1)` is at n1; of several nodes the first acts, on others.
+    // If the arguments name several nodes, assume that the first one acts.
     return named.length > 0 ? named.slice(0, 1) : known(step.sent.map(({ from }) => from)).slice(0, 1);
   }
 }
 
-/** The members of all id sets whose members send or receive, or own state; the spec itself when there are none. */
+/** Returns the ids that send, receive or own state; the spec's name if there are none. */
 function participantsOf(run: RunInfo, copies: readonly MessageCopy[]): string[] {
   const { idSets, variables } = run.declared;
   const owners = (roles: readonly string[]): string[] => [
@@ -213,10 +212,7 @@ function clip(text: string): string {
   return text.length <= LINE_MAX ? text : `${text.slice(0, LINE_MAX - 1)}…`;
 }
 
-/**
- * A text that Mermaid shows as it is. `;` ends a statement, `#` begins an entity, `end` ends a block, `$$` begins
- * a formula, and `wrap:` is a command; markup is shown, not followed.
- */
+/** Escapes Mermaid's syntax: markup, `;` (ends a statement), `#` (entity), `end`, `$$` (formula) and `wrap:`. */
 export function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s+/g, " ")

@@ -1,24 +1,21 @@
-/**
- * What fits on a page of Markdown with a limit. Blocks share the room, tables keep the rows that matter, and whatever is
- * still too long is cut at the end of a line, so that a page is never larger than it may be.
- */
+/** Fits Markdown into a size limit: blocks share the room, tables keep their important rows, and the rest is cut. */
 
 /**
- * GitHub shows nothing of a larger summary, and the step has an error: `AttachmentSizeLimit` in FileCommandManager.cs of
- * actions/runner. It counts all that a step writes.
+ * GitHub hides a larger summary and reports an error: `AttachmentSizeLimit` in FileCommandManager.cs of actions/runner.
+ * The limit applies to everything that one workflow step writes.
  */
 export const GITHUB_SUMMARY_BYTES_MAX = 1024 * 1024;
-/** The rest is left for what else the step writes. */
+/** Leaves room for other output of the same workflow step. */
 export const SUMMARY_BYTES_MAX = 900 * 1024;
 export const WHY_LEFT_OUT = "because GitHub shows no summary of more than 1 MiB";
-/** With less than this a block says too little: then the first have it, and the others are left out. */
+/** A smaller block would be useless. If room is short, the first blocks get this much, and the others are omitted. */
 const BLOCK_BYTES_MIN = 16 * 1024;
 
 export function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** Blocks for the first items, for all if there is room: each has its share of what those before it left. */
+/** Writes a block for as many items as fit, in order. Each gets an equal share of the remaining room. */
 export function blocksWithin<T>(
   items: readonly T[],
   bytesMax: number,
@@ -30,14 +27,14 @@ export function blocksWithin<T>(
     if (wanted > left && blocks.length > 0) break;
     const share = Math.min(wanted, left);
     const block = cutPage(write(items[blocks.length]!, share - 2), share - 2);
-    // Two line breaks part it from the next.
+    // Two line breaks separate the block from the next.
     left -= bytesOf(block) + 2;
     blocks.push(block);
   }
   return blocks;
 }
 
-/** The rows that fit, in their order; those that matter have the room first. */
+/** Returns the rows that fit, in their original order. Rows for which `matters` is true get room first. */
 export function rowsWithin<T>(
   rows: readonly T[],
   bytesMax: number,
@@ -54,8 +51,8 @@ export function rowsWithin<T>(
 }
 
 /**
- * A text that is too long ends after its last line that fits; a code block or details that are open there are closed.
- * Empty if there is not even room to say so.
+ * Truncates a text after the last line that fits, closes open code blocks and `<details>`, and adds a note. Returns ""
+ * if not even the note fits.
  */
 export function cutPage(text: string, bytesMax: number): string {
   if (bytesOf(text) <= bytesMax) return text;

@@ -1,9 +1,6 @@
 /**
- * What a run has to say about places in the spec, one remark each: what failed, what could not be decided, and what
- * holds for a reason that a reader should know. SARIF and annotations are made of them.
- *
- * An expectation that was met (`--expect`) turns what it expected from errors into notices, as it does with the
- * exit code.
+ * Remarks are a run's findings, each with a location in the spec: failures, undecided properties and warnings. SARIF
+ * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
@@ -31,15 +28,15 @@ export type RemarkKind =
 export interface Remark {
   readonly kind: RemarkKind;
   readonly level: "error" | "warning" | "notice";
-  /** The property or the action; null when it is about the run. */
+  /** The name of the property or action; null if the remark is about the whole run. */
   readonly name: string | null;
   readonly title: string;
-  /** In sentences; several lines. */
+  /** Full sentences, on one or more lines. */
   readonly message: string;
-  /** Where the property or the action is declared; the first line of the spec when no place is known. */
+  /** Where the property or action is declared; the first line of the spec if that is unknown. */
   readonly place: Place;
   readonly violation: Violation | null;
-  /** Whether `--expect` asked for it. */
+  /** Whether `--expect` asked for this outcome. */
   readonly expected: boolean;
 }
 
@@ -151,7 +148,7 @@ function kindOf({ kind }: Violation): RemarkKind {
   return kind === "deadlock" || kind === "assertion" ? kind : "violated";
 }
 
-/** `ElectionSafety is violated after 7 steps`. */
+/** Returns the headline without a location: `Invariant ElectionSafety is violated after 7 steps`. */
 export function shortTitle(violation: Violation, run: RunInfo): string {
   return inNotation(run, () => headline({ ...violation, location: null }));
 }
@@ -184,7 +181,7 @@ function toldEnding(ending: Ending, trace: readonly TraceStep[]): string {
   return `Step ${last}, ${trace[last].action}, leads ${afterLast(ending, last)}.`;
 }
 
-/** Where the last action of a trace is declared. */
+/** Returns the location of the last step's action, or null. */
 export function lastPlace({ trace }: Violation): Place | null {
   return trace.at(-1)?.location ?? null;
 }

@@ -1,7 +1,4 @@
-/**
- * The JSON document of a replay, and what `replay()` resolves to. Fields are added, never changed, while
- * `schemaVersion` is 1.
- */
+/** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
 import type {
   Place,
   ReadValue,
@@ -14,42 +11,41 @@ import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { toldBy } from "../text/trace-text.ts";
 import { type ReportedError, type ReportedStep, reportedStep, type SCHEMA_VERSION } from "./json.ts";
 
-/** A step with what it did in words, and what is possible after it. */
 export interface ReplayedStep extends ReportedStep {
-  /** What the step sent, received and changed, a line each, as the text trace has it. */
+  /** The step's messages and changes, one per line, as in the text report. */
   readonly told: readonly string[];
-  /** `Timeout(n1)`, ...: what is possible after the step. */
+  /** The action instances that are enabled after the step, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
-  /** Names of what fails after the step: properties, actions that throw, `deadlock`. */
+  /** The failures after the step: names of properties, names of actions that throw, or `deadlock`. */
   readonly failed: readonly string[];
 }
 
-/** Something that fails on the way or at the end. */
+/** A failure at any step of the replay. */
 export interface ReplayFinding {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario">;
-  /** The property; the action for what an action throws; "deadlock". */
+  /** The name of the property, or of the action that threw, or "deadlock". */
   readonly property: string;
-  /** What threw, where it is not the property itself. */
+  /** Set if a constraint or the property's premise threw, rather than the property itself. */
   readonly question?: "constraint" | "premise";
-  /** Values of the parameters for which it failed: `(n1, n2)`, or empty. */
+  /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
-  /** What was thrown; else empty. */
+  /** The message of a failed assertion or an error; else empty. */
   readonly message: string;
   readonly location: Place | null;
-  /** The values that it read. */
+  /** The values that the failed function read. */
   readonly reads: readonly ReadValue[];
 }
 
 export interface ReplayExpected extends Expected {
-  /** Why it is not met; null if it is. */
+  /** Why the claim is not met; null if it is. */
   readonly why: string | null;
 }
 
-/** A parameter that has another value than the scenario says. */
+/** A parameter whose value differs from the scenario's. */
 export interface Override {
   readonly parameter: string;
-  /** What the scenario says; null where it leaves the default. */
+  /** The scenario's value; null if the scenario uses the default. */
   readonly scenario: number | boolean | string | null;
   readonly used: number | boolean | string;
 }
@@ -59,7 +55,7 @@ export interface ReplayReport extends TlaFiles {
   readonly schemaVersion: typeof SCHEMA_VERSION;
   readonly spec: string;
   readonly file: string;
-  /** The file of the scenario; null when the steps were given to `replay()`. */
+  /** The scenario's path; null if the steps were passed to `replay()`. */
   readonly scenario: string | null;
   readonly command: string | null;
   /** All parameter values. */
@@ -70,9 +66,9 @@ export interface ReplayReport extends TlaFiles {
   readonly findings: readonly ReplayFinding[];
   /** Reachability properties that are true at the end. */
   readonly reached: readonly string[];
-  /** Steps whose state a constraint of the spec excludes; a check does not go on from there. */
+  /** The steps whose state a constraint excludes. A check would not expand those states. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
-  /** Present if only the steps of a recorded trace were followed: the values that differ, each at its first step. */
+  /** Set if only the steps of a recorded trace were followed: each differing value, at its first step. */
   readonly differences?: readonly StepDifference[];
   readonly expected: ReplayExpected | null;
   readonly error: ReportedError | null;
@@ -97,7 +93,7 @@ export function replayedSteps(
   }));
 }
 
-/** `sent n1->n2 Vote {term: 1}`, `server[n1].role: follower -> candidate`. */
+/** Returns lines such as `sent n1->n2 Vote {term: 1}` and `server[n1].role: follower -> candidate`. */
 export function toldLines(step: TraceStep, before: TraceStep, networks: readonly string[]): string[] {
   const { messages, changes } = toldBy(step, before, networks);
   return [

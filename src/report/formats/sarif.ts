@@ -1,10 +1,9 @@
 /**
- * SARIF 2.1.0 of a run (OASIS Standard, 2020): a rule for each property, a result for each thing that failed or that
- * a reader should know, and each trace as a code flow whose steps are located at their actions.
+ * SARIF 2.1.0 (OASIS Standard, 2020): a rule for each property, a result for each failure or warning, and a code flow
+ * for each trace. A test validates the document against the standard's schema.
  *
- * The same run gives the same document, whatever the number of workers; fingerprints do not change when lines move,
- * so that GitHub code scanning knows a finding again. It shows results with a location only, so all have one.
- * The types are no more than what is written here; a test holds the document against the standard's schema.
+ * The document does not depend on the number of workers. Fingerprints do not change when lines move, so GitHub code
+ * scanning recognizes a finding again. Every result has a location, because GitHub shows no others.
  */
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
@@ -19,11 +18,11 @@ import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
 export const SARIF_SCHEMA =
   "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
-/** GitHub code scanning takes 10,000 steps of a code flow and rejects a file with more. */
+/** GitHub code scanning rejects a file whose code flow has more steps. */
 const FLOW_STEPS_MAX = 10_000;
-/** GitHub cuts off longer messages. */
+/** GitHub truncates longer messages. */
 const MESSAGE_MAX = 1_000;
-/** The place by which the message of a result links to it; GitHub shows related places only so. */
+/** The id of the related location of the last step. GitHub shows that location only if the message links to it. */
 const LAST_STEP = 1;
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
@@ -38,7 +37,7 @@ interface Rule {
   readonly level: Level;
 }
 
-/** Rules that are no property of the spec. */
+/** dscheck's own rules, for findings that are not about a property of the spec. */
 const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | "vacuous">, Rule>> = {
   deadlock: rule(
     "dscheck/deadlock",
@@ -102,13 +101,13 @@ function rule(id: string, short: string, full: string, level: Level): Rule {
 }
 
 /**
- * `identity`: what an alert stays the same for. A run of one spec tells apart what fails with other parameters; in a
- * document of many checks one alert is for all of them, so that it stays when one of them goes.
+ * `identity` decides which findings are the same alert. With "parameters", each set of parameters has its own alert.
+ * With "spec", for a document of many checks, they share one, which survives the removal of a check.
  */
 export function sarifReport(input: ReportInput, identity: "parameters" | "spec" = "parameters"): string {
   const { run, result, report } = input;
   const remarks = remarksOf(input);
-  // Consumers show whatever is a result as a problem; what was not decided is a notification.
+  // SARIF viewers show every result as a problem, so undecided outcomes become notifications instead.
   const isResult = ({ kind }: Remark): boolean => kind !== "stopped" && kind !== "not-checked";
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
@@ -127,12 +126,12 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
             notifications: ownRules(notified).map(ruleObject),
           },
         },
-        // Uploads with the same identity replace each other: those of another spec or other parameters do not.
+        // Uploads with the same id replace each other, so the id includes the spec and its parameters.
         automationDetails: { id: categoryId(input.category || `dscheck/${configuration(run).join("/")}`) },
         invocations: [
           {
             commandLine: run.command,
-            // GitHub may refuse documents of others. A limit that the user has set is no failure; a notification tells it.
+            // GitHub may reject unsuccessful runs. Stopping at a user's limit is a success, with a notification.
             executionSuccessful: report.error === null,
             exitCode: report.exitCode,
             exitCodeDescription: verdictInWords(run, result),
@@ -158,14 +157,13 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
   return `${JSON.stringify(document, null, 2)}\n`;
 }
 
-/** GitHub takes what is before the last slash for the category, and what is after it for the name of one run. */
+/** Appends a slash: GitHub reads the text before the last slash as the category, and the rest as a run's name. */
 export function categoryId(category: string): string {
   return category.endsWith("/") ? category : `${category}/`;
 }
 
-// --- rules -----------------------------------------------------------------------------------------
 
-/** The properties that were checked. */
+/** Returns a rule for each property that was checked. */
 function propertyRules({ run, result }: ReportInput): Rule[] {
   const checked = new Set(result.properties.map(({ name }) => name));
   const initial = new Set(result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name));
@@ -179,7 +177,7 @@ function propertyRules({ run, result }: ReportInput): Rule[] {
     });
 }
 
-/** Those of dscheck's own rules that these remarks are about. */
+/** Returns the OWN_RULES that these remarks refer to. */
 function ownRules(remarks: readonly Remark[]): Rule[] {
   const kinds = new Set<string>(remarks.map(({ kind }) => kind));
   return Object.entries(OWN_RULES)
@@ -214,7 +212,6 @@ function ruleObject({ id, short, full, level }: Rule): JsonObject {
   };
 }
 
-// --- results ---------------------------------------------------------------------------------------
 
 function resultObject(
   remark: Remark,
@@ -250,7 +247,7 @@ function resultObject(
     ...(violation === null || violation.trace.length === 0
       ? {}
       : { codeFlows: [codeFlow(violation, input)] }),
-    // The second is the one that GitHub code scanning reads.
+    // GitHub code scanning reads only `primaryLocationLineHash`.
     partialFingerprints: { "dscheck/v1": identity, primaryLocationLineHash: identity },
     ...(expected
       ? {
@@ -266,21 +263,18 @@ function resultObject(
   };
 }
 
-/**
- * What makes a finding the same one in another run: the spec, what failed, and for which instance. Neither places nor
- * the trace, which change with code that has nothing to do with it.
- */
+/** Identifies a finding across runs. It omits locations and the trace, which unrelated edits would change. */
 function fingerprint({ kind, name, violation }: Remark, spec: readonly string[]): string {
   return hashed([...spec, kind, name ?? "", violation?.instance ?? ""].join("\u0000"));
 }
 
-/** The spec and its parameters, in a fixed order. */
+/** Returns the spec's name and its sorted parameters. */
 function configuration({ spec, parameters }: RunInfo): string[] {
   const given = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
   return [spec, given.sort().join(",")].filter((part) => part !== "");
 }
 
-/** 64 bits of FNV-1a over UTF-16 units, in hexadecimal digits: for telling findings apart, not against malice. */
+/** Returns the 64-bit FNV-1a hash of the UTF-16 units, in hexadecimal. It is not cryptographic. */
 function hashed(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (let at = 0; at < text.length; at++)
@@ -311,11 +305,10 @@ function notification(remark: Remark, input: ReportInput): JsonObject {
   };
 }
 
-// --- code flows ------------------------------------------------------------------------------------
 
 function codeFlow(violation: Violation, input: ReportInput): JsonObject {
   const { trace } = violation;
-  // The end says why; of a trace that is too long the beginning goes.
+  // Drop the beginning of a trace that is too long, because its end explains the failure.
   const first = Math.max(0, trace.length - FLOW_STEPS_MAX);
   const told = trace.slice(first).map((step, at) => flowStep(step, trace[first + at - 1], violation, input));
   return {
@@ -339,7 +332,7 @@ function flowStep(
   const isLast = step === trace.at(-1);
   const end = isLast && ending !== undefined ? [afterLast(ending, trace.length - 1)] : [];
   const text = [`${step.step}: ${toldAction(step)}`, ...messages, ...end].join("; ");
-  // The initial state has no action; it is shown where the trace ends, at the property.
+  // The initial state has no action, so it uses the location of the violated property.
   const place = step.location ?? violation.location ?? { file: run.file, line: 1, column: 1 };
   return {
     location: { ...location(place, input, null), message: { text: told(text, MESSAGE_MAX) } },
@@ -357,8 +350,8 @@ function flowStep(
 }
 
 /**
- * A text in which nothing is markup of SARIF: `{0}` is a placeholder (section 3.11.5 of the standard) and `[text](1)` a
- * link (3.11.6). Blanks keep them apart; what the standard has for it, other readers show as it is.
+ * Truncates a text, and breaks up SARIF's placeholders (`{0}`, section 3.11.5) and links (`[text](1)`, 3.11.6) with
+ * spaces. The standard's own escapes are not used, because some viewers show them literally.
  */
 function told(text: string, length: number): string {
   return cut(text.replaceAll(/\{(\d+)\}/g, "{ $1 }").replaceAll("](", "] ("), length);

@@ -1,6 +1,6 @@
 /**
- * A trace as a scenario file: its steps by their texts, with a message or a place where a text fits several, all
- * parameters (so that it stays the same trace when a default changes), and what it shows as the claim.
+ * A trace as a scenario file. Ambiguous steps get their arguments or a choice number, and the violation becomes the
+ * claim. All parameters are written out, so that the trace stays the same when a default changes.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
@@ -52,7 +52,7 @@ function stepLines({ action, choice }: TraceStep): string[] {
   ];
 }
 
-/** A value on one line, as YAML's flow style: JSON, but for words that need no quotes. */
+/** Formats a value in YAML's flow style: like JSON on one line, but plain words are not quoted. */
 export function flow(value: Itf): string {
   if (Array.isArray(value)) return `[${value.map(flow).join(", ")}]`;
   if (typeof value === "object" && value !== null) {
@@ -68,7 +68,7 @@ function word(text: string): string {
   return /^[A-Za-z_][\w-]*$/.test(text) && !OTHERWISE.test(text) ? text : JSON.stringify(text);
 }
 
-/** A text that has a line, or the rest of it, for itself. */
+/** Formats a string as a YAML scalar that fills the rest of its line. Quotes it only if needed. */
 function scalar(text: string): string {
   return /^[A-Za-z_.][\w./-]*(?:\([\w>, -]*\)|:[A-Za-z_]\w*)?$/.test(text) && !OTHERWISE.test(text)
     ? text

@@ -1,6 +1,6 @@
 /**
- * A trace as JSON lines, for a driver of a real system in any language: a header, then a line for each step. Format
- * and how to write a driver: docs/SCENARIOS.md. Fields are added, never changed, while `version` is 1.
+ * A trace as JSON lines, for driving a real system from any language: a header, then a line for each step.
+ * docs/SCENARIOS.md describes the format. While `version` is 1, fields may be added but never changed.
  */
 import type { Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
 import { isSetChange, listChangesIn, untoldChanges } from "../changes.ts";
@@ -48,13 +48,13 @@ function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: Reado
   };
 }
 
-/** Members of the id sets that own variables or mailboxes. */
+/** Returns the members of the id sets that own variables or mailboxes. */
 function nodesOf({ declared }: RunInfo): string[] {
   const owners = new Set(declared.variables.flatMap((variable) => variable.owners));
   return declared.idSets.filter(({ name }) => owners.has(name)).flatMap(({ members }) => members);
 }
 
-/** Who acts: the receiver of a delivery, or the first argument that is a node. */
+/** Returns the acting node: the receiver of a delivery, else the first argument that is a node, else null. */
 function nodeOf({ arguments: given, received }: TraceStep, nodes: ReadonlySet<string>): string | null {
   if ("message" in given) return received[0]?.to ?? null;
   for (const value of Object.values(given)) if (typeof value === "string" && nodes.has(value)) return value;
@@ -78,7 +78,7 @@ function changedPaths(step: TraceStep, before: TraceStep, { networks }: RunInfo)
   );
 }
 
-/** Variables that changed, with their new values; of those with owners the parts that changed, by owner. */
+/** Returns the new values of the changed variables. For a per-node variable, has only the changed owners. */
 function changedParts(before: ItfState, after: ItfState, { networks }: RunInfo): object {
   const parts: Record<string, Itf> = {};
   for (const [name, value] of Object.entries(after)) {

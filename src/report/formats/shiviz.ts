@@ -1,13 +1,11 @@
 /**
  * A counterexample as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws it as a space-time diagram.
- * Vector clocks are computed here, along the trace; states have none.
+ * States have no vector clocks, so they are computed here along the trace.
  *
- * Each step is one event, at the node that acts: the receiver of a delivery, else the sender of what it sends, else
- * the node whose variables it changes (the first of its arguments, if there are several). Everything else happens at
- * a host named environment: what the network does to messages, and steps that concern no node or many. Receiving a
- * message comes after its sending, and so does what the network does to it; a node that throws messages away unread
- * learns nothing from them. What a node learns by reading another's variables directly, which only abstract specs do,
- * is in no clock.
+ * Each step is one event at the acting node: the receiver of a delivery, else the sender of its messages, else the node
+ * whose variables it changes (if several, the first in its arguments). Network faults, and steps of no node or of many,
+ * happen at a host named "environment". A send happens before the receipt, loss or duplication of its message.
+ * Discarding a message unread orders nothing, and neither does reading another node's variables, as abstract specs do.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { untoldChanges } from "../changes.ts";
@@ -19,20 +17,17 @@ import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { changeText } from "../text/trace-text.ts";
 
-/** What ShiViz must be told to read such a log; it is also what it is told by default. */
+/** The regular expression with which ShiViz parses the log. It is also ShiViz's default. */
 export const SHIVIZ_EXPRESSION = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
 export interface ClockedEvent {
-  /** The step; 0 for the initial state, which is an event only if messages in it matter. */
+  /** The step number. The initial state (0) is an event only if it is alone or a later step depends on its messages. */
   readonly step: number;
   readonly host: string;
   readonly clock: Readonly<Record<string, number>>;
 }
 
-/**
- * The file. ShiViz takes the first line of a file as the expression to read it with, and the second, which is empty,
- * as what separates several executions.
- */
+/** Returns the log. ShiViz reads the first line as the parser, and the empty second as the execution separator. */
 export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   const lines = [SHIVIZ_EXPRESSION, ""];
   const last = trace.length - 1;
@@ -43,7 +38,7 @@ export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** The events of a trace with their vector clocks, in the order of the steps. */
+/** Returns the events of a trace with their vector clocks, in the order of the steps. */
 export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): ClockedEvent[] {
   const environment = nameOfEnvironment(run);
   const hosts = trace.map((step, at) => (at === 0 ? null : actorOf(run, trace[at - 1], step)) ?? environment);
@@ -51,7 +46,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   const latest = new Map<string, Readonly<Record<string, number>>>();
   const clocks = new Map<number, Readonly<Record<string, number>>>();
   const events: ClockedEvent[] = [];
-  // A log without events is none to ShiViz.
+  // ShiViz rejects a log without events.
   const first = trace.length === 1 || [...before.values()].some((sends) => sends.has(0)) ? 0 : 1;
   for (let at = first; at < trace.length; at++) {
     const step = trace[at];
@@ -68,7 +63,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   return events;
 }
 
-/** For each step, the steps that sent what it received, or what the network lost or doubled in it. */
+/** For each step, returns the steps that sent the messages which it received, lost or duplicated. */
 function sendsBefore(
   copies: readonly MessageCopy[],
   isEnvironment: (step: number) => boolean,
@@ -87,7 +82,7 @@ function sendsBefore(
   return before;
 }
 
-/** The node that takes a step, or null when it is none's. */
+/** Returns the node that takes a step; null if no single node does. */
 export function actorOf(run: RunInfo, before: TraceStep, step: TraceStep): string | null {
   if (isTransport(before, step, run)) return null;
   const [received] = step.received;
@@ -104,7 +99,7 @@ export function actorOf(run: RunInfo, before: TraceStep, step: TraceStep): strin
   return changed.size === 1 && only !== undefined ? only : null;
 }
 
-/** The ids that own a variable (no network, no history) that a step changed. */
+/** Returns the nodes whose per-node variables the step changed. */
 function changedNodes(run: RunInfo, before: TraceStep, step: TraceStep): Set<string> {
   const nodes = new Set<string>();
   for (const { name, role } of run.declared.variables) {
@@ -128,7 +123,7 @@ function nameOfEnvironment({ declared }: RunInfo): string {
   return name;
 }
 
-/** A step in one line: `3 Timeout(n1): sent RequestVote to n2; server[n1].role: follower -> candidate`. */
+/** Formats a step as `3 Timeout(n1): sent RequestVote to n2; server[n1].role: follower -> candidate`. */
 function told(run: RunInfo, trace: readonly TraceStep[], number: number): string {
   if (number === 0) return "0 initial state";
   const step = trace[number];
@@ -140,6 +135,6 @@ function told(run: RunInfo, trace: readonly TraceStep[], number: number): string
   );
   const what = [...sent, ...changes];
   const title = `${number} ${step.action}${step.fault ? " (fault)" : ""}`;
-  // One line: the expression takes one for the event.
+  // SHIVIZ_EXPRESSION matches exactly one line as the event.
   return printable((what.length === 0 ? title : `${title}: ${what.join("; ")}`).replaceAll(/\s*\n\s*/g, " "));
 }

@@ -1,12 +1,10 @@
 /**
- * A counterexample in the shape that TLC writes with `-dumpTrace json FILE` (its modules _JsonTrace and Json): states
- * numbered from 1, and each step as the state before, the action, the state after. TLC reads it with
- * `-loadTrace json FILE` for a TLA+ spec with the same variables.
+ * A counterexample as TLC writes it with `-dumpTrace json FILE` (modules _JsonTrace and Json): states numbered from 1,
+ * and each step as (state, action, next state). `-loadTrace json FILE` reads it for a spec with the same variables.
  *
- * JSON has no sets, functions or model values; as in TLC sets are arrays, functions are objects whose keys are TLA+
- * text (arrays if their domain is 1..n), model values are their names. null is the string "null", as a TLA+ spec
- * would have a model value for it. Of a run that goes on for ever each state is there once, and a last step leads back; where
- * it stutters, from the last state to itself. TLC knows where an action ends, dscheck only where it is declared: both are that.
+ * As in TLC, sets become arrays, model values become their names, and functions become objects with TLA+ text as keys
+ * (or arrays, if the domain is 1..n). null becomes "null", like a model value. A lasso lists each state once, and its
+ * last step leads back, or to itself if it stutters. dscheck knows only where an action begins, so that is its end too.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { type ItfFields, listItems, mapEntries, scalarText, setMembers, tupleItems } from "../itf.ts";
@@ -15,7 +13,7 @@ import type { RunInfo } from "../run-info.ts";
 
 type Json = boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
 
-/** The whole file, with one line for each state and each step. */
+/** Returns the file's text, with one line for each state and each step. */
 export function tlcTrace(run: RunInfo, violation: Violation): string {
   const values = new Values(run);
   const { actions, states } = counterexample(run, violation);
@@ -25,7 +23,7 @@ export function tlcTrace(run: RunInfo, violation: Violation): string {
   return `{"counterexample":{"action":${lines(actions)},"state":${lines(states)}},"vars":${JSON.stringify(vars)}}\n`;
 }
 
-/** The same as a module, as `-dumpTrace tla FILE` writes it. */
+/** Returns the counterexample as a TLA+ module, as `-dumpTrace tla FILE` writes it. */
 export function tlcModule(name: string, run: RunInfo, violation: Violation): string {
   const { actions, states } = counterexample(run, violation);
   const value = new Values(run).key({ action: { "#set": actions }, state: { "#set": states } });
@@ -58,7 +56,7 @@ function actionOf(step: TraceStep, run: RunInfo): Itf {
 }
 
 class Values {
-  /** Names of ids, which are model values. */
+  /** The strings that stand for model values. */
   readonly #names: ReadonlySet<string>;
 
   constructor({ declared }: RunInfo) {
@@ -77,7 +75,7 @@ class Values {
     const items = listItems(value) ?? setMembers(value) ?? tupleItems(value);
     if (items !== null) return items.map((item) => this.json(item));
     const map = mapEntries(value);
-    // A string of TLA+ that is named as a model value has its quotes.
+    // A TLA+ string with the same name as a model value is stored with quotes; remove them.
     if (map === null)
       return scalarText(value as ItfFields)?.replace(/^"(\w+)"$/, "$1") ?? this.fields(value as ItfFields);
     const byNumber = [...map].sort(([a], [b]) => Number(a) - Number(b));
@@ -85,7 +83,7 @@ class Values {
     return Object.fromEntries(map.map(([key, item]) => [this.key(key), this.json(item)]));
   }
 
-  /** A key of a function: a string as it is, everything else as TLA+ text. */
+  /** Formats a function's key: a string as it is, any other value as TLA+ text. */
   key(value: Itf): string {
     return typeof value === "string" ? value : this.#tla(value);
   }

@@ -1,6 +1,6 @@
 /**
- * A trace as a vitest test: takes the steps through the spec as it is then, states what each did, and claims what
- * the trace shows. It passes while the spec has the bug, and fails at the first thing that is different.
+ * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
+ * test passes while the spec has the bug, and fails at the first difference.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
@@ -11,7 +11,7 @@ import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
 import { toldLines } from "./replay-json.ts";
 
-/** Not written as one word: packing replaces that one by the place of this module. */
+/** Written in pieces, because src/pack.js would otherwise replace the expression. */
 const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {
@@ -71,14 +71,14 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
   return `${lines.join("\n")}\n`;
 }
 
-/** What is told of the run may have line breaks in values; a comment may not. */
+/** Returns a one-line comment that begins with `start`. Line breaks in the text become spaces. */
 export function comment(start: string, given: string): string {
   return `${start} ${printable(given.replace(/[\r\n\u2028\u2029]+/g, " "))}`;
 }
 
-/** A path with slashes as a relative URL: what would begin its query or fragment is encoded. */
+/** Converts a path with slashes to a relative URL, and encodes the characters that are special in URLs. */
 function relativeUrl(path: string): string {
-  // No relative path leads to another drive.
+  // The path is absolute if the spec is on another drive.
   if (isAbsolute(path)) return uriOf(path);
   return path.replaceAll(/[%?#"\\\s]/g, encodeURIComponent);
 }

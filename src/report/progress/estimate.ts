@@ -1,15 +1,13 @@
 /**
- * How many states a breadth-first search has left to expand, judged by the widths of its levels.
+ * Estimates how many states a breadth-first search has left to expand, from the widths of its levels.
  *
- * Nothing is known while levels grow: a search may have anything ahead. Once they shrink, most models shrink
- * faster with every level (the logarithm of the ratio between a level and the one before falls about evenly),
- * because what is left are orders of the last few steps. So the recent trend of that logarithm is drawn on until
- * no state is left. The high end of the range is what is left if levels go on shrinking at the last ratio only. Both
- * ends are at least as far away as recorded models were.
+ * Growing levels allow no estimate. Once levels shrink, most models shrink faster with every level, because only the
+ * orderings of the last few steps remain: the logarithm of the ratio of consecutive widths falls about linearly. The
+ * estimate extrapolates that trend until no state is left. The high end assumes that the last ratio stays constant.
+ * Both ends are widened to cover the errors seen on recorded models (docs/PERFORMANCE.md).
  *
- * It says nothing before the levels have shrunk a few times in a row, while the sum hangs on how the trend goes on,
- * and for a while after a level whose width it did not foresee. It is no bound: a model may have a second peak
- * that no earlier level tells of. docs/PERFORMANCE.md says how far off it was on recorded models.
+ * There is no estimate until several levels in a row have shrunk, while the sum is sensitive to the trend, or shortly
+ * after a mispredicted level. The estimate is not a bound: a model may have a second peak.
  */
 
 export interface StatesLeft {
@@ -18,25 +16,25 @@ export interface StatesLeft {
   readonly high: number;
 }
 
-/** Levels in a row that are narrower than the one before. */
+/** An estimate needs this many consecutive shrinking levels. */
 const SHRINKING_MIN = 3;
-/** Ratios of which the trend is taken. */
+/** The number of recent ratios to which the trend is fitted. */
 const RATIOS = 4;
-/** How much less, and how much more, than the estimate was left in nearly all recorded models. */
+/** In nearly all recorded models, the true number was between estimate / LESS and estimate * MORE. */
 const LESS = 1.6;
 const MORE = 1.4;
-/** A level wider or narrower than foreseen by this factor is a surprise. */
+/** A level is mispredicted if it is wider or narrower than predicted by this factor. */
 const SURPRISE = 1.5;
-/** Small levels surprise by chance. */
+/** Differences of up to this many states are ignored, because small levels vary by chance. */
 const SURPRISE_STATES = 20;
-/** How much of a trend is not to be relied on, and by how much the sum may depend on it. */
+/** The minimum uncertainty of the slope, and the largest factor by which the uncertainty may change the sum. */
 const TREND_DOUBT = 0.05;
 const DOUBT_MAX = 3;
 const LEVELS_AHEAD_MAX = 10_000;
 
 /**
- * States that are not expanded when the last of `levels` begins: that level and all after it. Null when that
- * cannot be told. `levels` has the distinct states of each depth up to that level, complete.
+ * Estimates the states in the last of `levels` and all later ones; null if there is no estimate. `levels` has the final
+ * number of distinct states at each depth so far.
  */
 export function statesLeft(levels: readonly number[]): StatesLeft | null {
   for (let at = levels.length - SHRINKING_MIN; at < levels.length; at++) {
@@ -52,7 +50,7 @@ export function statesLeft(levels: readonly number[]): StatesLeft | null {
   const steeper = width + following(width, last, Math.min(2 * slope, -TREND_DOUBT));
   const steady = width + following(width, last, 0);
   if (steady > DOUBT_MAX * steeper) return null;
-  // The level that begins is certain.
+  // The width of the current level is known exactly.
   const low = Math.max(width, about / LESS);
   const high = Math.max(steady, about * MORE);
   return { low, about, high };
@@ -65,7 +63,7 @@ function isSurprise(found: number, foreseen: number): boolean {
   );
 }
 
-/** The last logarithm of a ratio of neighbouring levels, and by how much it changes a level; null if they do not shrink. */
+/** Returns the last log ratio of consecutive levels and its least-squares slope; null unless the levels shrink. */
 function trendAt(levels: readonly number[], at: number): { last: number; slope: number } | null {
   let shrinking = 0;
   while (at - shrinking > 0 && levels[at - shrinking] < levels[at - shrinking - 1]) shrinking++;
@@ -82,7 +80,7 @@ function trendAt(levels: readonly number[], at: number): { last: number; slope: 
   return { last: logs.at(-1)!, slope: Math.min(0, above / below) };
 }
 
-/** The states of all levels after one of `width`. */
+/** Returns the predicted total of all levels after a level of this `width`. */
 function following(width: number, last: number, slope: number): number {
   const ratio = Math.exp(last);
   if (slope === 0) return (width * ratio) / (1 - ratio);

@@ -1,7 +1,7 @@
 /**
- * Progress while a search runs: two lines that are rewritten in place on a terminal, a plain line every 30 seconds
- * elsewhere, so that the log of a long run tells that it is alive and that of a short one has nothing. One search of
- * several has its name above or before them, and a plain line sooner, because nothing else tells which one it is.
+ * Shows the progress of a search. A terminal gets lines that are rewritten in place. A log gets a line every 30
+ * seconds, so a short run logs nothing. If a command runs several searches, each shows its name, and logs its first
+ * line sooner, because nothing else shows which search is running.
  */
 import type { Progress } from "../../search/result.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
@@ -11,9 +11,9 @@ const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
 const PLAIN_SECONDS = 30;
 const NAMED_SECONDS = 10;
-/** Speeds are those of the last seconds: a state costs more in some levels than in others. */
+/** Speeds are averaged over this window, because a state costs more in some levels than in others. */
 const SPEED_SECONDS = 5;
-/** What ends sooner needs no estimate. */
+/** No estimate is shown if less time than this is left. */
 const LEFT_SECONDS_MIN = 2;
 
 export interface ProgressStream {
@@ -24,19 +24,19 @@ export interface ProgressStream {
 
 export interface ProgressLine {
   show(progress: Progress): void;
-  /** Takes the lines off a terminal, before something else is printed there. */
+  /** Erases the lines from a terminal. Call it before printing anything else there. */
   clear(): void;
 }
 
 export interface ProgressOptions {
-  /** Whether to tell what is left; false for a search that something else will end. */
+  /** Whether to estimate the remaining work; false if something else will end the search first. */
   readonly estimate?: boolean;
-  /** Which search this is, where there are several. */
+  /** The name of the search, if there are several. */
   readonly name?: string | null;
   readonly now?: () => number;
 }
 
-/** Null for a stream on which nothing is to be shown. */
+/** If `stream` is null, the result shows nothing. */
 export function progressLine(
   stream: ProgressStream | null,
   { estimate = true, name = null, now = () => performance.now() }: ProgressOptions = {},
@@ -75,7 +75,7 @@ function movingLines(
       const left = estimate ? leftText(progress, speed.expanded) : null;
       if (left !== null) lines.push(left);
       else if (progress.growing !== "") lines.push(...hang("", capital(progress.growing), columns - 1));
-      // A full line makes some terminals wrap.
+      // Leave the last column empty, because a full line makes some terminals wrap.
       draw(lines.map((line) => line.slice(0, columns - 1)).join("\n"));
     },
     clear() {
@@ -84,10 +84,10 @@ function movingLines(
   };
 }
 
-/** Loaded when there is something to show: most checks are over before. */
+/** Loads log-update lazily, because most checks end before there is any progress to show. */
 async function terminalLines(stream: ProgressStream): Promise<{ (text: string): void; clear(): void }> {
   const { createLogUpdate } = await import("log-update");
-  // A terminal that does not know its size says 0, which would be taken at its word.
+  // A terminal that does not know its size reports 0 columns, which log-update would believe.
   const terminal = {
     isTTY: true,
     get columns() {
@@ -95,7 +95,7 @@ async function terminalLines(stream: ProgressStream): Promise<{ (text: string): 
     },
     write: (text: string) => stream.write(text),
   };
-  // Its type says a stream of Node, its code asks for no more than this.
+  // log-update's type demands a Node.js stream, but its code uses only these members.
   return createLogUpdate(terminal as unknown as NodeJS.WritableStream, { showCursor: true });
 }
 
@@ -120,12 +120,12 @@ function plainLines(stream: ProgressStream, estimate: boolean, name: string | nu
 }
 
 interface Speed {
-  /** A second. */
+  /** Both speeds are in states per second. */
   readonly generated: number;
   readonly expanded: number;
 }
 
-/** Speeds over the last seconds, from one progress to the next. */
+/** Returns a function that takes each progress update, and returns the recent speeds. */
 function speedometer(): (progress: Progress) => Speed {
   const samples = [{ seconds: 0, generated: 0, expanded: 0 }];
   return ({ seconds, generated, distinct, queued }) => {
@@ -164,7 +164,7 @@ export function progressText(progress: Progress, perSecond: number): string {
   ].join("  ");
 }
 
-/** `about 0:40 left (0:25 to 1:10), 1.20M states, if levels go on shrinking`; null when that cannot be told. */
+/** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels go on shrinking`; null without an estimate. */
 export function leftText(progress: Progress, expandedPerSecond: number): string | null {
   const left = leftOf(progress);
   if (left === null || expandedPerSecond <= 0) return null;
@@ -174,7 +174,7 @@ export function leftText(progress: Progress, expandedPerSecond: number): string 
   return `about ${clock(seconds(left.about))} left (${range}), ${short(left.about)} states, if levels go on shrinking`;
 }
 
-/** As of now: what of the present level is expanded is left no more. */
+/** Returns the estimate, minus the states of the current level that are already expanded. */
 function leftOf({ depth, levels, distinct, queued }: Progress): StatesLeft | null {
   if (levels.length !== depth + 1) return null;
   const left = statesLeft(levels);

@@ -1,4 +1,4 @@
-/** What the faults of a run were applied to, in a line each: what a verdict does not speak about is told by name. */
+/** Describes the scope of each fault in one line, naming the cases that the verdict does not cover. */
 import type { FaultScope } from "../run-info.ts";
 
 export function faultsInWords(faults: readonly FaultScope[]): string[] {

@@ -1,8 +1,8 @@
-/** Says what made a search slow, and what to change in the spec. */
+/** Explains why a search was slow, and what to change in the spec. */
 import type { SearchResult } from "../../search/result.ts";
 import { listed } from "../layout.ts";
 
-/** Returns a paragraph for each cause. `recipes`: the path of that page of the manual. */
+/** Returns a paragraph for each cause. `recipes` is the path of RECIPES.md. */
 export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole !== undefined && failure === null)

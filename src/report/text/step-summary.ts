@@ -1,4 +1,4 @@
-/** A trace told in short texts, for tables, diagrams and code flows: what each step changed, and why it ended badly. */
+/** Short texts about the steps of a trace, for tables, diagrams and SARIF code flows. */
 import type { ReadValue, TraceMessage, TraceStep, Violation } from "../../walk/trace.ts";
 import { untoldChanges } from "../changes.ts";
 import { format, formatMessage } from "../itf.ts";
@@ -7,13 +7,13 @@ import type { RunInfo } from "../run-info.ts";
 import { changeText } from "./trace-text.ts";
 
 export interface ToldChange {
-  /** `server[n1].role` */
+  /** For example `server[n1].role`. */
   readonly path: string;
-  /** `follower -> leader`; of sets `+ n1  - n2`. */
+  /** For example `follower -> leader`, or for a set `+ n1  - n2`. */
   readonly text: string;
 }
 
-/** What a step changed besides the messages that it sent and received. */
+/** Returns a step's changes, other than the messages that it sent and received. */
 export function toldChanges(step: TraceStep, before: TraceStep | undefined, run: RunInfo): ToldChange[] {
   if (before === undefined) return [];
   return inNotation(run, () =>
@@ -24,18 +24,17 @@ export function toldChanges(step: TraceStep, before: TraceStep | undefined, run:
   );
 }
 
-/** `n1->n2 RequestVote {term: 1}`, with the network's name where there are several. */
+/** Returns a text like `n1->n2 RequestVote {term: 1}`, after the network's name if there are several networks. */
 export function toldMessage({ network, from, to, message }: TraceMessage, run: RunInfo): string {
   const where = run.networks.length > 1 ? `${network} ` : "";
   return `${where}${from === null ? "" : format(from)}->${format(to)} ${formatMessage(message, from, to)}`;
 }
 
-/** `Timeout(n1)`; the start of a trace has no action. */
 export function toldAction(step: TraceStep): string {
   return step.action ?? "initial state";
 }
 
-/** A value that the failed property read: `server[n1].role`, `leader`, and when it came to be. */
+/** A value that the failed property read: its path (`what`), its text, and the step that wrote it. */
 export interface ToldRead {
   readonly what: string;
   readonly value: string;

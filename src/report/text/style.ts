@@ -1,4 +1,4 @@
-/** Colours, by what they mean. The one importer of chalk. */
+/** Terminal colours, named by their meaning. This is the only importer of chalk. */
 import { Chalk } from "chalk";
 
 export interface Paint {
@@ -11,7 +11,7 @@ export interface Paint {
 
 export function paintFor(colour: boolean): Paint {
   const chalk = new Chalk({ level: colour ? 1 : 0 });
-  // Functions of one argument, as they are given to map().
+  // The wrappers take one argument, because chalk would also print the extra arguments that map() passes.
   return {
     good: (text) => chalk.green.bold(text),
     bad: (text) => chalk.red.bold(text),
@@ -21,7 +21,7 @@ export function paintFor(colour: boolean): Paint {
   };
 }
 
-/** Whether to colour a stream: only a terminal, unless NO_COLOR (no-color.org) is set or it is a dumb one. */
+/** Whether to use colour: only on a terminal, and not if NO_COLOR (no-color.org) is set or TERM is "dumb". */
 export function wantsColour(
   stream: { readonly isTTY?: boolean | undefined },
   environment: Readonly<Record<string, string | undefined>>,

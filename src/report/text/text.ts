@@ -1,7 +1,6 @@
 /**
- * The report for people. First what was checked, then what failed and how, and last the lines that every
- * run ends with: warnings, the verdict in words, how much was explored, and, unless all is well, the command
- * that shows the same again. "Holds" is all it ever claims, within the bounds it names.
+ * The text report: what was checked, the counterexamples, and a summary with warnings, verdict, counts and, on failure,
+ * the command that reproduces the run. Its strongest claim is "holds", within the bounds that it names.
  */
 
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
@@ -26,7 +25,7 @@ import { type TextOptions, thrower, violationLines } from "./trace-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";
 
-/** The whole report; ends with a line break. */
+/** Returns the whole report, ending with a line break. */
 export function textReport(
   run: RunInfo,
   result: SearchResult,
@@ -45,11 +44,11 @@ export function textReport(
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-/** Traces with more steps in all fill a screen, and what stands above them is out of sight when the run ends. */
+/** Traces with more steps than this in total fill a screen, so their summaries have scrolled away by the end. */
 const STEPS_SEEN = 8;
 const STORIES_MAX = 3;
 
-/** Why each property failed, in one sentence, to stand beside the verdict; nothing where it is still in sight. */
+/** Repeats why each property failed, one sentence each, next to the verdict. Returns none for short traces. */
 function toldAgain(run: RunInfo, violations: readonly Violation[]): string[] {
   if (violations.reduce((sum, { trace }) => sum + trace.length - 1, 0) <= STEPS_SEEN) return [];
   const stories = violations.flatMap((violation) => {
@@ -76,7 +75,7 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width }: TextOp
   ];
 }
 
-/** All properties; after a violation not those that the search did not come to decide. */
+/** Lists the properties with their verdicts. After a violation, undecided properties are only counted. */
 function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: TextOptions): string[] {
   const steps = new Map(result.reached.map(({ property, steps }) => [property, steps]));
   const threw = new Set(result.violations.filter(isError).map((violation) => violation.property));
@@ -94,7 +93,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
       : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
   ]);
   const rest = result.properties.filter(({ verdict }) => verdict === "undecided").length;
-  // A search that stopped at a limit was not ended by the violation.
+  // Suggest --continue only if the violation ended the search, and not a limit.
   const why = lostGround(run, result);
   const hint =
     why !== null
@@ -106,7 +105,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
   return [paint.strong("Properties"), ...columns(rows, "  ", width), ...more];
 }
 
-/** As TLC's coverage, but of states rather than of expressions. */
+/** Lists the coverage of each action. Like TLC's coverage, but it counts states rather than expressions. */
 function actionLines({ coverage }: SearchResult, { paint, width }: TextOptions): string[] {
   const rows = Object.entries(coverage.actions).map(([name, { enabled, generated }]) => [
     name,
@@ -139,7 +138,6 @@ function propertyVerdict({ verdict, why }: PropertyResult, steps: number | null,
   }
 }
 
-// --- the lines that every run ends with ----------------------------------------------------------------
 
 function lastLines(
   run: RunInfo,
@@ -152,7 +150,7 @@ function lastLines(
   const good = result.verdict === "holds" || result.verdict === "holds-within";
   const unsure = result.verdict === "stopped";
   const colour = good ? paint.good : unsure ? paint.unsure : paint.bad;
-  // Above the verdict, because it is the verdict that they are about.
+  // Warnings go right above the verdict, because they qualify it.
   const warnings = warningsOf(run, result).flatMap((one) => hang("Warning   ", warningText(one), width));
   const verdict = hang("Verdict   ", verdictInWords(run, result), width);
   const lines = [...warnings.map(paint.unsure), ...verdict.map(colour)];
@@ -165,7 +163,7 @@ function lastLines(
   if (result.stopped !== null && TOO_LARGE.has(result.stopped.by))
     say("Smaller", [smallerModel(run, options)]);
   if (expected !== null) say("Expected", [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]);
-  // A search that failed or was interrupted may not know; then nothing is said rather than "none".
+  // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
   if (result.bounds.length > 0 || isComplete(result)) say("Bounds", [boundsInWords(result)]);
   if (run.faults !== undefined) say("Faults", faultsInWords(run.faults));
   say("Coverage", coverage(run, result));
@@ -177,7 +175,7 @@ function lastLines(
   ]);
   const levels = states.generated === 0 ? 0 : states.depth + 1;
   say("Depth", [`${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`]);
-  // For a small model the tables are larger than what is in them.
+  // In a small model the tables are mostly empty, so bytes per state would mislead.
   const perState =
     states.distinct < 10_000 || result.memory.bytesPerState === 0
       ? ""
@@ -204,7 +202,7 @@ function lastLines(
   return lines;
 }
 
-/** Why a search stops whose model has more states than there is room or time for. */
+/** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
 
 function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
@@ -214,7 +212,7 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
 }
 
-/** The outcome, and the assumptions of the spec if it says that something was not found. */
+/** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = outcomeInWords(run, result);
   const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
@@ -223,7 +221,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   return [outcome, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
 }
 
-/** One sentence. A run that was cut off by a limit has no verdict and says so. */
+/** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */
 function outcomeInWords(run: RunInfo, result: SearchResult): string {
   const { failure, stopped, violations } = result;
   if (failure !== null) {
@@ -358,7 +356,7 @@ function stoppedInWords(
   }
 }
 
-/** Temporal properties that only runs break which a bound ends: the protocol itself may go on, or not. */
+/** Describes temporal properties whose only counterexamples end at a bound, where the protocol might continue. */
 function undecidedInWords({ stopped }: SearchResult): string {
   const undecided = stopped?.undecided ?? [];
   const names = undecided.map(({ property }) => property);
@@ -382,7 +380,7 @@ function boundInWords({ name, kind, limit }: BoundResult): string {
   return `${name}${limit === null ? "" : `=${grouped(limit)}`}${what}`;
 }
 
-/** What the verdict does not speak about, and how reachability was shown. Warnings tell the rest of a whole search. */
+/** Lists what the verdict does not cover, and the reachable goals found. After a full search, warnings add the rest. */
 function coverage(run: RunInfo, result: SearchResult): string[] {
   const named = (verdict: PropertyResult["verdict"]): string[] =>
     result.properties.filter((property) => property.verdict === verdict).map((property) => property.name);
@@ -417,7 +415,7 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(
       `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
     );
-  // Of a spec in TLA+ only those runs are audited that may treat model values differently.
+  // For a TLA+ spec, the audit covers only evaluations that may treat model values differently.
   if (result.audit !== undefined && (result.audit.runs > 0 || run.declared.notation === undefined)) {
     const { audited, runs } = result.audit;
     texts.push(

@@ -1,8 +1,8 @@
-/** States and changes of a spec in TLA+ as rows of a trace. Its variables are often large, and have records as keys. */
+/** Lays out states and changes of a TLA+ spec as rows. Its variables are often large, and have records as keys. */
 import type { Itf, ItfState } from "../../walk/trace.ts";
 import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.ts";
 
-/** A longer path does not stand in the first column. */
+/** A longer path is split between the two columns; see `narrowRow`. */
 const PATH_MAX = 36;
 
 /** Returns a state as a conjunction. A value that does not fit the width has a row for each member. */
@@ -11,7 +11,7 @@ export function conjunctRows(state: ItfState, width: number): string[][] {
   return Object.entries(state).flatMap(([name, value]) => {
     const whole = format(value);
     const lines = whole.length <= room ? [] : linesOf(value);
-    // Short members are easier to read in a row.
+    // Short members are easier to read on a single row.
     const [first, ...others] = lines.length > 1 && whole.length > 16 * lines.length ? lines : [whole];
     return [[`/\\ ${name}`, `= ${first}`], ...others.map((line) => ["", line])];
   });
@@ -38,7 +38,7 @@ function linesOf(value: Itf): string[] {
   );
 }
 
-/** Moves the keys of a long path to the second column, where lines are broken. */
+/** Moves the keys of a long path to the second column, which can wrap. */
 export function narrowRow(row: readonly string[]): readonly string[] {
   const [path = "", text = ""] = row;
   const at = path.indexOf("[");

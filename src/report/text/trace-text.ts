@@ -30,25 +30,25 @@ export interface TextOptions {
   readonly paint: Paint;
   readonly width: number;
   readonly fullStates: boolean;
-  /** Only the verdict and its last lines. */
+  /** Print only the summary at the end of the report. */
   readonly quiet: boolean;
-  /** Counts by action too. */
+  /** Also print the counts for each action. */
   readonly coverage?: boolean;
-  /** The path of REFERENCE.md, as it can be opened. */
+  /** The path of RECIPES.md, as the user can open it. */
   readonly recipes?: string;
 }
 
-/** What a trace is told with. */
+/** The fields of RunInfo that are needed to print a trace. */
 export type TracedModel = Pick<RunInfo, "networks" | "budgets" | "meanings" | "startAfter"> &
   Partial<Pick<RunInfo, "declared">>;
 
 const INDENT = " ".repeat(9);
 
-/** Rows of one step or state, and characters of one value, that a reader may still read. */
+/** The maximum number of rows for one step or state, and of characters for one value. */
 const ROWS_MAX = 500;
 const VALUE_MAX = 10_000;
 
-/** Names and their values. Of what is endless, the beginning. */
+/** Lays out names and values as a table, truncated to ROWS_MAX and VALUE_MAX. */
 function valueRows(rows: readonly (readonly string[])[], indent: string, width: number): string[] {
   const lines = columns(
     rows.slice(0, ROWS_MAX).map((row) => (notation() === undefined ? row : narrowRow(row)).map(cutShort)),
@@ -66,7 +66,7 @@ function cutShort(text: string): string {
     : `${text.slice(0, VALUE_MAX)}... (${plural(more, "more character")}; --report json=FILE has all)`;
 }
 
-/** A counterexample of a search is a shortest one; a trace that was asked for step by step is just that. */
+/** Formats a counterexample. `origin` decides whether the text may call the trace a shortest one. */
 export function violationLines(
   violation: Violation,
   run: TracedModel,
@@ -111,15 +111,15 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
   return lines;
 }
 
-/** Said between steps, where their numbers stand. */
+/** Formats a note between two steps, aligned with the step numbers. */
 function besidesSteps(text: string, { paint, width }: TextOptions): string[] {
   return hang(`${"--".padStart(7)}  `, text, width).map(paint.strong);
 }
 
-/** What failed, in words, with its place: `invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
+/** Returns a headline such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
 export function headline(violation: Violation): string {
   const { kind, property, instance, location, trace, ending } = violation;
-  // An error in TLA+ is that of one expression.
+  // An error in TLA+ belongs to one expression, so its location includes the column.
   const isOfExpression = notation() !== undefined && kind !== "temporal" && violation.message !== "";
   const place =
     location === null
@@ -151,13 +151,13 @@ export function headline(violation: Violation): string {
   }
 }
 
-/** Of a `property-error`, what threw: `constraint Small`. */
+/** Names the function that threw in a `property-error`, such as `constraint Small`. */
 export function thrower({ property, instance, question }: Violation): string {
   const named = `${property}${instance}`;
   return question === "premise" ? `the premise of ${named}` : `${question ?? "property"} ${named}`;
 }
 
-/** Where a trace is from, which says how long it is. */
+/** How a trace was found, which determines whether it is a shortest one. */
 type Origin = "search" | "simulation" | "walk" | "replay";
 
 const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
@@ -169,7 +169,7 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
 
 function legend({ trace, property, causes, ending }: Violation, origin: Origin): string {
   if (trace.length === 1) return "The trace is this one state.";
-  // Of a search at random, among the states that it went on from.
+  // A simulation's path is shortest only among the sampled states.
   const way = `${origin === "search" ? "The shortest" : "A"} way to where it stays broken`;
   const what =
     ending === undefined
@@ -191,7 +191,7 @@ function legend({ trace, property, causes, ending }: Violation, origin: Origin):
   ].join(" ");
 }
 
-/** A step with what it changed; of an initial state all of it. */
+/** Formats a step and its changes. For an initial state, prints all variables. */
 export function stepLines(
   step: TraceStep,
   before: TraceStep | null,
@@ -215,7 +215,7 @@ export function stepLines(
   return lines;
 }
 
-/** What a step did, in rows: the messages, and what changed besides. */
+/** Returns the table rows of a step: its messages, and its other changes. */
 export function toldBy(
   step: TraceStep,
   before: TraceStep,
@@ -250,8 +250,8 @@ function optional(value: Itf | undefined): string {
 }
 
 /**
- * All variables; owners with the same value share a line: `server[n1, n2, n3]`. Of networks only the
- * mailboxes and channels that hold something; what is left of all budgets in one line.
+ * Formats a full state. Owners with equal values share a line (`server[n1, n2, n3]`), and so do all budgets. Empty
+ * mailboxes and channels are omitted.
  */
 export function stateLines(state: ItfState, run: TracedModel, width: number, indent = INDENT): string[] {
   if (notation() !== undefined) return valueRows(conjunctRows(state, width - indent.length), indent, width);
@@ -288,7 +288,7 @@ function groupedByValue(name: string, owned: readonly (readonly [Itf, Itf])[]): 
   });
 }
 
-/** What a property read when it failed; for what is about actions, the whole state. */
+/** Explains the failure: the values that the property read, or the full state for a deadlock or a failed action. */
 export function whyLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
@@ -307,7 +307,7 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
   ];
 }
 
-/** Who must go on where it can, and why the run is fair to each. */
+/** Lists the fair actions, and why the lasso is fair to each. */
 function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, width }: TextOptions): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
   if (rows.length > 0) return [paint.strong("Why this run is fair:"), ...columns(rows, "  ", width)];
@@ -323,7 +323,7 @@ function shortList(texts: readonly string[]): string {
   return listed(more <= 0 ? texts : [...texts.slice(0, LISTED_MAX), `${more} more`]);
 }
 
-/** One row for each value; the two sides of a step property share one when both are known. */
+/** Returns a row for each value read. For a step property, the values before and after the step share a row. */
 function readRows(reads: readonly ReadValue[], trace: readonly TraceStep[]): string[][] {
   const rows: string[][] = [];
   const isStep = reads.some((read) => read.side === "before");
