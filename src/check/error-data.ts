@@ -1,5 +1,4 @@
 /** Serializes errors, so that one thread or process can rethrow an error that another has caught. */
-
 import { ownPlaceOf } from "../spec/call-site.ts";
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";

@@ -1,5 +1,4 @@
 /** Errors that end a command. Each has a one-line message and an exit code from docs/CLI.md. */
-
 import { logLine } from "../report/printable.ts";
 import { withoutHooks } from "../spec/errors.ts";
 import type { Place } from "../walk/trace.ts";

@@ -7,6 +7,7 @@
  */
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import {
+  commonEnds,
   commonItems,
   fieldText,
   format,
@@ -95,13 +96,14 @@ function allChanges(
   after: ItfState,
   networks: readonly string[],
   lists: CompareLists,
+  isExplained: (network: string, part: NetworkPart) => boolean = () => false,
 ): Change[] {
   const changes: Change[] = [];
   for (const name of Object.keys({ ...before, ...after })) {
     if (!networks.includes(name)) compare(name, before[name], after[name], changes, lists);
     else
       for (const part of partsOf(name, before, after))
-        compare(part.path, part.before, part.after, changes, lists);
+        if (!isExplained(name, part)) compare(part.path, part.before, part.after, changes, lists);
   }
   return changes;
 }
@@ -117,19 +119,10 @@ export function untoldChanges(
   const lists = byPosition ? comparePositions : compareItems;
   const sent = [...messages.sent, ...messages.doubled];
   const taken = [...messages.received, ...messages.discarded, ...messages.lost];
-  const changes: Change[] = [];
-  for (const name of Object.keys({ ...before, ...after })) {
-    if (!networks.includes(name)) {
-      compare(name, before[name], after[name], changes, lists);
-      continue;
-    }
-    for (const part of partsOf(name, before, after)) {
-      const here = ({ network, to }: TraceMessage): boolean => network === name && to === part.to;
-      if (!accountedFor(part, sent.filter(here), taken.filter(here)))
-        compare(part.path, part.before, part.after, changes, lists);
-    }
-  }
-  return changes;
+  return allChanges(before, after, networks, lists, (name, part) => {
+    const here = ({ network, to }: TraceMessage): boolean => network === name && to === part.to;
+    return accountedFor(part, sent.filter(here), taken.filter(here));
+  });
 }
 
 /** Whether a message that a step received is still in the network, so that it can be received again. */
@@ -275,13 +268,8 @@ function comparePositions(
       changes.push({ path: at(i), before: undefined, after: after[i] });
     return;
   }
-  const shorter = Math.min(before.length, after.length);
-  let start = 0;
-  while (start < shorter && same(before[start]!, after[start]!)) start++;
-  let end = 0;
-  if (before.length !== after.length)
-    while (end < shorter - start && same(before[before.length - 1 - end]!, after[after.length - 1 - end]!))
-      end++;
+  const { start, end: suffix } = commonEnds(before, after);
+  const end = before.length === after.length ? 0 : suffix;
   for (let i = start; i < Math.max(before.length, after.length) - end; i++)
     compare(
       at(i),

@@ -13,9 +13,5 @@ export function claimOf(kind: string, property: string): string | null {
     "property-error": `throws:${property}`,
     scenario: property === "" ? null : `reached:${property}`,
   };
-  return isKind(kind, claims) ? claims[kind] : null;
-}
-
-function isKind<K extends string>(kind: string, claims: Readonly<Record<K, unknown>>): kind is K {
-  return Object.hasOwn(claims, kind);
+  return Object.hasOwn(claims, kind) ? claims[kind as ViolationKind] : null;
 }

@@ -61,14 +61,19 @@ export function same(a: Itf, b: Itf): boolean {
 // If the table of `commonItems` would have more cells, only the common prefix and suffix are aligned.
 const PAIRS_MAX = 10_000;
 
-/** Returns the pairs of positions of a longest common subsequence. */
-export function commonItems(before: readonly Itf[], after: readonly Itf[]): (readonly [number, number])[] {
+/** Returns the lengths of the common prefix and suffix of two lists. The two do not overlap. */
+export function commonEnds(before: readonly Itf[], after: readonly Itf[]): { start: number; end: number } {
   const shorter = Math.min(before.length, after.length);
   let start = 0;
-  while (start < shorter && same(before[start]!, after[start]!)) start++;
+  while (start < shorter && same(before[start], after[start])) start++;
   let end = 0;
-  while (end < shorter - start && same(before[before.length - 1 - end]!, after[after.length - 1 - end]!))
-    end++;
+  while (end < shorter - start && same(before[before.length - 1 - end], after[after.length - 1 - end])) end++;
+  return { start, end };
+}
+
+/** Returns the pairs of positions of a longest common subsequence. */
+export function commonItems(before: readonly Itf[], after: readonly Itf[]): (readonly [number, number])[] {
+  const { start, end } = commonEnds(before, after);
   const [rows, columns] = [before.length - start - end, after.length - start - end];
   const pairs: (readonly [number, number])[] = [];
   for (let n = 0; n < start; n++) pairs.push([n, n]);

@@ -104,6 +104,11 @@ export function columns(
   });
 }
 
+/** Shortens a text to `length` characters, of which the last is an ellipsis. */
+export function truncated(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
+}
+
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

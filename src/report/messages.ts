@@ -6,7 +6,7 @@
  * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
 import type { Itf, TraceMessage, TraceStep } from "../walk/trace.ts";
-import { format, listItems, mapEntries, recordFields, same, tupleItems } from "./itf.ts";
+import { commonEnds, format, listItems, mapEntries, recordFields, same, tupleItems } from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 
 /** One copy of a message. A message that can be received repeatedly has one copy for each delivery. */
@@ -144,12 +144,8 @@ class Copies {
       for (const message of received) this.#deliver(part, message, at, this.#headLeft(part, sent));
     const queue = this.#in(part);
     const now = part.content ?? [];
-    const shorter = Math.min(queue.length, now.length);
-    let start = 0;
-    while (start < shorter && same(queue[start].message, now[start]!)) start++;
-    let end = 0;
-    while (end < shorter - start && same(queue[queue.length - 1 - end].message, now[now.length - 1 - end]!))
-      end++;
+    const queued = queue.map(({ message }) => message);
+    const { start, end } = commonEnds(queued, now);
     for (const copy of queue.splice(start, queue.length - start - end)) copy.lostAt = at;
     const added = now.slice(start, now.length - end);
     added.forEach((message, n) => {

@@ -145,7 +145,6 @@ function fileTimeNow(path: string): number {
   return mtimeMs;
 }
 
-
 /** Returns the host name and, on Linux, the boot id and the pid namespace. */
 function placeHere(): string {
   const told = [hostname()];

@@ -1,5 +1,4 @@
 /** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
-
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { whileTold } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
@@ -13,6 +12,7 @@ import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { displayPath } from "../paths.ts";
 import { type Bundle, bundle, bundleSpec } from "./bundle.ts";
+import { sourcePlace } from "./source-map.ts";
 import { specPath } from "./spec-path.ts";
 import type { TlaFiles } from "./tla-files.ts";
 
@@ -95,9 +95,8 @@ async function importModule(
 
 function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
   const place = (location: SourceLocation | null): string | null => {
-    if (location === null) return null;
-    const found = bundled.locate(location);
-    return `${displayPath(found.file)}:${found.line}`;
+    const found = sourcePlace(location, bundled);
+    return found === null ? null : `${found.file}:${found.line}`;
   };
   return {
     spec,

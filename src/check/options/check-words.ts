@@ -1,5 +1,4 @@
 /** Builds the command line that repeats a check. */
-
 import { shellCommand } from "../system/shell.ts";
 import { optionWords, parameterWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";

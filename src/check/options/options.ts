@@ -2,7 +2,6 @@
  * Parses and validates the options of a check, from the command line or from `check()`. An option that is unknown,
  * invalid or without effect is an error, because ignoring it would give a verdict on a different question.
  */
-
 import type { TlaFiles } from "../../report/run-info.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";

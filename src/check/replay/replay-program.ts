@@ -1,5 +1,4 @@
 /** Implements `replay()`: validates the options, then replays the steps in a separate thread. */
-
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf } from "../../walk/trace.ts";

@@ -1,5 +1,5 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
-
+import { emptyResult } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import type { ReplayFinding, ReplayReport } from "../../report/formats/replay-json.ts";
@@ -43,7 +43,7 @@ import {
 } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
-import { declaredBy, frontEndInfo, meaningsOf } from "../run/model-info.ts";
+import { declaredBy, frontEndInfo, modelInfo } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
@@ -168,7 +168,6 @@ function parameterOf({ parameters }: Spec, name: string): Parameter | null {
   return isStandardFault(name) ? STANDARD_FAULT : null;
 }
 
-
 /** Throws a UserError if the scenario sets an unknown parameter or an invalid value. */
 export function checkParameters(
   spec: Spec,
@@ -176,28 +175,19 @@ export function checkParameters(
 ): void {
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
-    if (isRemoved(spec, parameter, value, place)) continue;
-    const declared = parameterOf(spec, parameter);
-    if (declared === null)
-      throw wrongOption(
-        `${place}${spec.name} has no parameter ${parameter}${didYouMean(parameter, Object.keys(spec.parameters))}`,
-      );
     try {
+      // Skip a parameter that the spec has removed. This throws unless the spec now behaves as `value` asks.
+      if (!Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter)) continue;
+      const declared = parameterOf(spec, parameter);
+      if (declared === null)
+        throw wrongOption(
+          `${place}${spec.name} has no parameter ${parameter}${didYouMean(parameter, Object.keys(spec.parameters))}`,
+        );
       readParameter(parameter, declared, value);
     } catch (error) {
       if (error instanceof ParameterError) throw wrongOption(`${place}${error.message}`);
       throw error;
     }
-  }
-}
-
-/** Whether the spec has removed this parameter. Throws a UserError unless the spec now behaves as `value` asks. */
-function isRemoved(spec: Spec, parameter: string, value: ParameterValue, place: string): boolean {
-  try {
-    return !Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter);
-  } catch (error) {
-    if (error instanceof ParameterError) throw wrongOption(`${place}${error.message}`);
-    throw error;
   }
 }
 
@@ -243,7 +233,6 @@ export function parseClaim(text: string): Claim | null {
 }
 
 export const CLAIM_FORMS = "holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]";
-
 
 function assembled(
   run: RunInfo,
@@ -336,23 +325,9 @@ function resultOf(ending: Violation): SearchResult {
         : codeOfKind(ending.kind) === EXIT.actionThrew || codeOfKind(ending.kind) === EXIT.propertyThrew
           ? "failed"
           : "violated";
-  return {
-    verdict,
-    symmetry: [],
-    workers: 1,
-    states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: ending.trace.length - 1 },
-    levels: [],
-    properties: [],
-    bounds: [],
-    violations: [ending],
-    reached: [],
-    coverage: { actions: {} },
-    specWarnings: [],
-    seconds: 0,
-    memory: { peakBytes: 0, bytesPerState: 0 },
-    stopped: null,
-    failure: null,
-  };
+  const empty = emptyResult();
+  const states = { ...empty.states, depth: ending.trace.length - 1 };
+  return { ...empty, verdict, workers: 1, states, violations: [ending] };
 }
 
 function runInfo(
@@ -368,13 +343,7 @@ function runInfo(
     parameters,
     command,
     declared: placed(declaredBy(model), loaded.bundle),
-    networks: model.variables
-      .filter((variable) => variable.network !== null)
-      .map((variable) => variable.name),
-    budgets: model.variables
-      .filter((variable) => variable.role === "budget")
-      .map((variable) => variable.name),
-    meanings: meaningsOf(model),
+    ...modelInfo(model),
     limits: { states: null, depth: null, seconds: null, memoryBytes: 0 },
     selected: null,
     deadlockChecked: true,

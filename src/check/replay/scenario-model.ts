@@ -2,7 +2,6 @@
  * Chooses the networks on which `m.ignore` applies to a scenario. A scenario does not record whether its check kept
  * ignored messages, so the steps are tried with and without the reduction.
  */
-
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
 import { mute } from "../../guard/patches/spec-console.ts";

@@ -2,7 +2,6 @@
  * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
  * `check()` does so only to get huge pages, and otherwise searches in this process.
  */
-
 import type { CheckpointOptions } from "../../search/result.ts";
 import { specPath } from "../load/spec-path.ts";
 import type { CheckOptions } from "../options/check-options.ts";

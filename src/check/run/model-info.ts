@@ -30,13 +30,7 @@ export function runInfo(
     parameters,
     command: commandFor(file, options, false),
     declared: declaredBy(model),
-    networks: model.variables
-      .filter((variable) => variable.network !== null)
-      .map((variable) => variable.name),
-    budgets: model.variables
-      .filter((variable) => variable.role === "budget")
-      .map((variable) => variable.name),
-    meanings: meaningsOf(model),
+    ...modelInfo(model),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
@@ -46,6 +40,14 @@ export function runInfo(
     deadlockChecked: search.deadlock && model.frontEnd?.checksDeadlock !== false,
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
+  };
+}
+
+export function modelInfo(model: Model): Pick<RunInfo, "networks" | "budgets" | "meanings"> {
+  return {
+    networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
+    budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
+    meanings: meaningsOf(model),
   };
 }
 

@@ -2,7 +2,6 @@
  * The control loop of a breadth-first search on a cluster. The cluster stores the levels, expands each with any number
  * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
-
 import { CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { SearchFailure, SearchOptions, SearchResult } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";

@@ -1,5 +1,4 @@
 /** The local thread that evaluates the spec for a search on Spark. It wraps a Coordinator. */
-
 import type { SearchOptions } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";

@@ -2,9 +2,7 @@
  * Coordinates a search on a cluster: computes the initial states, decides when to stop, and builds the results. It
  * stores only the initial states and the states on paths to violations.
  */
-
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
-import { Findings } from "../../engine/properties/findings.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { initialStates, refuseAllOutside } from "../../search/bfs/initial-states.ts";
@@ -48,7 +46,7 @@ export class Coordinator {
     if (specErrors.first !== null) throw specErrors.first.error;
     refuseAllOutside(engine, inside.length);
     const representatives = inside.map((ids) => space.canonicalizer.representative(ids, memory.arena));
-    this.#store(representatives);
+    tables.replaceAll(representatives);
     const { roots } = space.table;
     const stats = memory.stats.map((_, at) => (at === STATS.generated ? states.length : 0));
     return {
@@ -57,23 +55,11 @@ export class Coordinator {
         stats: [...stats],
         boundsHit: control[CONTROL.boundsHit],
         returnedSame: false,
-        notes: [...this.#notes],
+        notes: [...this.#tables.notes],
         failure: null,
         levels: [roots.idCount],
       },
     };
-  }
-
-  /** Replaces the stored states by these, in order and without duplicates. Retries if the layout must be widened. */
-  #store(states: readonly Int32Array[]): void {
-    const tables = this.#tables;
-    do tables.empty();
-    while (!states.every((ids) => tables.insertAll(ids)));
-  }
-
-  get #notes(): Int32Array {
-    const { model, memory, findingsAt } = this.#tables.engine;
-    return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
   }
 
   /** Loads the totals and findings of all processes into the local engine. */
@@ -86,7 +72,7 @@ export class Coordinator {
     control[CONTROL.levelCount] = levels.length;
     control[CONTROL.boundsHit] = boundsHit;
     control[CONTROL.returnedSame] = returnedSame ? 1 : 0;
-    this.#notes.set(notes);
+    this.#tables.notes.set(notes);
   }
 
   /** Returns the reason to stop at the current level (see STOP), or null to continue. */
@@ -123,7 +109,7 @@ export class Coordinator {
       starts.push(states.length);
     }
     const marks = marked.flatMap((blocks) => blocks.flatMap((one) => [...one.marks]));
-    this.#store(states);
+    this.#tables.replaceAll(states);
     const { violation, path } = explained(findings.violations()[target], {
       ...engine,
       initialStates: initialStates(engine),

@@ -1,7 +1,6 @@
 /** The counts and findings of a search on a cluster, as plain data that can be summed across processes. */
-
 import { STATS } from "../../engine/store/memory.ts";
-import type { SearchFailure } from "../../search/result.ts";
+import type { Progress, SearchFailure } from "../../search/result.ts";
 
 /** The counts and findings of one process for its share of a level. */
 export interface Counted {
@@ -50,13 +49,10 @@ function firstFailure(a: SearchFailure | null, b: SearchFailure | null): SearchF
   return a.message <= b.message ? a : b;
 }
 
+type Totals = Pick<Progress, "depth" | "generated" | "distinct" | "queued">;
+
 /** Returns the numbers for the progress line. */
-export function progressOf({ levels, stats }: Progressed): {
-  readonly depth: number;
-  readonly generated: number;
-  readonly distinct: number;
-  readonly queued: number;
-} {
+export function progressOf({ levels, stats }: Progressed): Totals {
   const distinct = levels.reduce((sum, width) => sum + width, 0);
   return {
     depth: levels.length - 1,

@@ -5,8 +5,7 @@
  * The engine skips a check if a step changes nothing that the check has ever read (checks.ts). Those reads are known
  * only to the process that checked the parent state, which may be another one. So every incoming state is rechecked.
  */
-
-import { type Finding, Findings } from "../../engine/properties/findings.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { BreadthFirst } from "../../search/bfs/breadth-first.ts";
@@ -77,22 +76,17 @@ export class Expander {
       stats: [...stats],
       boundsHit: control[CONTROL.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
-      notes: [...this.#notes],
+      notes: [...this.#tables.notes],
       failure: null,
     };
-  }
-
-  get #notes(): Int32Array {
-    const { model, memory, findingsAt } = this.#tables.engine;
-    return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
   }
 
   #begin({ depth, notes }: Level): void {
     const { memory, checks, findings } = this.#tables.engine;
     memory.control[CONTROL.depth] = depth;
     memory.control[CONTROL.onDisk] = 0;
-    this.#notes.fill(0);
-    this.#notes.set(notes);
+    this.#tables.notes.fill(0);
+    this.#tables.notes.set(notes);
     for (const check of checks.all) check.active = check.kind !== "reachable" || check.property!.expected;
     findings.retire();
   }
@@ -106,7 +100,7 @@ export class Expander {
     const count = Math.min(states.length / length, STATES_MAX, Math.floor(SOURCE_SHARE * roots.room));
     const first = states.subarray(0, count * length);
     this.#check(first);
-    this.#store(first);
+    tables.replaceAll([first]);
     takeRange(memory, 0, roots.idCount);
     const rest = this.#run(this.#breadthFirst);
     if (rest.length === 0) return states.subarray(count * length);
@@ -121,22 +115,15 @@ export class Expander {
   #check(states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;
-    const before = this.#notes.slice();
+    const before = this.#tables.notes.slice();
     for (let at = 0; at < states.length; at += length)
       if (!findings.checkInitial(states.subarray(at, at + length)))
         throw new Error("a state to be expanded is outside the constraints");
-    if (this.#notes.some((note, at) => note !== before[at]))
+    if (this.#tables.notes.some((note, at) => note !== before[at]))
       throw new RuleError(
         "a property was broken in a state in which it had held: it must not read time, Math.random or module variables, and must treat interchangeable ids alike",
       );
     this.#tables.forgetOutdated();
-  }
-
-  /** Replaces the stored states by these. Retries if the layout must be widened. */
-  #store(states: Int32Array): void {
-    const tables = this.#tables;
-    do tables.empty();
-    while (!tables.insertAll(states));
   }
 
   /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
@@ -160,7 +147,6 @@ export class Expander {
       tables.makeRoom();
     }
   }
-
 
   /**
    * Yields the given states that lie on a shortest path to a violation. `above` has the marked states of the next

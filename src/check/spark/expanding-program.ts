@@ -41,7 +41,6 @@ const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as Job
 /** Saved here because begin-spec-thread.ts replaces `process.exit`, so that a spec cannot call it. */
 const end = process.exit.bind(process);
 
-
 /** Reads exactly `length` bytes from standard input; returns null at the end of the input. */
 function read(length: number): Buffer | null {
   const bytes = Buffer.allocUnsafe(length);
@@ -82,7 +81,6 @@ function* given<Head extends object>(): Generator<Frame<Head>, void> {
 function* blocks(): Generator<Uint8Array, void> {
   for (const { data } of given()) yield data;
 }
-
 
 let model: Model | null = null;
 let expander: Expander | null = null;

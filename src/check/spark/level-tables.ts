@@ -2,11 +2,11 @@
  * A single-worker engine that holds a few states of a level at a time, and exchanges them by content. Between tasks it
  * keeps its interned parts and its caches of transitions and checks.
  */
-
 import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
 import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
+import { Findings } from "../../engine/properties/findings.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { PartHashes } from "../../search/bfs/part-hashes.ts";
 import { reserve } from "../../search/reserve.ts";
@@ -97,6 +97,18 @@ export class LevelTables {
     return this.engine.memory.control[CONTROL.layoutOverflow] === 1;
   }
 
+  /** Replaces the stored states by these, in order and without duplicates. Retries if the layout must be widened. */
+  replaceAll(vectors: readonly Int32Array[]): void {
+    do this.empty();
+    while (!vectors.every((states) => this.insertAll(states)));
+  }
+
+  /** The findings in the engine's tables; see `Counted.notes`. */
+  get notes(): Int32Array {
+    const { model, memory, findingsAt } = this.engine;
+    return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
+  }
+
   /** Stores concatenated state vectors, which must be representatives. Returns false if the layout is too narrow. */
   insertAll(states: Int32Array): boolean {
     const { table, from } = this.engine.space;
@@ -137,7 +149,6 @@ export class LevelTables {
     this.engine.forgetOutdated();
     this.engine.refresh();
   }
-
 
   /** Yields the stored states from index `first` on, in one block for each partition of their content hashes. */
   *stored(first: number, partitions: number): Iterable<Found> {

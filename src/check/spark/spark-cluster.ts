@@ -1,5 +1,4 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
-
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { toolHash } from "../load/content-hash.ts";

@@ -17,39 +17,37 @@ export interface FailedRun {
   readonly location: Place | null;
 }
 
-export function failedInput({
-  version,
-  file,
-  command,
-  exitCode,
-  message,
-  kind,
-  location,
-}: FailedRun): ReportInput {
+export function failedInput(failed: FailedRun): ReportInput {
+  const { version, file, command, exitCode, message, kind, location } = failed;
   const report = {
     ...errorReport(version, { code: exitCode, message, action: null }),
     file,
     command,
   };
-  const result: SearchResult = {
+  const result: SearchResult = { ...emptyResult(), failure: { kind, message, action: null, location } };
+  const run = unknownRun(version, file, command);
+  return { run, result, expected: null, fullStates: false, report };
+}
+
+/** Returns the result of a search that explored nothing. */
+export function emptyResult(): SearchResult {
+  return {
     verdict: "failed",
     symmetry: [],
     workers: 0,
-    states: report.states,
+    states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
     levels: [],
     properties: [],
     bounds: [],
     violations: [],
     reached: [],
-    coverage: report.coverage,
+    coverage: { actions: {} },
     specWarnings: [],
     seconds: 0,
-    memory: report.memory,
+    memory: { peakBytes: 0, bytesPerState: 0 },
     stopped: null,
-    failure: { kind, message, action: null, location },
+    failure: null,
   };
-  const run = unknownRun(version, file, command);
-  return { run, result, expected: null, fullStates: false, report };
 }
 
 /** Returns the RunInfo for a spec that was not loaded. */

@@ -1,6 +1,6 @@
 /** GitHub Actions annotations. The runner reads them from standard output (`--report github=-`), one per line. */
 import type { Place } from "../../walk/trace.ts";
-import { plural } from "../layout.ts";
+import { plural, truncated } from "../layout.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import type { ReportInput } from "./kinds.ts";
@@ -59,9 +59,8 @@ export function annotationLine(
   ];
   // Truncate a long message rather than lose the command after it.
   const room = Math.max(0, MESSAGE_MAX - more.join("\n").length - 1);
-  const text = printable(message);
-  const told = text.length <= room ? text : `${text.slice(0, Math.max(0, room - 1))}…`;
-  return annotation(level, place, title, [told, ...more].join("\n"), sourceRoot);
+  const shown = truncated(printable(message), room);
+  return annotation(level, place, title, [shown, ...more].join("\n"), sourceRoot);
 }
 
 /** Formats a workflow command, without a line break. */

@@ -14,7 +14,14 @@ import type {
   Violation,
   ViolationKind,
 } from "../../walk/trace.ts";
-import { changesByPosition, changesOf, isSetChange, type ListChanges, listChangesIn } from "../changes.ts";
+import {
+  type Change,
+  changesByPosition,
+  changesOf,
+  isSetChange,
+  type ListChanges,
+  listChangesIn,
+} from "../changes.ts";
 import { inNotation } from "../notation.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
@@ -288,8 +295,12 @@ export function changedByPath(
   after: ItfState,
   networks: readonly string[],
 ): Record<string, ReportedChange> {
+  return byPath(inNotation(null, () => changesByPosition(before, after, networks)));
+}
+
+export function byPath(changes: readonly Change[]): Record<string, ReportedChange> {
   const changed: Record<string, ReportedChange> = {};
-  for (const change of inNotation(null, () => changesByPosition(before, after, networks)))
+  for (const change of changes)
     changed[change.path] = isSetChange(change)
       ? { added: change.added, removed: change.removed }
       : {

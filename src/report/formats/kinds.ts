@@ -106,7 +106,7 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   mermaid: {
     of: "trace",
     summary: "the trace as a Mermaid sequence diagram (.mmd)",
-    write: async (input, violation) => (await import("./mermaid.ts")).mermaidReport(input, violation),
+    write: async ({ run }, violation) => (await import("./mermaid.ts")).mermaidDiagram(run, violation),
   },
   scenario: {
     of: "trace",

@@ -134,7 +134,6 @@ function runAgain({ run }: ReportInput): string {
   return ["To run this again:", "", `${fence}sh`, run.command, fence].join("\n");
 }
 
-
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {
   const { run, sourceRoot } = input;
   const { trace, location, ending } = violation;
@@ -285,7 +284,6 @@ function whyFairLines(ending: Ending, room: number): string[] {
   return ["Why this run is fair:", "", ...tableWithin(["Must go on", ""], rows, room)];
 }
 
-
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
   return [rowText(header), rowText(header.map(() => "---")), ...rows.map(rowText)];
 }
@@ -312,9 +310,7 @@ function cutLine(text: string): string {
 
 /** Formats a value as code, so that it cannot contain markup, mention a user, or end a table cell. */
 function code(text: string): string {
-  const kept =
-    text.length <= CELL_MAX ? text : `${text.slice(0, CELL_MAX)}… (${grouped(text.length)} characters)`;
-  return `<code>${escaped(kept)}</code>`;
+  return `<code>${escaped(cutLine(text))}</code>`;
 }
 
 function placeCode({ file, line }: Place, sourceRoot: SourceRoot | undefined): string {

@@ -6,22 +6,17 @@
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
 import { fairRows, goesOn, repeats } from "../lasso.ts";
-import { plural } from "../layout.ts";
+import { plural, truncated } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate } from "../messages.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { toldChanges, toldReads } from "../text/step-summary.ts";
-import type { ReportInput } from "./kinds.ts";
 import { shortTitle } from "./remarks.ts";
 
 /** Mermaid's default limit on the length of a diagram, which GitHub does not raise. */
 export const DIAGRAM_MAX = 50_000;
 const LINE_MAX = 72;
 const CHANGES_MAX = 8;
-
-export function mermaidReport({ run }: ReportInput, violation: Violation): string {
-  return mermaidDiagram(run, violation);
-}
 
 /** Returns the diagram. Omits the changes of the steps if they would make it too long for Mermaid. */
 export function mermaidDiagram(run: RunInfo, violation: Violation): string {
@@ -157,7 +152,7 @@ class Diagram {
   #arrow(indent: string, copy: MessageCopy, arrow: string, label: string): void {
     const to = this.#participants.indexOf(copy.to);
     const from = copy.from === null ? to : this.#participants.indexOf(copy.from);
-    this.#lines.push(`${indent}p${from}${arrow}p${to}: ${escaped(clip(label))}`);
+    this.#lines.push(`${indent}p${from}${arrow}p${to}: ${escaped(truncated(label, LINE_MAX))}`);
   }
 
   /** Adds a note over these nodes, or over all nodes if the list is empty. */
@@ -165,7 +160,9 @@ class Diagram {
     const places = nodes.map((name) => this.#participants.indexOf(name)).sort((a, b) => a - b);
     const [first, last] = [places[0] ?? 0, places.at(-1) ?? this.#participants.length - 1];
     const over = first === last ? `p${first}` : `p${first},p${last}`;
-    this.#lines.push(`${indent}Note over ${over}: ${lines.map((line) => escaped(clip(line))).join("<br/>")}`);
+    this.#lines.push(
+      `${indent}Note over ${over}: ${lines.map((line) => escaped(truncated(line, LINE_MAX))).join("<br/>")}`,
+    );
   }
 
   /** Returns the nodes at which a step happens: its receivers, else a node in its arguments, else its sender. */
@@ -206,10 +203,6 @@ function addTo(copies: Map<number, MessageCopy[]>, step: number | null, copy: Me
 
 function content({ message, from, to }: MessageCopy): string {
   return formatMessage(message, from, to);
-}
-
-function clip(text: string): string {
-  return text.length <= LINE_MAX ? text : `${text.slice(0, LINE_MAX - 1)}…`;
 }
 
 /** Escapes Mermaid's syntax: markup, `;` (ends a statement), `#` (entity), `end`, `$$` (formula) and `wrap:`. */

@@ -8,6 +8,7 @@
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
+import { truncated } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { toldAction, toldChanges, toldMessage } from "../text/step-summary.ts";
@@ -162,7 +163,6 @@ export function categoryId(category: string): string {
   return category.endsWith("/") ? category : `${category}/`;
 }
 
-
 /** Returns a rule for each property that was checked. */
 function propertyRules({ run, result }: ReportInput): Rule[] {
   const checked = new Set(result.properties.map(({ name }) => name));
@@ -211,7 +211,6 @@ function ruleObject({ id, short, full, level }: Rule): JsonObject {
     defaultConfiguration: { level },
   };
 }
-
 
 function resultObject(
   remark: Remark,
@@ -305,7 +304,6 @@ function notification(remark: Remark, input: ReportInput): JsonObject {
   };
 }
 
-
 function codeFlow(violation: Violation, input: ReportInput): JsonObject {
   const { trace } = violation;
   // Drop the beginning of a trace that is too long, because its end explains the failure.
@@ -354,9 +352,5 @@ function flowStep(
  * spaces. The standard's own escapes are not used, because some viewers show them literally.
  */
 function told(text: string, length: number): string {
-  return cut(text.replaceAll(/\{(\d+)\}/g, "{ $1 }").replaceAll("](", "] ("), length);
-}
-
-function cut(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
+  return truncated(text.replaceAll(/\{(\d+)\}/g, "{ $1 }").replaceAll("](", "] ("), length);
 }

@@ -7,7 +7,7 @@ import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
-import { comment } from "./vitest.ts";
+import { choiceFields, comment } from "./vitest.ts";
 
 export function scenarioFile(run: RunInfo, violation: Violation, specPath: string): string {
   const { kind, property, trace, ending } = violation;
@@ -39,17 +39,8 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
 function stepLines({ action, choice }: TraceStep): string[] {
   const text = scalar(action ?? "");
   if (choice === null) return [`  - ${text}`];
-  const { arguments: given, place } = choice;
-  const message = given?.message;
-  return [
-    `  - action: ${text}`,
-    ...(given === null
-      ? []
-      : message !== undefined && Object.keys(given).length === 1
-        ? [`    message: ${flow(message)}`]
-        : [`    arguments: ${flow(given)}`]),
-    ...(place === null ? [] : [`    choice: ${place}`]),
-  ];
+  const fields = Object.entries(choiceFields(choice)).map(([name, value]) => `    ${name}: ${flow(value)}`);
+  return [`  - action: ${text}`, ...fields];
 }
 
 /** Formats a value in YAML's flow style: like JSON on one line, but plain words are not quoted. */

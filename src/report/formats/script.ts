@@ -3,10 +3,11 @@
  * docs/SCENARIOS.md describes the format. While `version` is 1, fields may be added but never changed.
  */
 import type { Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
-import { isSetChange, listChangesIn, untoldChanges } from "../changes.ts";
+import { listChangesIn, untoldChanges } from "../changes.ts";
 import { claimOf } from "../claim.ts";
 import { MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
+import { byPath } from "./json.ts";
 
 const SCRIPT_VERSION = 1;
 
@@ -42,7 +43,7 @@ function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: Reado
     node: nodeOf(step, nodes),
     fault: step.fault,
     ...Object.fromEntries(MESSAGE_WORDS.map((word) => [word, step[word]])),
-    changed: changedPaths(step, before, run),
+    changed: byPath(untoldChanges(before.state, step.state, run.networks, step, true)),
     ...(Object.keys(lists).length === 0 ? {} : { lists }),
     after: changedParts(before.state, step.state, run),
   };
@@ -59,23 +60,6 @@ function nodeOf({ arguments: given, received }: TraceStep, nodes: ReadonlySet<st
   if ("message" in given) return received[0]?.to ?? null;
   for (const value of Object.values(given)) if (typeof value === "string" && nodes.has(value)) return value;
   return null;
-}
-
-function changedPaths(step: TraceStep, before: TraceStep, { networks }: RunInfo): object {
-  const changes = untoldChanges(before.state, step.state, networks, step, true);
-  return Object.fromEntries(
-    changes.map((change) =>
-      isSetChange(change)
-        ? [change.path, { added: change.added, removed: change.removed }]
-        : [
-            change.path,
-            {
-              ...(change.before === undefined ? {} : { before: change.before }),
-              ...(change.after === undefined ? {} : { after: change.after }),
-            },
-          ],
-    ),
-  );
 }
 
 /** Returns the new values of the changed variables. For a per-node variable, has only the changed owners. */

@@ -93,11 +93,16 @@ function stepLines(step: TraceStep, told: readonly string[]): string[] {
 }
 
 function stepLiteral({ action, choice }: TraceStep): string {
-  if (choice === null) return text(action ?? "");
-  const { arguments: given, place } = choice;
+  return choice === null ? text(action ?? "") : literal({ action, ...choiceFields(choice) });
+}
+
+/** Returns the fields of a scenario's step that select it among the steps with the same name. */
+export function choiceFields({
+  arguments: given,
+  place,
+}: NonNullable<TraceStep["choice"]>): Record<string, Itf> {
   const message = given?.message;
-  const fields: Record<string, Itf> = {
-    action,
+  return {
     ...(given === null
       ? {}
       : message !== undefined && Object.keys(given).length === 1
@@ -105,7 +110,6 @@ function stepLiteral({ action, choice }: TraceStep): string {
         : { arguments: given }),
     ...(place === null ? {} : { choice: place }),
   };
-  return literal(fields);
 }
 
 function literal(value: Itf): string {

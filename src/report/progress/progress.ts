@@ -145,23 +145,12 @@ function speedometer(): (progress: Progress) => Speed {
 
 export function progressText(progress: Progress, perSecond: number): string {
   const { depth, generated, distinct, queued, seconds, memoryBytes, isDeciding } = progress;
-  if (isDeciding === true)
-    return [
-      `depth ${depth}`,
-      `${short(distinct)} distinct`,
-      "deciding what happens in the end",
-      bytes(memoryBytes),
-      clock(seconds),
-    ].join("  ");
-  return [
-    `depth ${depth}`,
-    `${short(generated)} generated`,
-    `${short(distinct)} distinct`,
-    `${short(queued)} queued`,
-    `${short(perSecond)}/s`,
-    bytes(memoryBytes),
-    clock(seconds),
-  ].join("  ");
+  const stored = `${short(distinct)} distinct`;
+  const middle =
+    isDeciding === true
+      ? [stored, "deciding what happens in the end"]
+      : [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`];
+  return [`depth ${depth}`, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");
 }
 
 /** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels go on shrinking`; null without an estimate. */

@@ -2,7 +2,6 @@
  * The text report: what was checked, the counterexamples, and a summary with warnings, verdict, counts and, on failure,
  * the command that reproduces the run. Its strongest claim is "holds", within the bounds that it names.
  */
-
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { goesOn, isTemporal } from "../lasso.ts";
@@ -137,7 +136,6 @@ function propertyVerdict({ verdict, why }: PropertyResult, steps: number | null,
       return "undecided";
   }
 }
-
 
 function lastLines(
   run: RunInfo,
