@@ -51,12 +51,16 @@ const STEPS_MAX = 4;
  * the lack of progress. Instances of one action that are never enabled share a row.
  */
 export function fairRows({ fair }: Ending): FairRow[] {
-  const going = fair.filter(({ isNeverPossible }) => isNeverPossible !== true);
-  const idle = fair.filter(({ isNeverPossible }) => isNeverPossible === true);
-  const sorted = [...going.filter(({ takenAt }) => takenAt === null), ...going.filter(isTaken), ...idle];
+  const enabled = fair.filter(({ isNeverPossible }) => isNeverPossible !== true);
+  const disabled = fair.filter(({ isNeverPossible }) => isNeverPossible === true);
+  const sorted = [
+    ...enabled.filter(({ takenAt }) => takenAt === null),
+    ...enabled.filter(isTaken),
+    ...disabled,
+  ];
   const groups = new Map<string, FairProcess[]>();
   for (const one of sorted) {
-    const isAlone = going.length <= ROWS_MAX && one.isNeverPossible !== true;
+    const isAlone = enabled.length <= ROWS_MAX && one.isNeverPossible !== true;
     const kind = one.isNeverPossible === true ? "never" : String(isTaken(one));
     const key = isAlone ? one.name : `${kind} ${one.name.replace(/\(.*$/s, "")}`;
     groups.set(key, [...(groups.get(key) ?? []), one]);
@@ -78,17 +82,22 @@ function whyFair(group: readonly FairProcess[]): string {
   const steps = [...new Set(group.map(({ takenAt, impossibleAt }) => takenAt ?? impossibleAt ?? 0))];
   steps.sort((a, b) => a - b);
   if (!isTaken(group[0]) && steps.length === 1 && steps[0] === 0) return "not possible in the initial state";
-  const told =
+  const where =
     steps.length === 1
       ? `step ${steps[0]}`
       : steps.length <= STEPS_MAX
         ? `steps ${listed(steps.map(String))}`
         : `steps between ${steps[0]} and ${steps.at(-1)}`;
-  return `${isTaken(group[0]) ? "taken at" : "not possible after"} ${told}`;
+  return `${isTaken(group[0]) ? "taken at" : "not possible after"} ${where}`;
 }
 
 /** Returns sentences that explain how the lasso violates a property. `named` is the property with its arguments. */
-export function undone(named: string, kind: PropertyResult["kind"], ending: Ending, last: number): string[] {
+export function lassoSentences(
+  named: string,
+  kind: PropertyResult["kind"],
+  ending: Ending,
+  last: number,
+): string[] {
   return [stays(named, kind, ending, last), passedOver(ending)].filter((text) => text !== "");
 }
 

@@ -88,7 +88,7 @@ class Copies {
   follow(network: string, before: TraceStep, step: TraceStep, transport: boolean): void {
     const owners = new Map([...partsOf(network, before), ...partsOf(network, step)].map((p) => [p.owner, p]));
     for (const part of owners.values()) {
-      const here = (told: TraceMessage): boolean => isFor(told, part);
+      const here = (listed: TraceMessage): boolean => isFor(listed, part);
       const sent = step.sent.filter(here).map(({ message }) => message);
       const received = step.received.filter(here).map(({ message }) => message);
       if (part.ordered) this.#followQueue(part, step.step, sent, received, transport);
@@ -250,12 +250,12 @@ class Copies {
 function goneOf(
   before: number,
   after: number,
-  told: { readonly sent: number; readonly received: number } | null,
+  counts: { readonly sent: number; readonly received: number } | null,
 ): number {
-  if (told === null) return Math.max(0, before - after);
+  if (counts === null) return Math.max(0, before - after);
   // On a network that holds each message once, sending a message that is already there changes nothing.
-  if (told.received === 0 && after >= before && after <= 1) return 0;
-  return Math.min(before, Math.max(0, before + told.sent - after));
+  if (counts.received === 0 && after >= before && after <= 1) return 0;
+  return Math.min(before, Math.max(0, before + counts.sent - after));
 }
 
 function networksOf(step: TraceStep, run: MessageRun): string[] {
@@ -273,7 +273,7 @@ function partsOf(network: string, { state, sent, received }: TraceStep): Part[] 
       const ordered = mapEntries(content) === null;
       return { network, owner: ends.join("->"), from, to: ends.at(-1)!, content: copiesIn(content), ordered };
     });
-  const receivers = [...sent, ...received].filter((told) => told.network === network).map(({ to }) => to);
+  const receivers = [...sent, ...received].filter((listed) => listed.network === network).map(({ to }) => to);
   return [...new Set(receivers)].map((to) => ({
     network,
     owner: to,
@@ -293,8 +293,10 @@ function copiesIn(content: Itf): Itf[] {
   );
 }
 
-function isFor(told: TraceMessage, part: Part): boolean {
-  return told.network === part.network && told.to === part.to && (part.from ?? told.from) === told.from;
+function isFor(listed: TraceMessage, part: Part): boolean {
+  return (
+    listed.network === part.network && listed.to === part.to && (part.from ?? listed.from) === listed.from
+  );
 }
 
 function isCopyOf(copy: MessageCopy, part: Part, message: Itf): boolean {

@@ -134,7 +134,7 @@ export interface AddedProperty {
 }
 
 /** Returns a phrase such as `the reduction payload rests on it`. */
-export function onIt(reductions: readonly string[]): string {
+export function dependencyText(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions)} ${reductions.length === 1 ? "rests" : "rest"} on it`;
 }
 
@@ -144,7 +144,7 @@ export function assumedInWords(claims: readonly string[]): string {
 }
 
 /** If a reduction depends on a violated property, so that no "holds" is certain, says so. Else returns null. */
-export function lostGround(
+export function unsoundReduction(
   { reductions = [] }: Pick<RunInfo, "reductions">,
   { properties }: Pick<SearchResult, "properties">,
 ): string | null {

@@ -5,7 +5,7 @@
 import type { Cause, Violation } from "../walk/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
 import { format, formatMessage } from "./itf.ts";
-import { undone } from "./lasso.ts";
+import { lassoSentences } from "./lasso.ts";
 import { listed, plural } from "./layout.ts";
 import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
@@ -16,7 +16,7 @@ const VALUE_LENGTH_MAX = 100;
 
 const FAULTS_MAX = 2;
 
-/** Returns the sentences of the summary; none if the causes are unknown. For a lasso, see `undone` in lasso.ts. */
+/** Returns the sentences of the summary; none if the causes are unknown. For a lasso, see `lassoSentences` in lasso.ts. */
 export function storyOf(
   violation: Violation,
   run: Pick<RunInfo, "budgets"> & Partial<Pick<RunInfo, "declared">>,
@@ -24,7 +24,7 @@ export function storyOf(
   const { ending, property, instance, trace } = violation;
   if (ending !== undefined) {
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;
-    return kind === undefined ? [] : undone(`${property}${instance}`, kind, ending, trace.length - 1);
+    return kind === undefined ? [] : lassoSentences(`${property}${instance}`, kind, ending, trace.length - 1);
   }
   if (violation.isCutShort === true) return ["The run ended before it was worked out what made it fail."];
   const causes = violation.causes ?? [];
@@ -57,18 +57,18 @@ function deciding(causes: readonly Cause[]): Cause[] {
 function decidingValues(causes: readonly Cause[], faultAt: (step: number) => string): string {
   const all = deciding(causes);
   if (all.length === 0) return "";
-  const told = all
+  const shown = all
     .slice(-VALUES_MAX)
     .map((cause) => `${changeOf(cause)} in step ${cause.step}${faultAt(cause.step)}`);
-  const more = all.length - told.length;
-  return `It failed because ${listed(told)}${more === 0 ? "" : `, after ${plural(more, "other change")}`}.`;
+  const more = all.length - shown.length;
+  return `It failed because ${listed(shown)}${more === 0 ? "" : `, after ${plural(more, "other change")}`}.`;
 }
 
 /** Returns one cause for each fault that affected a later step and is not itself a direct cause. */
 function faultCauses({ trace }: Violation, causes: readonly Cause[]): Cause[] {
-  const isTold = new Set(deciding(causes).map(({ step }) => step));
+  const directSteps = new Set(deciding(causes).map(({ step }) => step));
   const steps = [...new Set(causes.map(({ step }) => step))].filter(
-    (step) => trace[step].fault && !isTold.has(step),
+    (step) => trace[step].fault && !directSteps.has(step),
   );
   return steps
     .sort((a, b) => a - b)

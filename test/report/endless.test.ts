@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { REPORT_KINDS, type ReportInput } from "../../src/report/formats/kinds.ts";
-import { fairRows, goesOn, undone } from "../../src/report/lasso.ts";
+import { fairRows, goesOn, lassoSentences } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { Ending, Violation } from "../../src/walk/trace.ts";
 import { fair, LASSO_RUN, LOOP, lassoResult, STOP, served } from "./lasso.ts";
@@ -147,7 +147,7 @@ test.each([
   ["eventuallyAlways", 4, "Up(n1) is false and stays so."],
 ] as const)("what stays undone: %s, back to %i", (kind, loopTo, text) => {
   const ending: Ending = { loopTo, fair: [] };
-  expect(undone("Up(n1)", kind, ending, 4)).toEqual([text]);
+  expect(lassoSentences("Up(n1)", kind, ending, 4)).toEqual([text]);
 });
 
 test("what is never possible in the loop is told, last, and is not laid to weak fairness", () => {
@@ -168,5 +168,7 @@ test("what is never possible in the loop is told, last, and is not laid to weak 
     { who: "Take", why: "not possible anywhere in the loop" },
     { who: "Enter(p3) and 1 other", why: "not possible anywhere in the loop" },
   ]);
-  expect(undone("Served", "eventually", ending, 4)[1]).toMatch(/^Enter\(p1\) is never taken, and its weak/);
+  expect(lassoSentences("Served", "eventually", ending, 4)[1]).toMatch(
+    /^Enter\(p1\) is never taken, and its weak/,
+  );
 });

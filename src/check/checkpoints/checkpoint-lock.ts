@@ -81,12 +81,12 @@ function create(path: string, text: string, directory: string): number {
       if (code !== "EEXIST")
         throw new UserError(EXIT.option, `cannot write checkpoints to ${directory}: ${message}`);
     }
-    takeOver(path, directory);
+    breakStaleLock(path, directory);
   }
 }
 
 /** Removes the lock of a dead process. Throws a UserError if the holder is, or may be, alive. */
-function takeOver(path: string, directory: string): void {
+function breakStaleLock(path: string, directory: string): void {
   let text: string;
   let silentMs: number;
   try {
@@ -147,14 +147,14 @@ function fileTimeNow(path: string): number {
 
 /** Returns the host name and, on Linux, the boot id and the pid namespace. */
 function placeHere(): string {
-  const told = [hostname()];
+  const fields = [hostname()];
   try {
-    told.push(
+    fields.push(
       readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
       readlinkSync("/proc/self/ns/pid"),
     );
   } catch {}
-  return told.join(" ");
+  return fields.join(" ");
 }
 
 /** Returns the start time of a process; null if there is no such process, or on systems other than Linux. */

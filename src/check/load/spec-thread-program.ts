@@ -15,7 +15,7 @@ const functions = import(module) as Promise<Readonly<Record<string, (...given: u
 /** Whether a call waits for its answer. */
 let isAsked = false;
 
-function tell(answer: ThreadAnswer): void {
+function send(answer: ThreadAnswer): void {
   if (!isAsked) return;
   isAsked = false;
   parentPort!.ref();
@@ -23,7 +23,7 @@ function tell(answer: ThreadAnswer): void {
 }
 
 function fail(error: unknown): void {
-  tell({ failed: errorData(error) });
+  send({ failed: errorData(error) });
 }
 
 beginSpecThread(calls, 0);
@@ -34,7 +34,7 @@ parentPort!.on("message", ({ name, given }: ThreadCall) => {
   parentPort!.unref();
   functions
     .then((all) => all[name](...given))
-    .then((made) => tell({ answer: made }))
+    .then((made) => send({ answer: made }))
     .catch(fail);
 });
 function failStray(error: unknown): void {

@@ -35,8 +35,8 @@ type Functions<Module> = {
 };
 
 /** The interval for polling which spec function is running, and the time after which a function counts as stuck. */
-const LOOK_MS = 250;
-const UNENDED_MS = 1000;
+const POLL_MS = 250;
+const STUCK_MS = 1000;
 
 /**
  * `Module` is the module's type, such as `typeof import("./describe.ts")`. Calls are answered in order. If the command
@@ -77,7 +77,7 @@ export class SpecThread<Module> {
       this.#fail(new UserError(EXIT.system, `the thread of the spec ended with code ${code} and no answer`)),
     );
     this.#reader = new CallReader(calls);
-    this.#timer = setInterval(() => this.#reader.look(performance.now()), LOOK_MS).unref();
+    this.#timer = setInterval(() => this.#reader.look(performance.now()), POLL_MS).unref();
     interrupted.addEventListener("abort", this.interrupt);
   }
 
@@ -120,7 +120,7 @@ export class SpecThread<Module> {
 
   /** Rejects all pending calls as interrupted. The caller must then end the thread. */
   readonly interrupt = (): void => {
-    const unended = this.#reader.unended(performance.now(), UNENDED_MS);
+    const unended = this.#reader.unended(performance.now(), STUCK_MS);
     const why = unended === null ? "" : `; ${unended} had not returned`;
     this.#fail(new UserError(EXIT.interrupted, `interrupted${why}`));
   };

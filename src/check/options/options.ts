@@ -74,7 +74,14 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     throw wrongOption(
       `${reader.label("trustSymmetry")} switches the audit off; remove it, or the option for the audit`,
     );
-  const { nodes: _nodes, set: _set, faults: _faults, onProgress: _told, signal: _signal, ...given } = raw;
+  const {
+    nodes: _nodes,
+    set: _set,
+    faults: _faults,
+    onProgress: _onProgress,
+    signal: _signal,
+    ...given
+  } = raw;
   const options: CheckedOptions = {
     caller,
     search: {
@@ -175,10 +182,10 @@ class Reader {
     const minutes = this.#minutes("checkpointMinutes");
     const resume = this.flag("resume", false);
     if (directory === undefined) {
-      const idle = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
-      if (idle === null) return null;
+      const unused = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
+      if (unused === null) return null;
       throw wrongOption(
-        `${this.label(idle)} has no effect without ${this.label("checkpoint")} or ${this.label("disk")}`,
+        `${this.label(unused)} has no effect without ${this.label("checkpoint")} or ${this.label("disk")}`,
       );
     }
     if (typeof directory !== "string" || directory === "")

@@ -98,11 +98,11 @@ function alternativesText(alternatives: readonly Alternative[], before: ItfState
 function differences(
   before: ItfState,
   after: ItfState,
-  isTold: (path: string, text: string) => boolean,
+  isShown: (path: string, text: string) => boolean,
 ): string {
   const changes = changesOf(before, after)
     .map((change) => ({ path: change.path, text: changeText(change) }))
-    .filter(({ path, text }) => isTold(path, text))
+    .filter(({ path, text }) => isShown(path, text))
     .map(({ path, text }) => `${path}: ${text}`);
   return `${changes.slice(0, 3).join(", ")}${changes.length > 3 ? ", ..." : ""}`;
 }

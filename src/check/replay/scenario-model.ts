@@ -86,10 +86,10 @@ function subsetsOf(names: readonly string[]): string[][] {
 }
 
 /** Whether to report the replay that kept more messages instead of the reduced one. */
-function showsMore(kept: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
+function showsMore(unreduced: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
   const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
-  if (stepsOf(kept) !== stepsOf(reduced))
-    return claim !== null && judge(kept, claim) === null && judge(reduced, claim) !== null;
+  if (stepsOf(unreduced) !== stepsOf(reduced))
+    return claim !== null && judge(unreduced, claim) === null && judge(reduced, claim) !== null;
   // Without the reduction, the same deadlock occurs later, after the ignored messages have been delivered.
   const isLater = reduced.findings.some(({ kind }) => kind === "deadlock");
   const resultOf = ({ findings, reached, outside }: ScenarioRun): string =>
@@ -98,5 +98,5 @@ function showsMore(kept: ScenarioRun, reduced: ScenarioRun, claim: Claim | null)
       reached,
       outside,
     ]);
-  return resultOf(kept) !== resultOf(reduced);
+  return resultOf(unreduced) !== resultOf(reduced);
 }

@@ -3,7 +3,7 @@
  * (engine/ignore/ignore-off.ts). Each restart leaves fewer reduced networks, so there are few restarts.
  */
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
-import { anew } from "./restarted-search.ts";
+import { restartOptions } from "./restarted-search.ts";
 
 export async function ignoringSearch(
   options: SearchOptions,
@@ -17,7 +17,7 @@ export async function ignoringSearch(
     const wanted = found.failure?.ignoreOff;
     if (wanted === undefined) return ignoreOff.length === 0 ? found : { ...found, ignoreOff };
     now = {
-      ...(await anew(now, hooks, "lacks ignored messages that the check needs")),
+      ...(await restartOptions(now, hooks, "lacks ignored messages that the check needs")),
       ignoreOff: [...ignoreOff, ...wanted],
     };
   }

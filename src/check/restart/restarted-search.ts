@@ -1,7 +1,7 @@
 import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 
 /** Returns the options for restarting a search that may have left a checkpoint. `why` says what is wrong with it. */
-export async function anew(
+export async function restartOptions(
   options: SearchOptions,
   { onBegunAnew }: SearchHooks,
   why = "has Sets or Maps that must be stored in another way",

@@ -7,7 +7,7 @@ import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
 import { search } from "../../search/search.ts";
-import { anew } from "./restarted-search.ts";
+import { restartOptions } from "./restarted-search.ts";
 
 /**
  * A variable is split once it has this many values in one level (fewer under symmetry). A restart costs about as much
@@ -34,7 +34,7 @@ export async function splitSearch(
   if (options.split === false) return search(spec, options, hooks);
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
   return found instanceof SplitWanted
-    ? searchBy(found.plans, spec, await anew(options, hooks), hooks)
+    ? searchBy(found.plans, spec, await restartOptions(options, hooks), hooks)
     : found;
 }
 
@@ -45,11 +45,12 @@ async function searchBy(
   hooks: SearchHooks,
 ): Promise<SearchResult> {
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
-  if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
+  if (found instanceof SplitWanted)
+    return searchBy(found.plans, spec, await restartOptions(options, hooks), hooks);
   // Splitting may have caused any other failure: the split model may be too large, or have steps that the spec lacks.
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
-    ...(await search(spec, stayingWhole(await anew(options, hooks)), hooks)),
+    ...(await search(spec, stayingWhole(await restartOptions(options, hooks)), hooks)),
     whyWhole: found.failure,
   };
 }

@@ -1,7 +1,7 @@
 /** Restarts the search of a TLA+ spec without symmetry reduction if the spec turns out not to be symmetric. */
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
-import { anew } from "./restarted-search.ts";
+import { restartOptions } from "./restarted-search.ts";
 
 export async function unreducedIfAsymmetric(
   options: SearchOptions,
@@ -24,6 +24,6 @@ export async function unreducedIfAsymmetric(
   if (why === undefined) return found;
   // A trusted SYMMETRY is dropped only if it cannot be applied, such as when a counterexample cannot be replayed.
   const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
-  const again = await anew(options, hooks, "rests on a SYMMETRY that the spec does not have");
+  const again = await restartOptions(options, hooks, "rests on a SYMMETRY that the spec does not have");
   return unreduced(again, { ...why, message });
 }

@@ -11,15 +11,15 @@ import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
 /** Node.js flags for debugging and profiling. A developer who sets them expects the search to run in this process. */
-const LOOKING = /--(inspect|cpu-prof|heap-prof)/;
+const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
 
 /**
  * Starts the child process for a check, before all options are known. Returns null if the check should run in this
  * process. `isApart` starts a child even without huge pages, so that a large trace cannot delay signal handling here.
  */
 export function startCheck(isApart = false): CheckProcess | null {
-  const isLookedInto = LOOKING.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
-  const environment = isLookedInto ? null : (withHugePages(process.env) ?? (isApart ? process.env : null));
+  const isDebugged = DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
+  const environment = isDebugged ? null : (withHugePages(process.env) ?? (isApart ? process.env : null));
   return environment === null ? null : new CheckProcess(environment);
 }
 

@@ -10,7 +10,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import { upgrade } from "../upgrade/upgrade.ts";
 
 /** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
-export async function keeping(
+export async function prepareCheckpointing(
   path: string,
   bundled: Bundle,
   options: CheckedOptions,

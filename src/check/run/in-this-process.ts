@@ -32,7 +32,7 @@ import { ignoringSearch } from "../restart/ignoring-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
 import { packageVersion } from "../version.ts";
-import type { CheckAsk } from "./prepare.ts";
+import type { CheckRequest } from "./prepare.ts";
 import { simulate } from "./simulate.ts";
 
 export interface FinishedRun {
@@ -71,20 +71,27 @@ export async function checkHere(
   const { checkpoint } = options.search;
   const bundling = bundleSpec(path, options.files);
   try {
-    const kept =
+    const checkpointing =
       checkpoint === undefined
         ? null
         : await bundling.then(async (bundled) =>
-            (await import("./checkpointed-search.ts")).keeping(path, bundled, options, checkpoint),
+            (await import("./checkpointed-search.ts")).prepareCheckpointing(
+              path,
+              bundled,
+              options,
+              checkpoint,
+            ),
           );
-    const search = (given: CheckedOptions, told: SearchHooks) =>
-      searched(file, bundling, given, { ...told, ...kept?.hooks }, searchWith);
-    const { told, found } = await (options.seed === null
-      ? search(kept === null ? options : withCheckpoint(options, kept.checkpoint), hooks)
+    const search = (given: CheckedOptions, searchHooks: SearchHooks) =>
+      searched(file, bundling, given, { ...searchHooks, ...checkpointing?.hooks }, searchWith);
+    const { loadedInfo, found } = await (options.seed === null
+      ? search(checkpointing === null ? options : withCheckpoint(options, checkpointing.checkpoint), hooks)
       : simulate(options, options.seed, hooks, search));
     const bundled = await bundling;
     const info =
-      told === null ? unloadedRun(file, options) : { ...told, declared: placed(told.declared, bundled) };
+      loadedInfo === null
+        ? unloadedRun(file, options)
+        : { ...loadedInfo, declared: placed(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     const run = { ...info, ...remarks, command: commandFor(file, options, found.stopped !== null) };
     const result = withSourcePlaces(found, run, bundled, options.search.properties);
@@ -124,25 +131,25 @@ async function searched(
   options: CheckedOptions,
   hooks: SearchHooks,
   searchWith: SearchWith,
-): Promise<{ readonly told: RunInfo | null; readonly found: SearchResult }> {
+): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
   const preparedBy = new URL("./prepare.js", import.meta.url).href;
   const ask = bundling.then(
-    ({ file: module, inputs, readers, links }): CheckAsk => ({
+    ({ file: module, inputs, readers, links }): CheckRequest => ({
       file,
       bundle: { file: module, inputs, readers, links },
       options,
     }),
   );
-  let told: RunInfo | null = null;
+  let loadedInfo: RunInfo | null = null;
   const onLoaded = (loaded: unknown): void => {
-    told = loaded as RunInfo;
+    loadedInfo = loaded as RunInfo;
   };
   try {
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
     const found = await repeating(options.search, { ...hooks, onLoaded }, (...given) =>
       searchWith({ preparedBy, ask }, ...given),
     );
-    return { found, told };
+    return { found, loadedInfo };
   } catch (error) {
     throw refusal(file, error);
   }

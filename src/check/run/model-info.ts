@@ -3,7 +3,7 @@
  * map, and loading it would delay the worker that starts the search.
  */
 import { capital } from "../../report/layout.ts";
-import { type Declared, onIt, type RunInfo } from "../../report/run-info.ts";
+import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -129,7 +129,7 @@ export function meaningsOf(model: Model): RunInfo["meanings"] {
     model.properties.map(({ name, meaning }) => {
       const reductions = reductionsOn(model, name);
       if (reductions.length === 0) return [name, meaning];
-      const rests = onIt(reductions);
+      const rests = dependencyText(reductions);
       if (meaning === "") return [name, capital(rests)];
       return [name, /[.!?]$/.test(meaning) ? `${meaning} ${capital(rests)}.` : `${meaning}; ${rests}`];
     }),

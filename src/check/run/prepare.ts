@@ -9,7 +9,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
 import { runInfo } from "./model-info.ts";
 
-export interface CheckAsk {
+export interface CheckRequest {
   /** The spec's path, formatted for display. */
   readonly file: string;
   readonly bundle: BundleFile;
@@ -17,7 +17,7 @@ export interface CheckAsk {
 }
 
 /** Returns the RunInfo of the check, or an ErrorData that says why there is nothing to search. */
-export async function prepare({ file, bundle, options }: CheckAsk): Promise<Prepared> {
+export async function prepare({ file, bundle, options }: CheckRequest): Promise<Prepared> {
   try {
     watchEnvironment(bundle.file);
     allowWrites();

@@ -22,26 +22,26 @@ const stopping = new AbortController();
 /** The directory for temporary files. The parent removes it, unless the parent is killed. */
 let directory: string | null = null;
 
-function tell(message: FromProcess): Promise<void> {
-  return new Promise((told) => process.send!(message, undefined, {}, () => told()));
+function send(message: FromProcess): Promise<void> {
+  return new Promise((sent) => process.send!(message, undefined, {}, () => sent()));
 }
 
 async function answer({ path, options, scratch }: Extract<ToProcess, { type: "check" }>): Promise<void> {
   directory = scratch;
   useTemporaryRoot(scratch);
-  const onProgress = (progress: Progress): void => void tell({ type: "progress", progress });
+  const onProgress = (progress: Progress): void => void send({ type: "progress", progress });
   const hooks: CheckHooks = {
     onProgress,
-    onRead: (read) => void tell({ type: "read", read }),
+    onRead: (read) => void send({ type: "read", read }),
     signal: stopping.signal,
     bytesBeside: () => residentBytes(process.ppid),
   };
-  const told = await checkHere(path, options, hooks).then(
+  const outcome = await checkHere(path, options, hooks).then(
     (checked): FromProcess => ({ type: "done", checked }),
     (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),
   );
-  await tell({ type: "ending" });
-  await tell(told);
+  await send({ type: "ending" });
+  await send(outcome);
 }
 
 /** Returns the resident memory of another process; 0 if /proc does not provide it. */
@@ -59,7 +59,7 @@ process.on("message", (message: ToProcess) => {
   if (message.type === "check") void answer(message);
   else stopping.abort();
 });
-process.on("uncaughtException", (error) => void tell({ type: "error", error: errorData(error) }));
+process.on("uncaughtException", (error) => void send({ type: "error", error: errorData(error) }));
 process.on("disconnect", () => {
   if (directory !== null) removeDirectory(directory);
   // process.exit() would wait for a thread that is blocked in a system call.

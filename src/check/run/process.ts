@@ -95,10 +95,10 @@ export class CheckProcess {
           reject(new UserError(EXIT.system, `the search could not be started: ${error.message}`)),
         );
         child.once("exit", (code, by) => {
-          const judge = (): void => reject(noResult(code, by, seen));
+          const fail = (): void => reject(noResult(code, by, seen));
           // Messages that the child sent before it exited may still be in transit.
-          if (child.connected) child.once("disconnect", () => setImmediate(judge));
-          else setImmediate(judge);
+          if (child.connected) child.once("disconnect", () => setImmediate(fail));
+          else setImmediate(fail);
         });
         this.#send({ type: "check", path, options, scratch });
         signal?.addEventListener("abort", stop, { once: true });

@@ -49,7 +49,7 @@ export async function simulate<Found extends Searched>(
       continue;
     }
     // A search that ran out of time has covered less than the previous one.
-    const told = stopped?.by === "seconds" && violations.length === 0 ? (last ?? round) : round;
-    return { ...told, found: { ...told.found, seconds: secondsSoFar() } };
+    const best = stopped?.by === "seconds" && violations.length === 0 ? (last ?? round) : round;
+    return { ...best, found: { ...best.found, seconds: secondsSoFar() } };
   }
 }

@@ -28,7 +28,7 @@ export interface Cluster {
 }
 
 /** The methods of `Coordinator`, made asynchronous because it may run in another thread. */
-export interface AskedHead {
+export interface AsyncCoordinator {
   begin(partitions: number): Promise<{ readonly blocks: readonly Found[]; readonly progressed: Progressed }>;
   endOf(progressed: Progressed): Promise<number | null>;
   targets(progressed: Progressed): Promise<number[]>;
@@ -55,11 +55,11 @@ export function resultOnCluster(
 
 export async function searchOn(
   cluster: Cluster,
-  head: AskedHead,
+  coordinator: AsyncCoordinator,
   onLevel: (progressed: Progressed) => void = () => {},
 ): Promise<ClusterFound> {
-  let progressed = (await cluster.committed()) ?? (await begun(cluster, head));
-  let stop = await head.endOf(progressed);
+  let progressed = (await cluster.committed()) ?? (await begun(cluster, coordinator));
+  let stop = await coordinator.endOf(progressed);
   while (stop === null) {
     onLevel(progressed);
     const { levels, notes } = progressed;
@@ -68,20 +68,20 @@ export async function searchOn(
     progressed = { ...sum, levels: [...levels, stateCount] };
     if (sum.failure !== null) return { outcomes: null, violations: [], failure: sum.failure };
     await cluster.commit(progressed);
-    stop = await head.endOf(progressed);
+    stop = await coordinator.endOf(progressed);
   }
   const violations: Violation[] = [];
-  for (const [target, levelDepth] of (await head.targets(progressed)).entries()) {
+  for (const [target, levelDepth] of (await coordinator.targets(progressed)).entries()) {
     const marked: (readonly Marked[])[] = [];
     for (let depth = levelDepth; depth >= 0; depth--)
       marked.unshift(await cluster.mark({ depth, notes: progressed.notes }, target, marked[0] ?? []));
-    violations.push(await head.explain(progressed, target, marked));
+    violations.push(await coordinator.explain(progressed, target, marked));
   }
-  return { outcomes: await head.outcomes(progressed, stop), violations, failure: null };
+  return { outcomes: await coordinator.outcomes(progressed, stop), violations, failure: null };
 }
 
-async function begun(cluster: Cluster, head: AskedHead): Promise<Progressed> {
-  const { blocks, progressed } = await head.begin(cluster.partitions);
+async function begun(cluster: Cluster, coordinator: AsyncCoordinator): Promise<Progressed> {
+  const { blocks, progressed } = await coordinator.begin(cluster.partitions);
   await cluster.begin(blocks);
   await cluster.commit(progressed);
   return progressed;

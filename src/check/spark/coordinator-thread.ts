@@ -6,17 +6,17 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
-import { type CheckAsk, prepare } from "../run/prepare.ts";
+import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { Coordinator } from "./coordinator.ts";
 import type { Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
 import { type Found, reserveTables } from "./level-tables.ts";
 
-let head: Coordinator | null = null;
+let coordinator: Coordinator | null = null;
 
 /** Loads the spec. Returns its RunInfo, for the `onLoaded` hook, and its resolved parameters. */
 export async function open(
-  ask: CheckAsk,
+  ask: CheckRequest,
   options: SearchOptions,
 ): Promise<{ readonly told: unknown; readonly parameters: Readonly<Record<string, ParameterValue>> }> {
   const prepared = await prepare(ask);
@@ -31,7 +31,7 @@ export async function open(
       `${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in one memory, not on Spark; choose other properties with --property`,
     );
   model.switchIgnoreOff(options.ignoreOff);
-  head = new Coordinator(model, options, reserveTables(model, options.memoryBytesMax));
+  coordinator = new Coordinator(model, options, reserveTables(model, options.memoryBytesMax));
   return { told, parameters: spec.parameters };
 }
 
@@ -39,15 +39,15 @@ export function begin(partitions: number): {
   readonly blocks: readonly Found[];
   readonly progressed: Progressed;
 } {
-  return head!.begin(partitions);
+  return coordinator!.begin(partitions);
 }
 
 export function endOf(progressed: Progressed): number | null {
-  return head!.endOf(progressed);
+  return coordinator!.endOf(progressed);
 }
 
 export function targets(progressed: Progressed): number[] {
-  return head!.targets(progressed);
+  return coordinator!.targets(progressed);
 }
 
 export function explain(
@@ -55,9 +55,9 @@ export function explain(
   target: number,
   marked: readonly (readonly Marked[])[],
 ): Violation {
-  return head!.explain(progressed, target, marked);
+  return coordinator!.explain(progressed, target, marked);
 }
 
 export function outcomes(progressed: Progressed, stop: number): Outcomes {
-  return head!.outcomes(progressed, stop);
+  return coordinator!.outcomes(progressed, stop);
 }

@@ -131,7 +131,7 @@ export class Coordinator {
   outcomes(progressed: Progressed, stop: number): Outcomes {
     this.#know(progressed);
     this.#tables.engine.memory.control[CONTROL.stoppedBy] = stop;
-    const told = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
-    return { ...this.#resultData.outcomes(told), specWarnings: [], whyNever: {} };
+    const omitted = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
+    return { ...this.#resultData.outcomes(omitted), specWarnings: [], whyNever: {} };
   }
 }

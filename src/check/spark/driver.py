@@ -106,10 +106,10 @@ class Driver:
             .mapPartitionsWithIndex(lambda partition, rows: expanding.merge(search, partition, rows))
         )
         self.write(merged, depth + 1)
-        told = self.rows(depth + 1).select("states", "report").collect()
+        written = self.rows(depth + 1).select("states", "report").collect()
         return {
-            "states": sum(row.states for row in told),
-            "counted": [json.loads(row.report) for row in told if row.report is not None],
+            "states": sum(row.states for row in written),
+            "counted": [json.loads(row.report) for row in written if row.report is not None],
         }
 
     def mark(self, level, target, above):

@@ -61,7 +61,7 @@ function readFrame(): Frame | null {
   return head === null || bytes === null ? null : { head: JSON.parse(head.toString()), data: bytes };
 }
 
-function tell(head: unknown, data?: Uint8Array): void {
+function send(head: unknown, data?: Uint8Array): void {
   for (const part of frameOf(head, data))
     for (let at = 0; at < part.length; ) at += writeSync(1, part, at, part.length - at);
 }
@@ -69,7 +69,7 @@ function tell(head: unknown, data?: Uint8Array): void {
 /** Yields the input frames of the current task, requesting each from the Python worker on demand. */
 function* given<Head extends object>(): Generator<Frame<Head>, void> {
   for (;;) {
-    tell({ next: true });
+    send({ next: true });
     const frame = readFrame();
     // The Python worker has exited, and expects no answer.
     if (frame === null) return end(0);
@@ -102,7 +102,7 @@ function expand({ level, partitions }: Task & { readonly do: "expand" }): Counte
     for (;;) {
       const { done, value } = found.next();
       if (done === true) return value;
-      tell({ partition: value.partition }, value.block);
+      send({ partition: value.partition }, value.block);
     }
   } catch (error) {
     // The expander may have stopped in the middle of an update, so the next task gets a new one.
@@ -125,7 +125,7 @@ function merge(): void {
   for (const { head, data } of given<{ readonly known: boolean }>())
     if (head.known) merge.remove(data);
     else merge.add(data);
-  for (const { block, stateCount } of merge.finish(BLOCK_STATES)) tell({ states: stateCount }, block);
+  for (const { block, stateCount } of merge.finish(BLOCK_STATES)) send({ states: stateCount }, block);
 }
 
 function mark({ level, target }: Task & { readonly do: "mark" }): void {
@@ -133,7 +133,7 @@ function mark({ level, target }: Task & { readonly do: "mark" }): void {
   for (const { head, data } of given<{ readonly marks: number }>())
     above.push({ marks: data.subarray(0, head.marks), block: data.subarray(head.marks) });
   for (const { marks, block } of expanding().mark(blocks(), level, target, above))
-    tell({ marks: marks.length }, Buffer.concat([marks, block]));
+    send({ marks: marks.length }, Buffer.concat([marks, block]));
 }
 
 await begin();
@@ -144,9 +144,9 @@ for (let frame = readFrame(); frame !== null; frame = readFrame()) {
     if (task.do === "expand") done = expand(task);
     else if (task.do === "merge") merge();
     else mark(task);
-    tell({ done });
+    send({ done });
   } catch (error) {
-    tell({ error: failureOf(error, model).message });
+    send({ error: failureOf(error, model).message });
     break;
   }
 }

@@ -102,10 +102,10 @@ export class Merge {
       const contents = parts.map((part) => this.#parts[part]);
       const block = encodeBlock(contents, places.subarray(0, stateCount * length), length);
       for (const part of parts) placeOf[part] = 0;
-      const told = { block, stateCount };
+      const result = { block, stateCount };
       parts = [];
       stateCount = 0;
-      return told;
+      return result;
     };
     for (let n = 0; n < this.#count; n++) {
       if (this.#isKnown[n] === 1) continue;

@@ -9,7 +9,7 @@ import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { SearchWith } from "../run/in-this-process.ts";
-import type { CheckAsk } from "../run/prepare.ts";
+import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
@@ -67,7 +67,7 @@ async function searched(
 ): Promise<SearchResult> {
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
-  const ask = (await spec.ask) as CheckAsk;
+  const ask = (await spec.ask) as CheckRequest;
   const scratch = temporaryDirectory("dscheck-spark");
   const thread = new SpecThread<typeof import("./coordinator-thread.ts")>(
     new URL("./coordinator-thread.js", import.meta.url),

@@ -16,7 +16,7 @@ import { EXIT, UserError } from "../errors.ts";
  * Copies the checkpoint in `from` to `to` with a new `about`, leaving `from` unchanged. The manifest is written last,
  * so an interrupted copy leaves no checkpoint. Throws a UserError if the files cannot be written.
  */
-export function takeOver(from: string, to: string, manifest: Manifest, about: unknown): void {
+export function copyCheckpoint(from: string, to: string, manifest: Manifest, about: unknown): void {
   try {
     removeCheckpoint(to);
     mkdirSync(to, { recursive: true });

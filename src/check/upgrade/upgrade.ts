@@ -12,7 +12,7 @@ import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { shellCommand } from "../system/shell.ts";
-import { takeOver } from "./copy-checkpoint.ts";
+import { copyCheckpoint } from "./copy-checkpoint.ts";
 import { correctionsSince, evidenceOf } from "./corrections.ts";
 
 /** The spec as it is now. */
@@ -43,7 +43,7 @@ export function continueIn(
   now: SearchedSpec,
 ): void {
   const { isDisk, variablesRead = [] } = about;
-  takeOver(place, own, manifest, writtenIn(own, { ...now, isDisk, variablesRead }));
+  copyCheckpoint(place, own, manifest, writtenIn(own, { ...now, isDisk, variablesRead }));
 }
 
 /**
@@ -74,8 +74,8 @@ export function upgrade(
       : "the old files stay, but they are damaged";
   if (why !== null) {
     prepareCheckpoint(own);
-    const anew = `the search begins anew in ${own}, with the same options`;
-    return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, anew, old] };
+    const restarts = `the search begins anew in ${own}, with the same options`;
+    return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, restarts, old] };
   }
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
   continueIn(own, found, now.about);

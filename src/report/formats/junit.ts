@@ -10,7 +10,7 @@ import type { PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../walk/trace.ts";
 import { plural } from "../layout.ts";
 import { printable } from "../printable.ts";
-import { isComplete, lostGround, type RunInfo, sawAll } from "../run-info.ts";
+import { isComplete, type RunInfo, sawAll, unsoundReduction } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
 import { textReport, verdictInWords } from "../text/text.ts";
@@ -254,7 +254,7 @@ function violationCase(name: string, violation: Violation, { run, expected }: Re
 }
 
 function undecided({ run, result }: ReportInput): string {
-  const why = lostGround(run, result);
+  const why = unsoundReduction(run, result);
   if (why !== null) return `undecided: ${why}`;
   return result.violations.length > 0 && result.stopped === null
     ? "undecided: the search ended at the first violation; --continue goes on"

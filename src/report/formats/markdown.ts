@@ -10,7 +10,7 @@ import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
-import { toldAction, toldChanges, toldMessage, toldReads } from "../text/step-summary.ts";
+import { actionSummary, changeSummaries, messageSummary, readSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
 import { stateLines } from "../text/trace-text.ts";
 import { warningsOf } from "../warnings.ts";
@@ -32,9 +32,9 @@ export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX)
     runAgain(input),
   ].filter((block) => block !== "");
   const room = bytesMax - bytesOf([before, ...after].join("\n\n")) - NOTES_BYTES;
-  const told = blocksWithin(violations, room, (violation, share) => violationBlock(violation, input, share));
-  const others = leftOut(violations.length - told.length, "more counterexample");
-  return cutPage(`${[before, ...told, ...others, ...after].join("\n\n")}\n`, bytesMax);
+  const shown = blocksWithin(violations, room, (violation, share) => violationBlock(violation, input, share));
+  const others = leftOut(violations.length - shown.length, "more counterexample");
+  return cutPage(`${[before, ...shown, ...others, ...after].join("\n\n")}\n`, bytesMax);
 }
 
 function leftOut(count: number, what: string): string[] {
@@ -73,11 +73,11 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     ({ message, location }) =>
       `Warning: ${escaped(cutLine(message))}${location === null ? "" : ` ${placeCode(location, sourceRoot)}`}`,
   );
-  const told = rowsWithin(warnings, room, (text) => text);
+  const shown = rowsWithin(warnings, room, (text) => text);
   return [
     `## ${escaped(run.spec)}: ${result.verdict === "failed" ? "failed" : escaped(result.verdict)}`,
     "",
-    ...[...told, ...leftOut(warnings.length - told.length, "more warning")].flatMap((text) => [text, ""]),
+    ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",
     ...table(["", ""], rows),
@@ -91,7 +91,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     const kind = isInitial ? "initial states only" : declared;
     const place = run.declared.properties.find((property) => property.name === name)?.location ?? null;
     const reached = steps.get(name) ?? null;
-    const told =
+    const shown =
       verdict === "reached" && reached !== null
         ? `reached in ${plural(reached, "step")}`
         : verdict === "holds" && isInitial
@@ -101,7 +101,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     return [
       code(name),
       kind === "step" ? "step property" : kind,
-      loud ? `**${told}**` : told,
+      loud ? `**${shown}**` : shown,
       escaped(run.meanings[name] ?? ""),
       place === null ? "" : placeCode(place, sourceRoot),
     ];
@@ -213,13 +213,13 @@ function stepRow(
 ): string[] {
   const mark = `${step.relevant && before !== undefined ? "\\*" : ""}${step.fault ? "!" : ""}${isRepeated ? "↻" : ""}`;
   const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => `${word} ${code(toldMessage(message, run))}`),
+    step[word].map((message) => `${word} ${code(messageSummary(message, run))}`),
   );
-  const changes = toldChanges(step, before, run).map(({ path, text }) => `${code(path)}: ${code(text)}`);
+  const changes = changeSummaries(step, before, run).map(({ path, text }) => `${code(path)}: ${code(text)}`);
   return [
     mark === "" ? "" : `**${mark}**`,
     String(step.step),
-    step.action === null ? escaped(toldAction(step)) : code(step.action),
+    step.action === null ? escaped(actionSummary(step)) : code(step.action),
     joined(messages),
     joined(changes),
   ];
@@ -264,7 +264,7 @@ const WHY: Partial<Record<Violation["kind"], string>> = {
 
 function whyLines(violation: Violation, run: ReportInput["run"], room: number): string[] {
   if (violation.ending !== undefined) return whyFairLines(violation.ending, room);
-  const reads = toldReads(violation, run);
+  const reads = readSummaries(violation, run);
   if (reads.length === 0) return [];
   const rows = reads.map(({ what, value, writtenAt }) => [
     code(what),

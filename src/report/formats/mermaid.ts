@@ -10,7 +10,7 @@ import { plural, truncated } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate } from "../messages.ts";
 import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
-import { toldChanges, toldReads } from "../text/step-summary.ts";
+import { changeSummaries, readSummaries } from "../text/step-summary.ts";
 import { shortTitle } from "./remarks.ts";
 
 /** Mermaid's default limit on the length of a diagram, which GitHub does not raise. */
@@ -110,7 +110,7 @@ class Diagram {
     }
     if (!this.#withChanges) return lines;
     const { budgets } = this.#run;
-    const changes = toldChanges(step, before, this.#run)
+    const changes = changeSummaries(step, before, this.#run)
       .filter(({ path }) => !budgets.includes(path))
       .map(({ path, text }) => `${path}: ${text}`);
     const more = changes.length - CHANGES_MAX;
@@ -134,7 +134,7 @@ class Diagram {
         ],
       );
     const { message, ending } = this.#violation;
-    const reads = toldReads(this.#violation, this.#run).map(
+    const reads = readSummaries(this.#violation, this.#run).map(
       ({ what, value, writtenAt }) =>
         `${what}: ${value} (${writtenAt === 0 ? "initial value" : `step ${writtenAt}`})`,
     );

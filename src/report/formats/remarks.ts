@@ -8,7 +8,7 @@ import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
-import { toldReads } from "../text/step-summary.ts";
+import { readSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
 import { levelOf, type WarningKind, warningsOf } from "../warnings.ts";
@@ -157,7 +157,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   const { trace, kind, ending } = violation;
   const meaning = run.meanings[violation.property] ?? "";
   const story = storyOf(violation, run);
-  const reads = toldReads(violation, run).map(
+  const reads = readSummaries(violation, run).map(
     ({ what, value, writtenAt }) =>
       `${what} is ${value} (${writtenAt === 0 ? "initial value" : `since step ${writtenAt}`})`,
   );
@@ -167,7 +167,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
     kind === "deadlock" ? "" : sentence(meaning),
     sentence(violation.message),
     ending !== undefined
-      ? toldEnding(ending, trace)
+      ? endingText(ending, trace)
       : last === undefined || last.action === null
         ? ""
         : `${trace.length === 2 ? "The one step" : `The last of ${trace.length - 1} steps`} is ${last.action}.`,
@@ -175,7 +175,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   );
 }
 
-function toldEnding(ending: Ending, trace: readonly TraceStep[]): string {
+function endingText(ending: Ending, trace: readonly TraceStep[]): string {
   const last = trace.length - 1;
   if (!repeats(ending, last)) return `${capital(NOTHING_MUST_HAPPEN)} any more.`;
   return `Step ${last}, ${trace[last].action}, leads ${afterLast(ending, last)}.`;

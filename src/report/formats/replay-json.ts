@@ -8,7 +8,7 @@ import type {
   ViolationKind,
 } from "../../walk/trace.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
-import { toldBy } from "../text/trace-text.ts";
+import { effectRows } from "../text/trace-text.ts";
 import { type ReportedError, type ReportedStep, reportedStep, type SCHEMA_VERSION } from "./json.ts";
 
 export interface ReplayedStep extends ReportedStep {
@@ -87,15 +87,15 @@ export function replayedSteps(
 ): ReplayedStep[] {
   return trace.map((step, at) => ({
     ...reportedStep(trace, step, at, networks, fullStates),
-    told: at === 0 ? [] : toldLines(step, trace[at - 1], networks),
+    told: at === 0 ? [] : effectLines(step, trace[at - 1], networks),
     enabled: step.enabled,
     failed: [...new Set(findings.filter((finding) => finding.step === at).map(({ property }) => property))],
   }));
 }
 
 /** Returns lines such as `sent n1->n2 Vote {term: 1}` and `server[n1].role: follower -> candidate`. */
-export function toldLines(step: TraceStep, before: TraceStep, networks: readonly string[]): string[] {
-  const { messages, changes } = toldBy(step, before, networks);
+export function effectLines(step: TraceStep, before: TraceStep, networks: readonly string[]): string[] {
+  const { messages, changes } = effectRows(step, before, networks);
   return [
     ...messages.map(([direction, message]) => `${direction} ${message?.replace("  ", " ")}`),
     ...changes.map(([path, change]) => `${path}: ${change}`),

@@ -11,7 +11,7 @@ import { afterLast, isTemporal } from "../lasso.ts";
 import { truncated } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
-import { toldAction, toldChanges, toldMessage } from "../text/step-summary.ts";
+import { actionSummary, changeSummaries, messageSummary } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
 import type { ReportInput } from "./kinds.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
@@ -230,7 +230,7 @@ function resultObject(
     ...(index < 0 ? {} : { ruleIndex: index }),
     kind: "fail",
     level: remark.level === "notice" ? "note" : remark.level,
-    message: { text: `${told(message, MESSAGE_MAX - link.length)}${link}` },
+    message: { text: `${plainText(message, MESSAGE_MAX - link.length)}${link}` },
     locations: [location(place, input, remark.name)],
     ...(last === null
       ? {}
@@ -299,7 +299,7 @@ function notification(remark: Remark, input: ReportInput): JsonObject {
   return {
     descriptor: { id: ruleOf(remark, input.run.spec) },
     level: remark.level === "notice" ? "note" : remark.level,
-    message: { text: told(remark.message, MESSAGE_MAX) },
+    message: { text: plainText(remark.message, MESSAGE_MAX) },
     locations: [location(remark.place, input, remark.name)],
   };
 }
@@ -308,10 +308,12 @@ function codeFlow(violation: Violation, input: ReportInput): JsonObject {
   const { trace } = violation;
   // Drop the beginning of a trace that is too long, because its end explains the failure.
   const first = Math.max(0, trace.length - FLOW_STEPS_MAX);
-  const told = trace.slice(first).map((step, at) => flowStep(step, trace[first + at - 1], violation, input));
+  const locations = trace
+    .slice(first)
+    .map((step, at) => flowStep(step, trace[first + at - 1], violation, input));
   return {
     message: { text: first === 0 ? "The trace" : `The last ${FLOW_STEPS_MAX} steps of the trace` },
-    threadFlows: [{ id: "trace", locations: told }],
+    threadFlows: [{ id: "trace", locations }],
   };
 }
 
@@ -322,18 +324,18 @@ function flowStep(
   input: ReportInput,
 ): JsonObject {
   const { run } = input;
-  const changes = toldChanges(step, before, run);
+  const changes = changeSummaries(step, before, run);
   const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => `${word} ${toldMessage(message, run)}`),
+    step[word].map((message) => `${word} ${messageSummary(message, run)}`),
   );
   const { trace, ending } = violation;
   const isLast = step === trace.at(-1);
   const end = isLast && ending !== undefined ? [afterLast(ending, trace.length - 1)] : [];
-  const text = [`${step.step}: ${toldAction(step)}`, ...messages, ...end].join("; ");
+  const text = [`${step.step}: ${actionSummary(step)}`, ...messages, ...end].join("; ");
   // The initial state has no action, so it uses the location of the violated property.
   const place = step.location ?? violation.location ?? { file: run.file, line: 1, column: 1 };
   return {
-    location: { ...location(place, input, null), message: { text: told(text, MESSAGE_MAX) } },
+    location: { ...location(place, input, null), message: { text: plainText(text, MESSAGE_MAX) } },
     executionOrder: step.step,
     importance: step.relevant || isLast ? "essential" : "important",
     kinds: step.fault ? ["fault"] : ["step"],
@@ -341,7 +343,7 @@ function flowStep(
       ? {}
       : {
           state: Object.fromEntries(
-            changes.map(({ path, text: change }) => [path, { text: told(change, MESSAGE_MAX) }]),
+            changes.map(({ path, text: change }) => [path, { text: plainText(change, MESSAGE_MAX) }]),
           ),
         }),
   };
@@ -351,6 +353,6 @@ function flowStep(
  * Truncates a text, and breaks up SARIF's placeholders (`{0}`, section 3.11.5) and links (`[text](1)`, 3.11.6) with
  * spaces. The standard's own escapes are not used, because some viewers show them literally.
  */
-function told(text: string, length: number): string {
+function plainText(text: string, length: number): string {
   return truncated(text.replaceAll(/\{(\d+)\}/g, "{ $1 }").replaceAll("](", "] ("), length);
 }

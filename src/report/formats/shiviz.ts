@@ -33,7 +33,7 @@ export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   const last = trace.length - 1;
   for (const { step, host, clock } of clockedEvents(run, trace)) {
     const end = step === last && ending !== undefined ? `; ${afterLast(ending, last)}` : "";
-    lines.push(`${told(run, trace, step)}${end}`, `${host} ${JSON.stringify(clock)}`);
+    lines.push(`${eventText(run, trace, step)}${end}`, `${host} ${JSON.stringify(clock)}`);
   }
   return `${lines.join("\n")}\n`;
 }
@@ -124,7 +124,7 @@ function nameOfEnvironment({ declared }: RunInfo): string {
 }
 
 /** Formats a step as `3 Timeout(n1): sent RequestVote to n2; server[n1].role: follower -> candidate`. */
-function told(run: RunInfo, trace: readonly TraceStep[], number: number): string {
+function eventText(run: RunInfo, trace: readonly TraceStep[], number: number): string {
   if (number === 0) return "0 initial state";
   const step = trace[number];
   const sent = step.sent.map(({ message, from, to }) => `sent ${formatMessage(message, from, to)} to ${to}`);

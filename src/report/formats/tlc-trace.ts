@@ -33,8 +33,8 @@ export function tlcModule(name: string, run: RunInfo, violation: Violation): str
 function counterexample(run: RunInfo, { trace, ending }: Violation): { actions: Itf[]; states: Itf[] } {
   const last = trace.length - 1;
   const isLoop = ending !== undefined && repeats(ending, last);
-  const told = isLoop ? trace.slice(0, -1) : trace;
-  const states = told.map((step): Itf => [step.step + 1, step.alias ?? step.state]);
+  const distinct = isLoop ? trace.slice(0, -1) : trace;
+  const states = distinct.map((step): Itf => [step.step + 1, step.alias ?? step.state]);
   const actions = trace.slice(1).map((step, at): Itf => {
     return [states[at]!, actionOf(step, run), states[at + 1] ?? states[ending!.loopTo]!];
   });

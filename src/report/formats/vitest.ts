@@ -9,7 +9,7 @@ import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
-import { toldLines } from "./replay-json.ts";
+import { effectLines } from "./replay-json.ts";
 
 /** Written in pieces, because src/pack.js would otherwise replace the expression. */
 const OWN_URL = ["import", "meta", "url"].join(".");
@@ -59,7 +59,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     ...trace.slice(1).flatMap((step, at) =>
       stepLines(
         step,
-        inNotation(run, () => toldLines(step, trace[at], run.networks)),
+        inNotation(run, () => effectLines(step, trace[at], run.networks)),
       ),
     ),
     ...failing,
@@ -83,8 +83,9 @@ function relativeUrl(path: string): string {
   return path.replaceAll(/[%?#"\\\s]/g, encodeURIComponent);
 }
 
-function stepLines(step: TraceStep, told: readonly string[]): string[] {
-  const list = told.length === 0 ? "[]" : `[\n${told.map((line) => `    ${text(line)},\n`).join("")}  ]`;
+function stepLines(step: TraceStep, effects: readonly string[]): string[] {
+  const list =
+    effects.length === 0 ? "[]" : `[\n${effects.map((line) => `    ${text(line)},\n`).join("")}  ]`;
   return [
     "",
     comment("  //", `${step.step}. ${step.action ?? ""}${step.fault ? " (a fault)" : ""}`),

@@ -101,7 +101,7 @@ async function terminalLines(stream: ProgressStream): Promise<{ (text: string): 
 
 function plainLines(stream: ProgressStream, estimate: boolean, name: string | null): ProgressLine {
   const speedAt = speedometer();
-  let told = "";
+  let lastGrowing = "";
   const start = name === null ? "" : `${name}: `;
   let due = name === null ? PLAIN_SECONDS : NAMED_SECONDS;
   return {
@@ -112,8 +112,8 @@ function plainLines(stream: ProgressStream, estimate: boolean, name: string | nu
       const left = estimate ? leftText(progress, speed.expanded) : null;
       stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);
       const { growing } = progress;
-      if (left === null && growing !== "" && growing !== told) stream.write(`${capital(growing)}\n`);
-      told = growing;
+      if (left === null && growing !== "" && growing !== lastGrowing) stream.write(`${capital(growing)}\n`);
+      lastGrowing = growing;
     },
     clear() {},
   };

@@ -3,7 +3,7 @@ import type { SearchResult } from "../../search/result.ts";
 import { listed } from "../layout.ts";
 
 /** Returns a paragraph for each cause. `recipes` is the path of RECIPES.md. */
-export function fasterModel(result: SearchResult, recipes = "RECIPES.md"): string[] {
+export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole !== undefined && failure === null)
     return [

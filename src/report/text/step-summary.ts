@@ -6,7 +6,7 @@ import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { changeText } from "./trace-text.ts";
 
-export interface ToldChange {
+export interface ChangeSummary {
   /** For example `server[n1].role`. */
   readonly path: string;
   /** For example `follower -> leader`, or for a set `+ n1  - n2`. */
@@ -14,7 +14,11 @@ export interface ToldChange {
 }
 
 /** Returns a step's changes, other than the messages that it sent and received. */
-export function toldChanges(step: TraceStep, before: TraceStep | undefined, run: RunInfo): ToldChange[] {
+export function changeSummaries(
+  step: TraceStep,
+  before: TraceStep | undefined,
+  run: RunInfo,
+): ChangeSummary[] {
   if (before === undefined) return [];
   return inNotation(run, () =>
     untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
@@ -25,23 +29,23 @@ export function toldChanges(step: TraceStep, before: TraceStep | undefined, run:
 }
 
 /** Returns a text like `n1->n2 RequestVote {term: 1}`, after the network's name if there are several networks. */
-export function toldMessage({ network, from, to, message }: TraceMessage, run: RunInfo): string {
+export function messageSummary({ network, from, to, message }: TraceMessage, run: RunInfo): string {
   const where = run.networks.length > 1 ? `${network} ` : "";
   return `${where}${from === null ? "" : format(from)}->${format(to)} ${formatMessage(message, from, to)}`;
 }
 
-export function toldAction(step: TraceStep): string {
+export function actionSummary(step: TraceStep): string {
   return step.action ?? "initial state";
 }
 
 /** A value that the failed property read: its path (`what`), its text, and the step that wrote it. */
-export interface ToldRead {
+export interface ReadSummary {
   readonly what: string;
   readonly value: string;
   readonly writtenAt: number;
 }
 
-export function toldReads({ reads }: Violation, run: RunInfo): ToldRead[] {
+export function readSummaries({ reads }: Violation, run: RunInfo): ReadSummary[] {
   return [...new Set(reads.map(({ what }) => what))].map((what) => {
     const side = (wanted: ReadValue["side"]): ReadValue | undefined =>
       reads.find((read) => read.what === what && read.side === wanted);

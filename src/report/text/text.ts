@@ -9,17 +9,17 @@ import { bytes, capital, columns, duration, grouped, hang, listed, plural, unbro
 import { logLine } from "../printable.ts";
 import {
   assumedInWords,
+  dependencyText,
   type Expected,
   isComplete,
-  lostGround,
-  onIt,
   type RunInfo,
   sawAll,
+  unsoundReduction,
 } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { faultsInWords } from "./faults-text.ts";
-import { fasterModel } from "./speed-advice.ts";
+import { speedAdvice } from "./speed-advice.ts";
 import { type TextOptions, thrower, violationLines } from "./trace-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";
@@ -48,7 +48,7 @@ const STEPS_SEEN = 8;
 const STORIES_MAX = 3;
 
 /** Repeats why each property failed, one sentence each, next to the verdict. Returns none for short traces. */
-function toldAgain(run: RunInfo, violations: readonly Violation[]): string[] {
+function repeatedStories(run: RunInfo, violations: readonly Violation[]): string[] {
   if (violations.reduce((sum, { trace }) => sum + trace.length - 1, 0) <= STEPS_SEEN) return [];
   const stories = violations.flatMap((violation) => {
     const [first = ""] = violation.isCutShort === true ? [] : storyOf(violation, run);
@@ -78,8 +78,8 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width }: TextOp
 function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: TextOptions): string[] {
   const steps = new Map(result.reached.map(({ property, steps }) => [property, steps]));
   const threw = new Set(result.violations.filter(isError).map((violation) => violation.property));
-  const told = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
-  const rows = told.map((property) => [
+  const shown = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
+  const rows = shown.map((property) => [
     property.name,
     property.role ??
       (property.isInitial
@@ -93,7 +93,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
   ]);
   const rest = result.properties.filter(({ verdict }) => verdict === "undecided").length;
   // Suggest --continue only if the violation ended the search, and not a limit.
-  const why = lostGround(run, result);
+  const why = unsoundReduction(run, result);
   const hint =
     why !== null
       ? `: ${why}`
@@ -157,7 +157,7 @@ function lastLines(
       lines.push(...hang((at === 0 ? label : "").padEnd(10), text, width));
     });
   };
-  say("Why", toldAgain(run, result.violations));
+  say("Why", repeatedStories(run, result.violations));
   if (result.stopped !== null && TOO_LARGE.has(result.stopped.by))
     say("Smaller", [smallerModel(run, options)]);
   if (expected !== null) say("Expected", [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]);
@@ -189,7 +189,7 @@ function lastLines(
     ]);
   if (result.splitVariables !== undefined)
     say("Split", [`${listed(result.splitVariables)}: read and stored by key`]);
-  const faster = fasterModel(result, options.recipes);
+  const faster = speedAdvice(result, options.recipes);
   if (faster.length > 0) say("Faster", faster);
   if (!good || expected?.met === false)
     lines.push(
@@ -289,13 +289,13 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     const thrown = violation.message === "" ? "" : `: ${unbroken(violation.message).replace(/\.$/, "")}`;
     return `${KIND_IN_WORDS[violation.kind](violation)}${length}${thrown}`;
   });
-  const untold = properties.filter(
+  const untraced = properties.filter(
     ({ name, verdict }) => verdict === "violated" && !violations.some((v) => v.property === name),
   );
   const also =
-    untold.length === 0
+    untraced.length === 0
       ? ""
-      : ` Also violated: ${untold.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
+      : ` Also violated: ${untraced.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
   return `${word}: ${parts.join("; ")}.${also}`;
 }
 
@@ -406,7 +406,7 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
   if (run.selected !== null)
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   for (const { property, reductions } of run.selected?.added ?? [])
-    texts.push(`${property} among them, which was not selected: ${onIt(reductions)}`);
+    texts.push(`${property} among them, which was not selected: ${dependencyText(reductions)}`);
   for (const { network, because } of result.ignoreOff ?? [])
     texts.push(`m.ignore(${network}) was off in this check: ${because}`);
   if (!run.deadlockChecked)
@@ -424,25 +424,25 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(
       `purity and symmetry were not audited (${run.trustsSymmetry ? "--trust-symmetry" : "--no-audit"})`,
     );
-  const opinion =
+  const crossCheck =
     run.view !== undefined
       ? `states with the same VIEW ${run.view} count as one; no second opinion`
       : run.hasLevel && result.inOrder === undefined
         ? 'no second opinion, as the spec uses TLCGet("level")'
-        : secondOpinion(result);
-  if (opinion !== null && !run.trustsSymmetry) texts.push(opinion);
+        : crossCheckText(result);
+  if (crossCheck !== null && !run.trustsSymmetry) texts.push(crossCheck);
   return texts;
 }
 
-function secondOpinion({ secondOpinion: opinion, states, inOrder }: SearchResult): string | null {
+function crossCheckText({ secondOpinion: crossCheck, states, inOrder }: SearchResult): string | null {
   if (states.generated === 0) return null;
-  if (opinion === null)
+  if (crossCheck === null)
     return inOrder === undefined ? "no second opinion, as not all states were in memory" : null;
-  if (opinion === undefined || opinion.states === 0) return null;
+  if (crossCheck === undefined || crossCheck.states === 0) return null;
   if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
   const looked =
-    opinion.states === states.distinct
+    crossCheck.states === states.distinct
       ? `all ${plural(states.distinct, "state")}`
-      : `${grouped(opinion.states)} of ${plural(states.distinct, "state")}${states.queued === 0 ? ", at all depths," : ""}`;
+      : `${grouped(crossCheck.states)} of ${plural(states.distinct, "state")}${states.queued === 0 ? ", at all depths," : ""}`;
   return `second opinion: ${looked} agree (safety only)`;
 }

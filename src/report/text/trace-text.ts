@@ -170,11 +170,11 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
 function legend({ trace, property, causes, ending }: Violation, origin: Origin): string {
   if (trace.length === 1) return "The trace is this one state.";
   // A simulation's path is shortest only among the sampled states.
-  const way = `${origin === "search" ? "The shortest" : "A"} way to where it stays broken`;
+  const prefix = `${origin === "search" ? "The shortest" : "A"} way to where it stays broken`;
   const what =
     ending === undefined
       ? ORIGIN_IN_WORDS[origin]
-      : `${way}${repeats(ending, trace.length - 1) ? ", then a loop that is fair" : ""}`;
+      : `${prefix}${repeats(ending, trace.length - 1) ? ", then a loop that is fair" : ""}`;
   const faults = trace.filter((step) => step.fault).length;
   const marked = trace.some((step) => step.relevant && step.step > 0);
   return [
@@ -207,7 +207,7 @@ export function stepLines(
   const lines = [paint.strong(head), ...more.map(paint.strong)];
   if (before === null || step.alias !== undefined)
     return [...lines, ...stateLines(step.alias ?? step.state, run, width)];
-  const { messages, changes } = toldBy(step, before, run.networks);
+  const { messages, changes } = effectRows(step, before, run.networks);
   lines.push(...valueRows(messages, INDENT, width), ...valueRows(changes, INDENT, width));
   if (messages.length === 0 && changes.length === 0) lines.push(`${INDENT}(changes nothing)`);
   if (options.fullStates)
@@ -216,7 +216,7 @@ export function stepLines(
 }
 
 /** Returns the table rows of a step: its messages, and its other changes. */
-export function toldBy(
+export function effectRows(
   step: TraceStep,
   before: TraceStep,
   networks: readonly string[],
