@@ -1,5 +1,5 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
-import { emptyResult } from "../../report/formats/failed-run.ts";
+import { emptyResult, unknownRun } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import type { ReplayFinding, ReplayReport } from "../../report/formats/replay-json.ts";
@@ -337,15 +337,11 @@ function runInfo(
   command: string,
 ): RunInfo {
   return {
-    version: packageVersion(),
+    ...unknownRun(packageVersion(), loaded.file, command),
     spec: loaded.spec.name,
-    file: loaded.file,
     parameters,
-    command,
     declared: placed(declaredBy(model), loaded.bundle),
     ...modelInfo(model),
-    limits: { states: null, depth: null, seconds: null, memoryBytes: 0 },
-    selected: null,
     deadlockChecked: true,
     audited: false,
   };

@@ -227,12 +227,8 @@ function withSourcePlaces(
 
 /** Maps the failure's location, if it has one, to a source file, and prefixes the message with it. */
 function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
-  const message = firstLine(bundled.rewrite(failure.message));
+  const message = bundled.rewrite(failure.message).split("\n", 1)[0];
   const location = sourcePlace(failure.location, bundled);
   if (location === null) return { ...failure, message, location };
   return { ...failure, message: `${location.file}:${location.line}: ${message}`, location };
-}
-
-function firstLine(text: string): string {
-  return text.split("\n", 1)[0];
 }

@@ -10,7 +10,7 @@ import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { Coordinator } from "./coordinator.ts";
 import type { Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
-import { type Found, reserveTables } from "./level-tables.ts";
+import { reserveTables } from "./level-tables.ts";
 
 let coordinator: Coordinator | null = null;
 
@@ -35,10 +35,7 @@ export async function open(
   return { told, parameters: spec.parameters };
 }
 
-export function begin(partitions: number): {
-  readonly blocks: readonly Found[];
-  readonly progressed: Progressed;
-} {
+export function begin(partitions: number): ReturnType<Coordinator["begin"]> {
   return coordinator!.begin(partitions);
 }
 
