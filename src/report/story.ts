@@ -16,7 +16,7 @@ const VALUE_LENGTH_MAX = 100;
 
 const FAULTS_MAX = 2;
 
-/** Returns the sentences of the summary; none if the causes are unknown. For a lasso, see `lassoSentences` in lasso.ts. */
+/** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
 export function storyOf(
   violation: Violation,
   run: Pick<RunInfo, "budgets"> & Partial<Pick<RunInfo, "declared">>,

@@ -9,7 +9,7 @@ export type WarningKind = "never-enabled" | "vacuous" | "slip" | "stuck" | "conf
 
 export interface Warning {
   readonly kind: WarningKind;
-  /** The action, the property or the variable. */
+  /** The name of the action, property or variable. */
   readonly name: string;
   /** A sentence without its full stop. */
   readonly message: string;
@@ -22,7 +22,7 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
     .map(({ name, message, location }): Warning => ({ kind: "slip", name, message, location }));
   const all = result.symmetryOff === undefined ? remarks : [result.symmetryOff, ...remarks];
   specWarnings.push(...all.map((remark): Warning => ({ kind: "configuration", ...remark })));
-  // A search that has not seen all states may still find what is missing.
+  // The other warnings claim that something never happens, which only a complete search can show.
   if (!sawAll(result)) return specWarnings;
   const placeOf = (name: string, of: Declared): Place | null =>
     of.find((one) => one.name === name)?.location ?? null;
@@ -72,7 +72,7 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   ];
 }
 
-/** A formula of TLA+ is decided on the runs that stay within the constraints, as TLC does. */
+/** Warns that a TLA+ temporal formula was checked only on behaviours within the constraints, as in TLC. */
 function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared): Warning[] {
   const cutting = bounds.filter(({ name, hit }) => hit && !name.startsWith("VIEW ")).map(({ name }) => name);
   return properties
@@ -88,8 +88,8 @@ function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared):
 type Declared = readonly { readonly name: string; readonly location: Place | null }[];
 
 /**
- * If warnings decide, as in `dscheck ci`: the names that may have one, by kind. Any other name with a warning of that
- * kind is an error. Kinds that are not listed stay warnings.
+ * For `dscheck ci`: the names that may have a warning, by kind. A warning of a listed kind for any other name is an
+ * error. Warnings of unlisted kinds stay warnings.
  */
 export type AllowedWarnings = Readonly<Partial<Record<WarningKind, readonly string[]>>>;
 
@@ -100,7 +100,7 @@ export function levelOf({ kind, name }: Warning, allowed: AllowedWarnings): "err
   return names.includes(name) ? null : "error";
 }
 
-/** Returns a warning with its place, in one line. */
+/** Formats a warning and its location on one line. */
 export function warningText({ message, location }: Warning): string {
   return location === null ? message : `${message} (${location.file}:${location.line})`;
 }

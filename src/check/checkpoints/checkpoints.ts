@@ -1,7 +1,4 @@
-/**
- * Finds, validates and removes checkpoints. Each version of dscheck has its own directory in the one that the user
- * named; see versions.ts.
- */
+/** Finds, validates and removes checkpoints. versions.ts says where each version of dscheck stores its files. */
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { grouped } from "../../report/layout.ts";

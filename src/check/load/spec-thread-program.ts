@@ -1,6 +1,4 @@
-/**
- * The thread that spec-thread.ts starts: calls the functions of a module one after another, and answers each call once.
- */
+/** The thread that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
 import { parentPort, workerData } from "node:worker_threads";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { errorData } from "../error-data.ts";

@@ -148,10 +148,7 @@ export class Expander {
     }
   }
 
-  /**
-   * Yields the given states that lie on a shortest path to a violation. `above` has the marked states of the next
-   * level. `target` is the index of the violation.
-   */
+  /** Yields the states on shortest paths to violation number `target`. `above` has those of the next level. */
   *mark(
     blocks: Iterable<Uint8Array>,
     level: Level,

@@ -50,10 +50,7 @@ export function rowsWithin<T>(
   return rows.filter((row) => kept.has(row) || (!matters(row) && fits(row)));
 }
 
-/**
- * Truncates a text after the last line that fits, closes open code blocks and `<details>`, and adds a note. Returns ""
- * if not even the note fits.
- */
+/** Cuts a text at a line, closes open code blocks and `<details>`, and adds a note; "" if the note does not fit. */
 export function cutPage(text: string, bytesMax: number): string {
   if (bytesOf(text) <= bytesMax) return text;
   const note = `The rest is left out here, ${WHY_LEFT_OUT}.`;
