@@ -21,5 +21,5 @@ test("the constants of the loop are constants", () => {
 
 test("the thread that watches a search does not load Immutable.js", () => {
   const loads = (name: string) => loadedWith(name).includes('from "immutable/');
-  expect([loads("check/process-main.js"), loads("search/worker-thread.js")]).toEqual([false, true]);
+  expect([loads("check/run/process-main.js"), loads("search/worker-thread.js")]).toEqual([false, true]);
 });
