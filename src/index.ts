@@ -1,4 +1,4 @@
-/** The package: what a spec imports; `check` and `replay` for tests. */
+/** The package's main export: the API for writing specs, and `check` and `replay` for tests. */
 import "./guard/patches/index.ts";
 
 export { type CheckOptions, type CheckReport, check } from "./check.ts";

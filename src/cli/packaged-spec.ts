@@ -1,9 +1,8 @@
 /** Resolves the names of packaged specs, so that `dscheck raft` and `dscheck specs/raft.ts` work in any project. */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { displayPath } from "../check/load/bundle.ts";
 import { SPECS } from "../check/packaged.ts";
-import { slashed } from "../check/system/paths.ts";
+import { displayPath, slashed } from "../check/paths.ts";
 
 /** The commands whose positional arguments are all specs. */
 const OF_SPECS: ReadonlySet<string> = new Set([

@@ -1,7 +1,8 @@
 /** Collects the mutants of a spec's file and of the modules that it imports from the same package. */
 import { readFileSync } from "node:fs";
 import { oneLine } from "../check/errors.ts";
-import { type Bundle, bundle, displayPath } from "../check/load/bundle.ts";
+import { type Bundle, bundle } from "../check/load/bundle.ts";
+import { displayPath } from "../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";

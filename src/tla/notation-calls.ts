@@ -4,7 +4,7 @@
  * and the names bound outside follow, too.
  */
 import type { ActionDefinition } from "../spec/model/definitions.ts";
-import type { Shown } from "../spec/model/front-end.ts";
+import type { Shown } from "../spec/model/formulas.ts";
 import { NO_STATE } from "./compile/compiler.ts";
 import { attempt } from "./compile/runtime.ts";
 import type { Place } from "./errors.ts";

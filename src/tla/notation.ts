@@ -2,7 +2,9 @@
  * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
  * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
  */
-import type { FrontEnd, Shown } from "../spec/model/front-end.ts";
+
+import type { Shown } from "../spec/model/formulas.ts";
+import type { FrontEnd } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
 import { profileOf } from "./model/sampling-profile.ts";
 import type { TlaModel } from "./model/tla-model.ts";

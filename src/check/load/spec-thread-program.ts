@@ -1,6 +1,4 @@
-/**
- * The thread that spec-thread.ts starts: calls the functions of a module one after another, and answers each call once.
- */
+/** The thread that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
 import { parentPort, workerData } from "node:worker_threads";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { errorData } from "../error-data.ts";
@@ -15,7 +13,7 @@ const functions = import(module) as Promise<Readonly<Record<string, (...given: u
 /** Whether a call waits for its answer. */
 let isAsked = false;
 
-function tell(answer: ThreadAnswer): void {
+function send(answer: ThreadAnswer): void {
   if (!isAsked) return;
   isAsked = false;
   parentPort!.ref();
@@ -23,19 +21,18 @@ function tell(answer: ThreadAnswer): void {
 }
 
 function fail(error: unknown): void {
-  tell({ failed: errorData(error) });
+  send({ failed: errorData(error) });
 }
 
 beginSpecThread(calls, 0);
 useTemporaryRoot(scratch);
 parentPort!.on("message", ({ name, given }: ThreadCall) => {
   isAsked = true;
-  // If the spec awaits something that never happens, the thread now has nothing left to do, and `beforeExit` reports
-  // it.
+  // If the spec awaits a promise that never settles, the event loop now drains, and `beforeExit` reports the error.
   parentPort!.unref();
   functions
     .then((all) => all[name](...given))
-    .then((made) => tell({ answer: made }))
+    .then((made) => send({ answer: made }))
     .catch(fail);
 });
 function failStray(error: unknown): void {

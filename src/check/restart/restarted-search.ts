@@ -1,11 +1,7 @@
-/** A search that begins again within one check. */
 import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 
-/**
- * Returns the options of a search that begins where another may have left a checkpoint. `why`: what is wrong with a
- * checkpoint that was resumed.
- */
-export async function anew(
+/** Returns the options for restarting a search that may have left a checkpoint. `why` says what is wrong with it. */
+export async function restartOptions(
   options: SearchOptions,
   { onBegunAnew }: SearchHooks,
   why = "has Sets or Maps that must be stored in another way",

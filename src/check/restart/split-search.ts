@@ -1,17 +1,17 @@
 /**
- * A search that splits slow Sets and Maps. It begins on whole values, and anew when the workers want variables split. If
- * the split search meets what it cannot do, a broken rule or another second opinion, the search on whole values decides,
- * and the result says why.
+ * A search that splits slow Sets and Maps. It starts with whole values, and restarts when the workers ask for a split.
+ * If the split search fails (an unsupported operation, a spec error, a failed cross-check), a search with whole values
+ * decides the verdict, and `whyWhole` in the result gives the reason.
  */
 import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
 import { search } from "../../search/search.ts";
-import { anew } from "./restarted-search.ts";
+import { restartOptions } from "./restarted-search.ts";
 
 /**
- * Variables are split when they have so many values in one level, or fewer under symmetry. To begin anew costs as much as to
- * search these.
+ * A variable is split once it has this many values in one level (fewer under symmetry). A restart costs about as much
+ * as searching that many values.
  */
 const VALUES_MIN = 80;
 
@@ -20,7 +20,7 @@ export async function splitSearch(
   options: SearchOptions,
   given: SearchHooks,
 ): Promise<SearchResult> {
-  // A sample is chosen by the hashes of parts, so a seed would choose other states.
+  // A simulation samples by the hashes of parts, so splitting would change the states that a seed selects.
   if (options.sample !== undefined) return search(spec, options, given);
   const hooks = { startedAt: performance.now(), ...given };
   const { checkpoint } = options;
@@ -34,7 +34,7 @@ export async function splitSearch(
   if (options.split === false) return search(spec, options, hooks);
   const found = await orPlans(search(spec, { ...options, splitFrom: VALUES_MIN }, hooks));
   return found instanceof SplitWanted
-    ? searchBy(found.plans, spec, await anew(options, hooks), hooks)
+    ? searchBy(found.plans, spec, await restartOptions(options, hooks), hooks)
     : found;
 }
 
@@ -45,16 +45,17 @@ async function searchBy(
   hooks: SearchHooks,
 ): Promise<SearchResult> {
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
-  if (found instanceof SplitWanted) return searchBy(found.plans, spec, await anew(options, hooks), hooks);
-  // Any other failure may come of splitting: the model may be too large, or make steps that the spec does not have.
+  if (found instanceof SplitWanted)
+    return searchBy(found.plans, spec, await restartOptions(options, hooks), hooks);
+  // Splitting may have caused any other failure: the split model may be too large, or have steps that the spec lacks.
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
-    ...(await search(spec, stayingWhole(await anew(options, hooks)), hooks)),
+    ...(await search(spec, stayingWhole(await restartOptions(options, hooks)), hooks)),
     whyWhole: found.failure,
   };
 }
 
-/** Without this mark, each resumption would split, fail and begin anew, and a search in short runs might never end. */
+/** Marks the checkpoint as unsplit. Otherwise each resumed run would split, fail and restart, perhaps forever. */
 function stayingWhole(options: SearchOptions): SearchOptions {
   const { checkpoint } = options;
   return checkpoint === undefined ? options : { ...options, checkpoint: { ...checkpoint, staysWhole: true } };

@@ -1,36 +1,34 @@
 /**
- * Breadth-first search whose levels are kept by a cluster. The cluster expands a level with as many processes as it
- * likes, and makes the states that are new the next level. What it has committed is kept, whatever becomes of the
- * processes. This file decides what is done next; it sees no states.
+ * The control loop of a breadth-first search on a cluster. The cluster stores the levels, expands each with any number
+ * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
-
 import { CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { SearchFailure, SearchOptions, SearchResult } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
 import { resultOf } from "../../search/summary.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { type Counted, NOTHING, type Progressed, sumOf } from "./counted.ts";
+import { type Counted, NOTHING, type Progressed, sumOf } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
 import type { Found } from "./level-tables.ts";
 
-/** The cluster that keeps the levels. Each answer is about a level as a whole. */
+/** The cluster that stores the levels. Each operation applies to a whole level. */
 export interface Cluster {
-  /** Returns what was committed before, for a search that is resumed; null if there is nothing. */
+  /** Returns the last committed progress, for resuming a search; null if there is none. */
   committed(): Promise<Progressed | null>;
   /** The number of partitions that states are divided into, by a hash of their content. */
   readonly partitions: number;
   /** Writes the first level. */
   begin(blocks: readonly Found[]): Promise<void>;
-  /** Expands a level, and writes the next one. If it is asked again, it writes the same. */
+  /** Expands a level and writes the next one. Idempotent. */
   expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }>;
-  /** Stores how far the search has come. A search that is resumed goes on from here. */
+  /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
-  /** Returns the states of a level that are on shortest ways to a finding. `above`: those of the next level. */
+  /** Returns the states of a level that lie on shortest paths to a violation. `above` has those of the next level. */
   mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
 }
 
-/** The methods of `Coordinator`, which may be in a thread of its own. */
-export interface AskedHead {
+/** The methods of `Coordinator`, made asynchronous because it may run in another thread. */
+export interface AsyncCoordinator {
   begin(partitions: number): Promise<{ readonly blocks: readonly Found[]; readonly progressed: Progressed }>;
   endOf(progressed: Progressed): Promise<number | null>;
   targets(progressed: Progressed): Promise<number[]>;
@@ -45,7 +43,7 @@ export interface ClusterFound {
   readonly failure: SearchFailure | null;
 }
 
-/** Returns the result in the form that every search has. */
+/** Converts the cluster's findings into an ordinary SearchResult. */
 export function resultOnCluster(
   found: ClusterFound,
   options: SearchOptions,
@@ -57,11 +55,11 @@ export function resultOnCluster(
 
 export async function searchOn(
   cluster: Cluster,
-  head: AskedHead,
+  coordinator: AsyncCoordinator,
   onLevel: (progressed: Progressed) => void = () => {},
 ): Promise<ClusterFound> {
-  let progressed = (await cluster.committed()) ?? (await begun(cluster, head));
-  let stop = await head.endOf(progressed);
+  let progressed = (await cluster.committed()) ?? (await begun(cluster, coordinator));
+  let stop = await coordinator.endOf(progressed);
   while (stop === null) {
     onLevel(progressed);
     const { levels, notes } = progressed;
@@ -70,20 +68,20 @@ export async function searchOn(
     progressed = { ...sum, levels: [...levels, stateCount] };
     if (sum.failure !== null) return { outcomes: null, violations: [], failure: sum.failure };
     await cluster.commit(progressed);
-    stop = await head.endOf(progressed);
+    stop = await coordinator.endOf(progressed);
   }
   const violations: Violation[] = [];
-  for (const [target, levelDepth] of (await head.targets(progressed)).entries()) {
+  for (const [target, levelDepth] of (await coordinator.targets(progressed)).entries()) {
     const marked: (readonly Marked[])[] = [];
     for (let depth = levelDepth; depth >= 0; depth--)
       marked.unshift(await cluster.mark({ depth, notes: progressed.notes }, target, marked[0] ?? []));
-    violations.push(await head.explain(progressed, target, marked));
+    violations.push(await coordinator.explain(progressed, target, marked));
   }
-  return { outcomes: await head.outcomes(progressed, stop), violations, failure: null };
+  return { outcomes: await coordinator.outcomes(progressed, stop), violations, failure: null };
 }
 
-async function begun(cluster: Cluster, head: AskedHead): Promise<Progressed> {
-  const { blocks, progressed } = await head.begin(cluster.partitions);
+async function begun(cluster: Cluster, coordinator: AsyncCoordinator): Promise<Progressed> {
+  const { blocks, progressed } = await coordinator.begin(cluster.partitions);
   await cluster.begin(blocks);
   await cluster.commit(progressed);
   return progressed;

@@ -1,10 +1,8 @@
 /**
- * The coordinator of a search on a cluster. It has no states but the first ones and those of traces. It says where the
- * search begins, whether it goes on, and what it has found.
+ * Coordinates a search on a cluster: computes the initial states, decides when to stop, and builds the results. It
+ * stores only the initial states and the states on paths to violations.
  */
-
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
-import { Findings } from "../../engine/properties/findings.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { initialStates, refuseAllOutside } from "../../search/bfs/initial-states.ts";
@@ -17,7 +15,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
-import type { Progressed } from "./counted.ts";
+import type { Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
 import { type Found, LevelTables } from "./level-tables.ts";
 
@@ -48,7 +46,7 @@ export class Coordinator {
     if (specErrors.first !== null) throw specErrors.first.error;
     refuseAllOutside(engine, inside.length);
     const representatives = inside.map((ids) => space.canonicalizer.representative(ids, memory.arena));
-    this.#store(representatives);
+    tables.replaceAll(representatives);
     const { roots } = space.table;
     const stats = memory.stats.map((_, at) => (at === STATS.generated ? states.length : 0));
     return {
@@ -57,26 +55,14 @@ export class Coordinator {
         stats: [...stats],
         boundsHit: control[CONTROL.boundsHit],
         returnedSame: false,
-        notes: [...this.#notes],
+        notes: [...this.#tables.notes],
         failure: null,
         levels: [roots.idCount],
       },
     };
   }
 
-  /** Stores states in this order, each once. */
-  #store(states: readonly Int32Array[]): void {
-    const tables = this.#tables;
-    do tables.empty();
-    while (!states.every((ids) => tables.insertAll(ids)));
-  }
-
-  get #notes(): Int32Array {
-    const { model, memory, findingsAt } = this.#tables.engine;
-    return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
-  }
-
-  /** Takes over what all processes have counted and found. */
+  /** Loads the totals and findings of all processes into the local engine. */
   #know({ levels, stats, notes, boundsHit, returnedSame }: Progressed): void {
     const { memory } = this.#tables.engine;
     const { control } = memory;
@@ -86,10 +72,10 @@ export class Coordinator {
     control[CONTROL.levelCount] = levels.length;
     control[CONTROL.boundsHit] = boundsHit;
     control[CONTROL.returnedSame] = returnedSame ? 1 : 0;
-    this.#notes.set(notes);
+    this.#tables.notes.set(notes);
   }
 
-  /** Returns why the search ends at the level that it has reached (see STOP), or null if it goes on. */
+  /** Returns the reason to stop at the current level (see STOP), or null to continue. */
   endOf(progressed: Progressed): number | null {
     this.#know(progressed);
     const { levels } = progressed;
@@ -100,14 +86,14 @@ export class Coordinator {
     return levels.length - 1 === depthMax ? STOP.depth : null;
   }
 
-  /** Returns the violations to be explained: for each the depth of the level that shows it, -1 for initial states. */
+  /** For each violation that needs a trace, returns the depth of the level that shows it; -1 for an initial state. */
   targets(progressed: Progressed): number[] {
     this.#know(progressed);
     const depths = this.#tables.engine.findings.violations().map(({ levelDepth }) => levelDepth);
     return this.#options.keepGoing ? depths : depths.slice(0, 1);
   }
 
-  /** Explains a violation. `marked`: for each depth, the states on all shortest ways to it. */
+  /** Builds the trace of a violation. `marked` has, for each depth, the states on all shortest paths to it. */
   explain(progressed: Progressed, target: number, marked: readonly (readonly Marked[])[]): Violation {
     this.#know(progressed);
     const { engine } = this.#tables;
@@ -123,7 +109,7 @@ export class Coordinator {
       starts.push(states.length);
     }
     const marks = marked.flatMap((blocks) => blocks.flatMap((one) => [...one.marks]));
-    this.#store(states);
+    this.#tables.replaceAll(states);
     const { violation, path } = explained(findings.violations()[target], {
       ...engine,
       initialStates: initialStates(engine),
@@ -139,13 +125,13 @@ export class Coordinator {
   }
 
   /**
-   * Returns the outcomes of the search. They lack what only all states or all values of variables would show: what kept
-   * growing, warnings about the spec, and the number of stored bytes.
+   * Returns the outcomes of the search. They omit the figures that need all states or values in one process: growing
+   * variables, warnings about the spec, and the number of stored bytes.
    */
   outcomes(progressed: Progressed, stop: number): Outcomes {
     this.#know(progressed);
     this.#tables.engine.memory.control[CONTROL.stoppedBy] = stop;
-    const told = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
-    return { ...this.#resultData.outcomes(told), specWarnings: [], whyNever: {} };
+    const omitted = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
+    return { ...this.#resultData.outcomes(omitted), specWarnings: [], whyNever: {} };
   }
 }

@@ -1,14 +1,11 @@
 /**
- * Expands states of a level for a cluster. States come in as blocks. Their successors go out in as many partitions as
- * wanted, by a hash of their content. The expander remembers how the spec behaves, and never which states it gave out:
- * if an answer is lost and the cluster asks again, it gets the same.
+ * Expands blocks of states for a cluster, and partitions the successors by a hash of their content. The expander caches
+ * transitions, but never which states it has emitted, so a retried task gets the same answer.
  *
- * A check is skipped if a step changes nothing that the check has ever read (checks.ts). What it has read is known to
- * the process that checked the state before the step. That may have been another one, so every state is checked when it
- * comes in.
+ * The engine skips a check if a step changes nothing that the check has ever read (checks.ts). Those reads are known
+ * only to the process that checked the parent state, which may be another one. So every incoming state is rechecked.
  */
-
-import { type Finding, Findings } from "../../engine/properties/findings.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { BreadthFirst } from "../../search/bfs/breadth-first.ts";
@@ -17,22 +14,21 @@ import type { SearchOptions } from "../../search/result.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Counted } from "./counted.ts";
-import { type Found, LevelTables } from "./level-tables.ts";
+import { LevelTables } from "./level-tables.ts";
 
-/** Largest number of states that are expanded before their successors are given out. */
+/** The maximum number of states to expand before their successors are emitted. */
 const STATES_MAX = 2 ** 17;
 
-/** Largest share of the tables for the states to be expanded. The rest is for their successors. */
+/** The maximum share of the tables for the states being expanded. The rest is for their successors. */
 const SOURCE_SHARE = 0.25;
 
-/** A level to be expanded, and what was found before it. */
+/** A level to expand, and the findings of earlier levels (see `Counted.notes`). */
 export interface Level {
   readonly depth: number;
   readonly notes: readonly number[];
 }
 
-/** States on shortest ways to a finding, and their marks; see marking.ts. */
+/** States on shortest paths to a finding, and their marks; see marking.ts. */
 export interface Marked {
   readonly block: Uint8Array;
   readonly marks: Uint8Array;
@@ -61,10 +57,7 @@ export class Expander {
     return roots.idCount >= roots.room || inner.idCount >= inner.room;
   }
 
-  /**
-   * Expands states. Each successor is in one of the blocks that it yields, or is one of the given states. `partitions`:
-   * the number of partitions that successors are divided into.
-   */
+  /** Yields the successors of the given states in blocks by partition. It may omit successors that are given states. */
   *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
     const { engine, specErrors } = this.#tables;
     const { control, stats } = engine.memory;
@@ -82,30 +75,22 @@ export class Expander {
       stats: [...stats],
       boundsHit: control[CONTROL.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
-      notes: [...this.#notes],
+      notes: [...this.#tables.notes],
       failure: null,
     };
-  }
-
-  get #notes(): Int32Array {
-    const { model, memory, findingsAt } = this.#tables.engine;
-    return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
   }
 
   #begin({ depth, notes }: Level): void {
     const { memory, checks, findings } = this.#tables.engine;
     memory.control[CONTROL.depth] = depth;
     memory.control[CONTROL.onDisk] = 0;
-    this.#notes.fill(0);
-    this.#notes.set(notes);
+    this.#tables.notes.fill(0);
+    this.#tables.notes.set(notes);
     for (const check of checks.all) check.active = check.kind !== "reachable" || check.property!.expected;
     findings.retire();
   }
 
-  /**
-   * Expands the first of the states until the tables are full, and returns the others. In the tables successors come
-   * after the expanded states.
-   */
+  /** Expands states until the tables are full, and returns the rest. Successors are stored after their sources. */
   #expandSome(states: Int32Array): Int32Array {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -114,7 +99,7 @@ export class Expander {
     const count = Math.min(states.length / length, STATES_MAX, Math.floor(SOURCE_SHARE * roots.room));
     const first = states.subarray(0, count * length);
     this.#check(first);
-    this.#store(first);
+    tables.replaceAll([first]);
     takeRange(memory, 0, roots.idCount);
     const rest = this.#run(this.#breadthFirst);
     if (rest.length === 0) return states.subarray(count * length);
@@ -125,32 +110,22 @@ export class Expander {
     return left;
   }
 
-  /**
-   * Checks states that come in, so that what any check reads in them is noted. No check may find anything that was not
-   * found when the states were new.
-   */
+  /** Rechecks incoming states to record the checks' reads. A new finding here means that the spec is impure. */
   #check(states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;
-    const before = this.#notes.slice();
+    const before = this.#tables.notes.slice();
     for (let at = 0; at < states.length; at += length)
       if (!findings.checkInitial(states.subarray(at, at + length)))
         throw new Error("a state to be expanded is outside the constraints");
-    if (this.#notes.some((note, at) => note !== before[at]))
+    if (this.#tables.notes.some((note, at) => note !== before[at]))
       throw new RuleError(
         "a property was broken in a state in which it had held: it must not read time, Math.random or module variables, and must treat interchangeable ids alike",
       );
     this.#tables.forgetOutdated();
   }
 
-  /** Empties the tables and stores states, under a layout that has room for them. */
-  #store(states: Int32Array): void {
-    const tables = this.#tables;
-    do tables.empty();
-    while (!tables.insertAll(states));
-  }
-
-  /** Expands the states of the range. Returns those for which there was no room. */
+  /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
   #run(pass: BreadthFirst | Marking): number[] {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -172,12 +147,7 @@ export class Expander {
     }
   }
 
-  // --- marking ---------------------------------------------------------------------------------------
-
-  /**
-   * Yields those of the states that are on a shortest way to a finding. `above`: those of the next level. `target`: the
-   * position of the finding among the violations.
-   */
+  /** Yields the states on shortest paths to violation number `target`. `above` has those of the next level. */
   *mark(
     blocks: Iterable<Uint8Array>,
     level: Level,
@@ -191,7 +161,7 @@ export class Expander {
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[CONTROL.targetDepth] = finding.levelDepth;
-    // In the tables the states of the level come after those of the next level, as if they were read from disk.
+    // This level is stored after the next level, which is the order that marking expects of states from disk.
     control[CONTROL.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
@@ -202,7 +172,7 @@ export class Expander {
     }
   }
 
-  /** Notes what the check reads in the states before the step that breaks it. */
+  /** Records what the violated check reads in the states before the violating step. */
   #noteReads({ check }: Finding, states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;

@@ -1,6 +1,6 @@
 /** Formats the report of a check with the colours and width of standard output. */
 import { documentPath } from "../../check/documents.ts";
-import type { ReportInput } from "../../report/kinds.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { paint, width } from "../terminal.ts";
 
 export async function terminalText(

@@ -14,11 +14,12 @@ import { basename, join } from "node:path";
 import { LOCK, lockCheckpoint } from "../../check/checkpoints/checkpoint-lock.ts";
 import { aboutIn } from "../../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
-import { codeHash, environmentHashes, hashOf } from "../../check/content-hash.ts";
-import { bundleSpec, displayPath } from "../../check/load/bundle.ts";
+import { otherSearches, ownDirectory } from "../../check/checkpoints/versions.ts";
+import { bundleSpec } from "../../check/load/bundle.ts";
+import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { displayPath } from "../../check/paths.ts";
 import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
-import { otherSearches, ownDirectory } from "../../check/upgrade/versions.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {

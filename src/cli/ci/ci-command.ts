@@ -2,10 +2,9 @@
 
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { realPath } from "../../check/system/paths.ts";
 import { packageVersion } from "../../check/version.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { plural } from "../../report/layout.ts";

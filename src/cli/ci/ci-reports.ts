@@ -13,10 +13,9 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { displayPath } from "../../check/load/bundle.ts";
-import { pathInside, slashed } from "../../check/system/paths.ts";
+import { displayPath, pathInside, slashed } from "../../check/paths.ts";
+import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
-import { REPORT_KINDS, reportFiles } from "../../report/kinds.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";

@@ -5,13 +5,13 @@
 
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { displayPath } from "../../check/load/bundle.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import { displayPath } from "../../check/paths.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
-import { failedInput } from "../../report/failed-run.ts";
-import type { ReportInput } from "../../report/kinds.ts";
+import { failedInput } from "../../report/formats/failed-run.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/text.ts";
 import { warningText } from "../../report/warnings.ts";

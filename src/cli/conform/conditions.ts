@@ -5,7 +5,8 @@
  * A condition is the test of an `if` or `? :`, or the left side of `&&`. In a test, `a || b` and `a && b` are two
  * conditions. Each is wrapped in a call that returns its value. No line moves, so the source map stays valid.
  */
-import { type Bundle, sourcePlace } from "../../check/load/bundle.ts";
+import type { Bundle } from "../../check/load/bundle.ts";
+import { sourcePlace } from "../../check/load/source-map.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
 import { afterEdits } from "../../guard/lint/edits.ts";

@@ -1,7 +1,7 @@
 /** Expands `*` and `?` in the names of logs, because Windows shells leave that to the program. */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { slashed } from "../../check/system/paths.ts";
+import { slashed } from "../../check/paths.ts";
 import { namesIn } from "../files.ts";
 
 /** Returns the sorted files that match `word`, or `word` itself if it names a file or matches nothing. */

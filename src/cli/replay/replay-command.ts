@@ -40,7 +40,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
 
 /** Rejects reports of a whole check: they need state counts and verdicts, which a single trace cannot provide. */
 async function checkTargets(targets: readonly Target[]): Promise<void> {
-  const { REPORT_KINDS } = await import("../../report/kinds.ts");
+  const { REPORT_KINDS } = await import("../../report/formats/kinds.ts");
   const ofTraces = Object.keys(REPORT_KINDS).filter(
     (kind) => REPORT_KINDS[kind].of === "trace" || SHOWS_TRACES.includes(kind),
   );

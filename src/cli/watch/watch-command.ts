@@ -7,15 +7,17 @@
  */
 
 import { existsSync } from "node:fs";
-import type { VariablesRead } from "../../check/content-hash.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, writeInternalError } from "../../check/errors.ts";
-import type { FinishedRun } from "../../check/in-this-process.ts";
-import { bundledFiles, displayPath, specPath } from "../../check/load/bundle.ts";
+import { bundledFiles } from "../../check/load/bundle.ts";
+import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { OPTION_ROWS } from "../../check/options/option-table.ts";
 import { type CheckedOptions, checkOptions, wrongOption } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/process.ts";
+import { displayPath } from "../../check/paths.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";

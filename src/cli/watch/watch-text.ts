@@ -3,7 +3,7 @@
  * from the previous run, or a single line if there is none. Time, memory and line numbers are ignored.
  */
 
-import type { FinishedRun } from "../../check/in-this-process.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/text.ts";

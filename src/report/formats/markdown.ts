@@ -1,31 +1,28 @@
 /**
- * A run as a page for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment: the verdict, the properties, each
- * trace as a table and as a diagram, and the command to run it again. GitHub drops a summary of more than 1 MiB, so
- * what there is no room for is left out, and the page says so: diagrams first, then initial states, then steps from the
- * middle of a trace.
+ * A run as Markdown, for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment. GitHub drops a summary over 1 MiB,
+ * so a larger page omits, with a note: first diagrams, then initial states, then steps from the middle of a trace.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
-import type { ReportInput } from "../kinds.ts";
 import { afterLast, fairRows, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
-import { shortTitle } from "../text/remarks.ts";
+import { actionSummary, changeSummaries, messageSummary, readSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/text.ts";
 import { stateLines } from "../text/trace-text.ts";
-import { toldAction, toldChanges, toldMessage, toldReads } from "../told.ts";
 import { warningsOf } from "../warnings.ts";
+import type { ReportInput } from "./kinds.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
+import { shortTitle } from "./remarks.ts";
 
 const CELL_MAX = 2_000;
-/** What is said of steps, a diagram and an initial state that are left out. */
+/** Room reserved for the notes about omitted steps, diagrams and initial states. */
 const NOTES_BYTES = 1_000;
 
-/** `bytesMax`: of the whole page. */
 export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX): string {
   const { violations } = input.result;
   const before = head(input, bytesMax / 8);
@@ -35,9 +32,9 @@ export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX)
     runAgain(input),
   ].filter((block) => block !== "");
   const room = bytesMax - bytesOf([before, ...after].join("\n\n")) - NOTES_BYTES;
-  const told = blocksWithin(violations, room, (violation, share) => violationBlock(violation, input, share));
-  const others = leftOut(violations.length - told.length, "more counterexample");
-  return cutPage(`${[before, ...told, ...others, ...after].join("\n\n")}\n`, bytesMax);
+  const shown = blocksWithin(violations, room, (violation, share) => violationBlock(violation, input, share));
+  const others = leftOut(violations.length - shown.length, "more counterexample");
+  return cutPage(`${[before, ...shown, ...others, ...after].join("\n\n")}\n`, bytesMax);
 }
 
 function leftOut(count: number, what: string): string[] {
@@ -76,11 +73,11 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     ({ message, location }) =>
       `Warning: ${escaped(cutLine(message))}${location === null ? "" : ` ${placeCode(location, sourceRoot)}`}`,
   );
-  const told = rowsWithin(warnings, room, (text) => text);
+  const shown = rowsWithin(warnings, room, (text) => text);
   return [
     `## ${escaped(run.spec)}: ${result.verdict === "failed" ? "failed" : escaped(result.verdict)}`,
     "",
-    ...[...told, ...leftOut(warnings.length - told.length, "more warning")].flatMap((text) => [text, ""]),
+    ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",
     ...table(["", ""], rows),
@@ -94,7 +91,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     const kind = isInitial ? "initial states only" : declared;
     const place = run.declared.properties.find((property) => property.name === name)?.location ?? null;
     const reached = steps.get(name) ?? null;
-    const told =
+    const shown =
       verdict === "reached" && reached !== null
         ? `reached in ${plural(reached, "step")}`
         : verdict === "holds" && isInitial
@@ -104,7 +101,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
     return [
       code(name),
       kind === "step" ? "step property" : kind,
-      loud ? `**${told}**` : told,
+      loud ? `**${shown}**` : shown,
       escaped(run.meanings[name] ?? ""),
       place === null ? "" : placeCode(place, sourceRoot),
     ];
@@ -137,8 +134,6 @@ function runAgain({ run }: ReportInput): string {
   return ["To run this again:", "", `${fence}sh`, run.command, fence].join("\n");
 }
 
-// --- a counterexample ------------------------------------------------------------------------------
-
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {
   const { run, sourceRoot } = input;
   const { trace, location, ending } = violation;
@@ -165,7 +160,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const after = ending === undefined ? [] : ["", `After step ${last}: ${afterLast(ending, last)}.`];
   let left = room - bytesOf([...lines, legend, ...why].join("\n")) - NOTES_BYTES;
   const stepBytes = bytesOf(rows.map(rowText).join("\n"));
-  // The steps say most. What is beside them may take some of their room, and else has what they leave.
+  // The steps matter most. Another block is kept only if it needs at most a quarter of the room, or everything fits.
   const beside = (block: readonly string[], otherwise: string): readonly string[] => {
     const bytes = bytesOf(block.join("\n"));
     if (bytes > left / 4 && bytes + stepBytes > left) return [otherwise];
@@ -218,19 +213,19 @@ function stepRow(
 ): string[] {
   const mark = `${step.relevant && before !== undefined ? "\\*" : ""}${step.fault ? "!" : ""}${isRepeated ? "↻" : ""}`;
   const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => `${word} ${code(toldMessage(message, run))}`),
+    step[word].map((message) => `${word} ${code(messageSummary(message, run))}`),
   );
-  const changes = toldChanges(step, before, run).map(({ path, text }) => `${code(path)}: ${code(text)}`);
+  const changes = changeSummaries(step, before, run).map(({ path, text }) => `${code(path)}: ${code(text)}`);
   return [
     mark === "" ? "" : `**${mark}**`,
     String(step.step),
-    step.action === null ? escaped(toldAction(step)) : code(step.action),
+    step.action === null ? escaped(actionSummary(step)) : code(step.action),
     joined(messages),
     joined(changes),
   ];
 }
 
-/** Lines of one cell, as many as may stand there. */
+/** Joins the lines of a table cell, and drops those that exceed its size. */
 function joined(texts: readonly string[]): string {
   let length = 0;
   const kept = texts.filter((text) => {
@@ -242,7 +237,7 @@ function joined(texts: readonly string[]): string {
   );
 }
 
-/** As many rows of the beginning and of the end as there is room for: half each. */
+/** Keeps as many of the first and the last rows as fit, with half of the room for each end. */
 function keep(
   rows: readonly (readonly string[])[],
   room: number,
@@ -269,7 +264,7 @@ const WHY: Partial<Record<Violation["kind"], string>> = {
 
 function whyLines(violation: Violation, run: ReportInput["run"], room: number): string[] {
   if (violation.ending !== undefined) return whyFairLines(violation.ending, room);
-  const reads = toldReads(violation, run);
+  const reads = readSummaries(violation, run);
   if (reads.length === 0) return [];
   const rows = reads.map(({ what, value, writtenAt }) => [
     code(what),
@@ -289,13 +284,11 @@ function whyFairLines(ending: Ending, room: number): string[] {
   return ["Why this run is fair:", "", ...tableWithin(["Must go on", ""], rows, room)];
 }
 
-// --- Markdown --------------------------------------------------------------------------------------
-
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
   return [rowText(header), rowText(header.map(() => "---")), ...rows.map(rowText)];
 }
 
-/** With as many rows as there is room for, those that matter first. */
+/** Returns a table with as many rows as fit, preferring the rows for which `matters` is true. */
 function tableWithin(
   header: readonly string[],
   rows: readonly (readonly string[])[],
@@ -315,25 +308,23 @@ function cutLine(text: string): string {
   return text.length <= CELL_MAX ? text : `${text.slice(0, CELL_MAX)}… (${grouped(text.length)} characters)`;
 }
 
-/** A value as it is: no markup, no mention of people, no cell's end. */
+/** Formats a value as code, so that it cannot contain markup, mention a user, or end a table cell. */
 function code(text: string): string {
-  const kept =
-    text.length <= CELL_MAX ? text : `${text.slice(0, CELL_MAX)}… (${grouped(text.length)} characters)`;
-  return `<code>${escaped(kept)}</code>`;
+  return `<code>${escaped(cutLine(text))}</code>`;
 }
 
 function placeCode({ file, line }: Place, sourceRoot: SourceRoot | undefined): string {
   return code(`${repositoryPath(file, sourceRoot)}:${line}`);
 }
 
-/** Every character with a meaning in Markdown or HTML by its number, so that it has none. */
+/** Replaces each character that is special in Markdown or HTML by its numeric entity. */
 function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s+/g, " ")
     .replaceAll(/[&<>|`*_[\]~#@\\$!]/g, (char) => `&#${char.codePointAt(0)};`);
 }
 
-/** Longer than any run of backticks inside. */
+/** Returns a code fence that is longer than any sequence of backticks in `text`. */
 function fenceFor(text: string): string {
   const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
   return "`".repeat(longest + 1);

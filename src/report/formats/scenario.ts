@@ -1,13 +1,13 @@
 /**
- * A trace as a scenario file: its steps by their texts, with a message or a place where a text fits several, all
- * parameters (so that it stays the same trace when a default changes), and what it shows as the claim.
+ * A trace as a scenario file. Ambiguous steps get their arguments or a choice number, and the violation becomes the
+ * claim. All parameters are written out, so that the trace stays the same when a default changes.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
-import { comment } from "./vitest.ts";
+import { choiceFields, comment } from "./vitest.ts";
 
 export function scenarioFile(run: RunInfo, violation: Violation, specPath: string): string {
   const { kind, property, trace, ending } = violation;
@@ -39,20 +39,11 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
 function stepLines({ action, choice }: TraceStep): string[] {
   const text = scalar(action ?? "");
   if (choice === null) return [`  - ${text}`];
-  const { arguments: given, place } = choice;
-  const message = given?.message;
-  return [
-    `  - action: ${text}`,
-    ...(given === null
-      ? []
-      : message !== undefined && Object.keys(given).length === 1
-        ? [`    message: ${flow(message)}`]
-        : [`    arguments: ${flow(given)}`]),
-    ...(place === null ? [] : [`    choice: ${place}`]),
-  ];
+  const fields = Object.entries(choiceFields(choice)).map(([name, value]) => `    ${name}: ${flow(value)}`);
+  return [`  - action: ${text}`, ...fields];
 }
 
-/** A value on one line, as YAML's flow style: JSON, but for words that need no quotes. */
+/** Formats a value in YAML's flow style: like JSON on one line, but plain words are not quoted. */
 export function flow(value: Itf): string {
   if (Array.isArray(value)) return `[${value.map(flow).join(", ")}]`;
   if (typeof value === "object" && value !== null) {
@@ -68,7 +59,7 @@ function word(text: string): string {
   return /^[A-Za-z_][\w-]*$/.test(text) && !OTHERWISE.test(text) ? text : JSON.stringify(text);
 }
 
-/** A text that has a line, or the rest of it, for itself. */
+/** Formats a string as a YAML scalar that fills the rest of its line. Quotes it only if needed. */
 function scalar(text: string): string {
   return /^[A-Za-z_.][\w./-]*(?:\([\w>, -]*\)|:[A-Za-z_]\w*)?$/.test(text) && !OTHERWISE.test(text)
     ? text

@@ -1,6 +1,6 @@
 /**
- * A trace as a vitest test: takes the steps through the spec as it is then, states what each did, and claims what
- * the trace shows. It passes while the spec has the bug, and fails at the first thing that is different.
+ * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
+ * test passes while the spec has the bug, and fails at the first difference.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";
@@ -9,9 +9,9 @@ import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
-import { toldLines } from "./replay-json.ts";
+import { effectLines } from "./replay-json.ts";
 
-/** Not written as one word: packing replaces that one by the place of this module. */
+/** Written in pieces, because src/pack.js would otherwise replace the expression. */
 const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {
@@ -59,7 +59,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     ...trace.slice(1).flatMap((step, at) =>
       stepLines(
         step,
-        inNotation(run, () => toldLines(step, trace[at], run.networks)),
+        inNotation(run, () => effectLines(step, trace[at], run.networks)),
       ),
     ),
     ...failing,
@@ -71,20 +71,21 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
   return `${lines.join("\n")}\n`;
 }
 
-/** What is told of the run may have line breaks in values; a comment may not. */
+/** Returns a one-line comment that begins with `start`. Line breaks in the text become spaces. */
 export function comment(start: string, given: string): string {
   return `${start} ${printable(given.replace(/[\r\n\u2028\u2029]+/g, " "))}`;
 }
 
-/** A path with slashes as a relative URL: what would begin its query or fragment is encoded. */
+/** Converts a path with slashes to a relative URL, and encodes the characters that are special in URLs. */
 function relativeUrl(path: string): string {
-  // No relative path leads to another drive.
+  // The path is absolute if the spec is on another drive.
   if (isAbsolute(path)) return uriOf(path);
   return path.replaceAll(/[%?#"\\\s]/g, encodeURIComponent);
 }
 
-function stepLines(step: TraceStep, told: readonly string[]): string[] {
-  const list = told.length === 0 ? "[]" : `[\n${told.map((line) => `    ${text(line)},\n`).join("")}  ]`;
+function stepLines(step: TraceStep, effects: readonly string[]): string[] {
+  const list =
+    effects.length === 0 ? "[]" : `[\n${effects.map((line) => `    ${text(line)},\n`).join("")}  ]`;
   return [
     "",
     comment("  //", `${step.step}. ${step.action ?? ""}${step.fault ? " (a fault)" : ""}`),
@@ -93,11 +94,16 @@ function stepLines(step: TraceStep, told: readonly string[]): string[] {
 }
 
 function stepLiteral({ action, choice }: TraceStep): string {
-  if (choice === null) return text(action ?? "");
-  const { arguments: given, place } = choice;
+  return choice === null ? text(action ?? "") : literal({ action, ...choiceFields(choice) });
+}
+
+/** Returns the fields of a scenario's step that select it among the steps with the same name. */
+export function choiceFields({
+  arguments: given,
+  place,
+}: NonNullable<TraceStep["choice"]>): Record<string, Itf> {
   const message = given?.message;
-  const fields: Record<string, Itf> = {
-    action,
+  return {
     ...(given === null
       ? {}
       : message !== undefined && Object.keys(given).length === 1
@@ -105,7 +111,6 @@ function stepLiteral({ action, choice }: TraceStep): string {
         : { arguments: given }),
     ...(place === null ? {} : { choice: place }),
   };
-  return literal(fields);
 }
 
 function literal(value: Itf): string {

@@ -1,9 +1,7 @@
 /**
- * The report for people. First what was checked, then what failed and how, and last the lines that every
- * run ends with: warnings, the verdict in words, how much was explored, and, unless all is well, the command
- * that shows the same again. "Holds" is all it ever claims, within the bounds it names.
+ * The text report: what was checked, the counterexamples, and a summary with warnings, verdict, counts and, on failure,
+ * the command that reproduces the run. Its strongest claim is "holds", within the bounds that it names.
  */
-
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { goesOn, isTemporal } from "../lasso.ts";
@@ -11,22 +9,22 @@ import { bytes, capital, columns, duration, grouped, hang, listed, plural, unbro
 import { logLine } from "../printable.ts";
 import {
   assumedInWords,
+  dependencyText,
   type Expected,
   isComplete,
-  lostGround,
-  onIt,
   type RunInfo,
   sawAll,
+  unsoundReduction,
 } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { warningsOf, warningText } from "../warnings.ts";
-import { fasterModel } from "./faster.ts";
 import { faultsInWords } from "./faults-text.ts";
+import { speedAdvice } from "./speed-advice.ts";
 import { type TextOptions, thrower, violationLines } from "./trace-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";
 
-/** The whole report; ends with a line break. */
+/** Returns the whole report, ending with a line break. */
 export function textReport(
   run: RunInfo,
   result: SearchResult,
@@ -45,12 +43,12 @@ export function textReport(
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-/** Traces with more steps in all fill a screen, and what stands above them is out of sight when the run ends. */
+/** Traces with more steps than this in total fill a screen, so their summaries have scrolled away by the end. */
 const STEPS_SEEN = 8;
 const STORIES_MAX = 3;
 
-/** Why each property failed, in one sentence, to stand beside the verdict; nothing where it is still in sight. */
-function toldAgain(run: RunInfo, violations: readonly Violation[]): string[] {
+/** Repeats why each property failed, one sentence each, next to the verdict. Returns none for short traces. */
+function repeatedStories(run: RunInfo, violations: readonly Violation[]): string[] {
   if (violations.reduce((sum, { trace }) => sum + trace.length - 1, 0) <= STEPS_SEEN) return [];
   const stories = violations.flatMap((violation) => {
     const [first = ""] = violation.isCutShort === true ? [] : storyOf(violation, run);
@@ -76,12 +74,12 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width }: TextOp
   ];
 }
 
-/** All properties; after a violation not those that the search did not come to decide. */
+/** Lists the properties with their verdicts. After a violation, undecided properties are only counted. */
 function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: TextOptions): string[] {
   const steps = new Map(result.reached.map(({ property, steps }) => [property, steps]));
   const threw = new Set(result.violations.filter(isError).map((violation) => violation.property));
-  const told = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
-  const rows = told.map((property) => [
+  const shown = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
+  const rows = shown.map((property) => [
     property.name,
     property.role ??
       (property.isInitial
@@ -94,8 +92,8 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
       : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
   ]);
   const rest = result.properties.filter(({ verdict }) => verdict === "undecided").length;
-  // A search that stopped at a limit was not ended by the violation.
-  const why = lostGround(run, result);
+  // Suggest --continue only if the violation ended the search, and not a limit.
+  const why = unsoundReduction(run, result);
   const hint =
     why !== null
       ? `: ${why}`
@@ -106,7 +104,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
   return [paint.strong("Properties"), ...columns(rows, "  ", width), ...more];
 }
 
-/** As TLC's coverage, but of states rather than of expressions. */
+/** Lists the coverage of each action. Like TLC's coverage, but it counts states rather than expressions. */
 function actionLines({ coverage }: SearchResult, { paint, width }: TextOptions): string[] {
   const rows = Object.entries(coverage.actions).map(([name, { enabled, generated }]) => [
     name,
@@ -139,8 +137,6 @@ function propertyVerdict({ verdict, why }: PropertyResult, steps: number | null,
   }
 }
 
-// --- the lines that every run ends with ----------------------------------------------------------------
-
 function lastLines(
   run: RunInfo,
   result: SearchResult,
@@ -152,7 +148,7 @@ function lastLines(
   const good = result.verdict === "holds" || result.verdict === "holds-within";
   const unsure = result.verdict === "stopped";
   const colour = good ? paint.good : unsure ? paint.unsure : paint.bad;
-  // Above the verdict, because it is the verdict that they are about.
+  // Warnings go right above the verdict, because they qualify it.
   const warnings = warningsOf(run, result).flatMap((one) => hang("Warning   ", warningText(one), width));
   const verdict = hang("Verdict   ", verdictInWords(run, result), width);
   const lines = [...warnings.map(paint.unsure), ...verdict.map(colour)];
@@ -161,11 +157,11 @@ function lastLines(
       lines.push(...hang((at === 0 ? label : "").padEnd(10), text, width));
     });
   };
-  say("Why", toldAgain(run, result.violations));
+  say("Why", repeatedStories(run, result.violations));
   if (result.stopped !== null && TOO_LARGE.has(result.stopped.by))
     say("Smaller", [smallerModel(run, options)]);
   if (expected !== null) say("Expected", [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]);
-  // A search that failed or was interrupted may not know; then nothing is said rather than "none".
+  // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
   if (result.bounds.length > 0 || isComplete(result)) say("Bounds", [boundsInWords(result)]);
   if (run.faults !== undefined) say("Faults", faultsInWords(run.faults));
   say("Coverage", coverage(run, result));
@@ -177,7 +173,7 @@ function lastLines(
   ]);
   const levels = states.generated === 0 ? 0 : states.depth + 1;
   say("Depth", [`${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`]);
-  // For a small model the tables are larger than what is in them.
+  // In a small model the tables are mostly empty, so bytes per state would mislead.
   const perState =
     states.distinct < 10_000 || result.memory.bytesPerState === 0
       ? ""
@@ -193,7 +189,7 @@ function lastLines(
     ]);
   if (result.splitVariables !== undefined)
     say("Split", [`${listed(result.splitVariables)}: read and stored by key`]);
-  const faster = fasterModel(result, options.recipes);
+  const faster = speedAdvice(result, options.recipes);
   if (faster.length > 0) say("Faster", faster);
   if (!good || expected?.met === false)
     lines.push(
@@ -204,7 +200,7 @@ function lastLines(
   return lines;
 }
 
-/** Why a search stops whose model has more states than there is room or time for. */
+/** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
 
 function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
@@ -214,7 +210,7 @@ function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" 
   return `${networks.length === 0 ? "See" : ignore} "Specs that are fast" in ${recipes}.`;
 }
 
-/** The outcome, and the assumptions of the spec if it says that something was not found. */
+/** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = outcomeInWords(run, result);
   const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
@@ -223,7 +219,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   return [outcome, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
 }
 
-/** One sentence. A run that was cut off by a limit has no verdict and says so. */
+/** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */
 function outcomeInWords(run: RunInfo, result: SearchResult): string {
   const { failure, stopped, violations } = result;
   if (failure !== null) {
@@ -293,13 +289,13 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     const thrown = violation.message === "" ? "" : `: ${unbroken(violation.message).replace(/\.$/, "")}`;
     return `${KIND_IN_WORDS[violation.kind](violation)}${length}${thrown}`;
   });
-  const untold = properties.filter(
+  const untraced = properties.filter(
     ({ name, verdict }) => verdict === "violated" && !violations.some((v) => v.property === name),
   );
   const also =
-    untold.length === 0
+    untraced.length === 0
       ? ""
-      : ` Also violated: ${untold.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
+      : ` Also violated: ${untraced.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
   return `${word}: ${parts.join("; ")}.${also}`;
 }
 
@@ -358,7 +354,7 @@ function stoppedInWords(
   }
 }
 
-/** Temporal properties that only runs break which a bound ends: the protocol itself may go on, or not. */
+/** Describes temporal properties whose only counterexamples end at a bound, where the protocol might continue. */
 function undecidedInWords({ stopped }: SearchResult): string {
   const undecided = stopped?.undecided ?? [];
   const names = undecided.map(({ property }) => property);
@@ -382,7 +378,7 @@ function boundInWords({ name, kind, limit }: BoundResult): string {
   return `${name}${limit === null ? "" : `=${grouped(limit)}`}${what}`;
 }
 
-/** What the verdict does not speak about, and how reachability was shown. Warnings tell the rest of a whole search. */
+/** Lists what the verdict does not cover, and the reachable goals found. After a full search, warnings add the rest. */
 function coverage(run: RunInfo, result: SearchResult): string[] {
   const named = (verdict: PropertyResult["verdict"]): string[] =>
     result.properties.filter((property) => property.verdict === verdict).map((property) => property.name);
@@ -410,14 +406,14 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
   if (run.selected !== null)
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   for (const { property, reductions } of run.selected?.added ?? [])
-    texts.push(`${property} among them, which was not selected: ${onIt(reductions)}`);
+    texts.push(`${property} among them, which was not selected: ${dependencyText(reductions)}`);
   for (const { network, because } of result.ignoreOff ?? [])
     texts.push(`m.ignore(${network}) was off in this check: ${because}`);
   if (!run.deadlockChecked)
     texts.push(
       `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
     );
-  // Of a spec in TLA+ only those runs are audited that may treat model values differently.
+  // For a TLA+ spec, the audit covers only evaluations that may treat model values differently.
   if (result.audit !== undefined && (result.audit.runs > 0 || run.declared.notation === undefined)) {
     const { audited, runs } = result.audit;
     texts.push(
@@ -428,25 +424,25 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(
       `purity and symmetry were not audited (${run.trustsSymmetry ? "--trust-symmetry" : "--no-audit"})`,
     );
-  const opinion =
+  const crossCheck =
     run.view !== undefined
       ? `states with the same VIEW ${run.view} count as one; no second opinion`
       : run.hasLevel && result.inOrder === undefined
         ? 'no second opinion, as the spec uses TLCGet("level")'
-        : secondOpinion(result);
-  if (opinion !== null && !run.trustsSymmetry) texts.push(opinion);
+        : crossCheckText(result);
+  if (crossCheck !== null && !run.trustsSymmetry) texts.push(crossCheck);
   return texts;
 }
 
-function secondOpinion({ secondOpinion: opinion, states, inOrder }: SearchResult): string | null {
+function crossCheckText({ secondOpinion: crossCheck, states, inOrder }: SearchResult): string | null {
   if (states.generated === 0) return null;
-  if (opinion === null)
+  if (crossCheck === null)
     return inOrder === undefined ? "no second opinion, as not all states were in memory" : null;
-  if (opinion === undefined || opinion.states === 0) return null;
+  if (crossCheck === undefined || crossCheck.states === 0) return null;
   if (states.distinct === 1) return "second opinion: the only state agrees (safety only)";
   const looked =
-    opinion.states === states.distinct
+    crossCheck.states === states.distinct
       ? `all ${plural(states.distinct, "state")}`
-      : `${grouped(opinion.states)} of ${plural(states.distinct, "state")}${states.queued === 0 ? ", at all depths," : ""}`;
+      : `${grouped(crossCheck.states)} of ${plural(states.distinct, "state")}${states.queued === 0 ? ", at all depths," : ""}`;
   return `second opinion: ${looked} agree (safety only)`;
 }

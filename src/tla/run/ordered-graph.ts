@@ -4,7 +4,7 @@
  */
 
 import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
-import type { Decide, StateGraph } from "../../spec/model/front-end.ts";
+import type { Decide, StateGraph } from "../../spec/model/formulas.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { NoValue } from "../errors.ts";

@@ -4,7 +4,7 @@
  */
 
 import { UnsupportedError } from "../../spec/errors.ts";
-import type { Decide, GraphLasso, StateGraph } from "../../spec/model/front-end.ts";
+import type { Decide, GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
 import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";

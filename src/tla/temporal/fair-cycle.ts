@@ -7,7 +7,7 @@
  */
 
 import { IntList } from "../../spec/int-list.ts";
-import type { GraphLasso, StateGraph } from "../../spec/model/front-end.ts";
+import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";

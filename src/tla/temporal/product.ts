@@ -4,7 +4,7 @@
  */
 
 import { IntList } from "../../spec/int-list.ts";
-import type { StateGraph } from "../../spec/model/front-end.ts";
+import type { StateGraph } from "../../spec/model/formulas.ts";
 import type { Labelling, Truth } from "./labelling.ts";
 import type { Tableau } from "./tableau.ts";
 

@@ -5,7 +5,8 @@
 import { placing } from "../../spec/call-site.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import type { Decide, Remark } from "../../spec/model/front-end.ts";
+import type { Decide } from "../../spec/model/formulas.ts";
+import type { Remark } from "../../spec/model/front-end.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";

@@ -1,21 +1,18 @@
 /**
- * What a run has to say about places in the spec, one remark each: what failed, what could not be decided, and what
- * holds for a reason that a reader should know. SARIF and annotations are made of them.
- *
- * An expectation that was met (`--expect`) turns what it expected from errors into notices, as it does with the
- * exit code.
+ * Remarks are a run's findings, each with a location in the spec: failures, undecided properties and warnings. SARIF
+ * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import type { ReportInput } from "../kinds.ts";
 import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
-import { toldReads } from "../told.ts";
+import { readSummaries } from "../text/step-summary.ts";
+import { verdictInWords } from "../text/text.ts";
+import { headline } from "../text/trace-text.ts";
 import { levelOf, type WarningKind, warningsOf } from "../warnings.ts";
-import { verdictInWords } from "./text.ts";
-import { headline } from "./trace-text.ts";
+import type { ReportInput } from "./kinds.ts";
 
 export type RemarkKind =
   | "violated"
@@ -31,15 +28,15 @@ export type RemarkKind =
 export interface Remark {
   readonly kind: RemarkKind;
   readonly level: "error" | "warning" | "notice";
-  /** The property or the action; null when it is about the run. */
+  /** The name of the property or action; null if the remark is about the whole run. */
   readonly name: string | null;
   readonly title: string;
-  /** In sentences; several lines. */
+  /** Full sentences, on one or more lines. */
   readonly message: string;
-  /** Where the property or the action is declared; the first line of the spec when no place is known. */
+  /** Where the property or action is declared; the first line of the spec if that is unknown. */
   readonly place: Place;
   readonly violation: Violation | null;
-  /** Whether `--expect` asked for it. */
+  /** Whether `--expect` asked for this outcome. */
   readonly expected: boolean;
 }
 
@@ -151,7 +148,7 @@ function kindOf({ kind }: Violation): RemarkKind {
   return kind === "deadlock" || kind === "assertion" ? kind : "violated";
 }
 
-/** `ElectionSafety is violated after 7 steps`. */
+/** Returns the headline without a location: `Invariant ElectionSafety is violated after 7 steps`. */
 export function shortTitle(violation: Violation, run: RunInfo): string {
   return inNotation(run, () => headline({ ...violation, location: null }));
 }
@@ -160,7 +157,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   const { trace, kind, ending } = violation;
   const meaning = run.meanings[violation.property] ?? "";
   const story = storyOf(violation, run);
-  const reads = toldReads(violation, run).map(
+  const reads = readSummaries(violation, run).map(
     ({ what, value, writtenAt }) =>
       `${what} is ${value} (${writtenAt === 0 ? "initial value" : `since step ${writtenAt}`})`,
   );
@@ -170,7 +167,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
     kind === "deadlock" ? "" : sentence(meaning),
     sentence(violation.message),
     ending !== undefined
-      ? toldEnding(ending, trace)
+      ? endingText(ending, trace)
       : last === undefined || last.action === null
         ? ""
         : `${trace.length === 2 ? "The one step" : `The last of ${trace.length - 1} steps`} is ${last.action}.`,
@@ -178,13 +175,13 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   );
 }
 
-function toldEnding(ending: Ending, trace: readonly TraceStep[]): string {
+function endingText(ending: Ending, trace: readonly TraceStep[]): string {
   const last = trace.length - 1;
   if (!repeats(ending, last)) return `${capital(NOTHING_MUST_HAPPEN)} any more.`;
   return `Step ${last}, ${trace[last].action}, leads ${afterLast(ending, last)}.`;
 }
 
-/** Where the last action of a trace is declared. */
+/** Returns the location of the last step's action, or null. */
 export function lastPlace({ trace }: Violation): Place | null {
   return trace.at(-1)?.location ?? null;
 }

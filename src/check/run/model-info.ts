@@ -1,19 +1,19 @@
 /**
- * Describes a run by its loaded spec and model, as data for reports. Places are in the bundle until `placed` replaces
- * them. That takes a source map, and time that the worker which begins a search does not have.
+ * Describes a loaded spec and its model for reports. Locations still refer to the bundle: mapping them needs the source
+ * map, and loading it would delay the worker that starts the search.
  */
-import { capital } from "../report/layout.ts";
-import { type Declared, onIt, type RunInfo } from "../report/run-info.ts";
-import type { PropertyDefinition } from "../spec/model/definitions.ts";
-import { appliedView, type Remark, SEED, type View } from "../spec/model/front-end.ts";
-import type { Model } from "../spec/model/model.ts";
-import { membersOf, nameOfId } from "../spec/values/ids.ts";
-import { sourcePlace } from "./load/bundle.ts";
-import type { LoadedFile } from "./load/load-spec.ts";
-import { storedFiles } from "./load/tla-files.ts";
-import { commandFor } from "./options/check-words.ts";
-import type { CheckedOptions } from "./options/options.ts";
-import { packageVersion } from "./version.ts";
+import { capital } from "../../report/layout.ts";
+import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { membersOf, nameOfId } from "../../spec/values/ids.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+import { sourcePlace } from "../load/source-map.ts";
+import { storedFiles } from "../load/tla-files.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { packageVersion } from "../version.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,
@@ -30,13 +30,7 @@ export function runInfo(
     parameters,
     command: commandFor(file, options, false),
     declared: declaredBy(model),
-    networks: model.variables
-      .filter((variable) => variable.network !== null)
-      .map((variable) => variable.name),
-    budgets: model.variables
-      .filter((variable) => variable.role === "budget")
-      .map((variable) => variable.name),
-    meanings: meaningsOf(model),
+    ...modelInfo(model),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
@@ -49,7 +43,15 @@ export function runInfo(
   };
 }
 
-/** Returns what a run of a spec in TLA+ has besides, or instead. */
+export function modelInfo(model: Model): Pick<RunInfo, "networks" | "budgets" | "meanings"> {
+  return {
+    networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
+    budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
+    meanings: meaningsOf(model),
+  };
+}
+
+/** Returns the fields of RunInfo that a TLA+ spec adds or overrides. */
 export function frontEndInfo(
   file: string,
   { frontEnd }: Model,
@@ -60,7 +62,7 @@ export function frontEndInfo(
   const applied = appliedView(frontEnd, search.trustsView);
   return {
     files: storedFiles(file, files),
-    // A model value that stands for itself tells a reader nothing.
+    // Omit constants that are assigned the model value of the same name; they carry no information.
     parameters: Object.fromEntries(
       Object.entries(parameters).filter(
         ([name, value]) => name !== value && (name !== SEED || frontEnd.seed !== null),
@@ -99,7 +101,7 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
   return [{ name: "VIEW", message, location }];
 }
 
-/** Returns the last property of each name: the kinds of a formula's parts come in the order invariant, step, temporal. */
+/** Returns the last property of each name. The parts of one TLA+ formula are ordered invariant, step, temporal. */
 export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }
@@ -116,18 +118,18 @@ function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selec
   };
 }
 
-/** Returns the reductions that rest on a property. */
+/** Returns the reductions whose soundness depends on a property. */
 function reductionsOn({ reductions }: Model, property: string): string[] {
   return [...new Set(reductions.filter(({ restsOn }) => restsOn.includes(property)).map(({ name }) => name))];
 }
 
-/** Returns what each property means, and which reductions rest on it: a reader of its violation should know that. */
+/** Returns the description of each property, extended by the reductions that depend on the property. */
 export function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {
       const reductions = reductionsOn(model, name);
       if (reductions.length === 0) return [name, meaning];
-      const rests = onIt(reductions);
+      const rests = dependencyText(reductions);
       if (meaning === "") return [name, capital(rests)];
       return [name, /[.!?]$/.test(meaning) ? `${meaning} ${capital(rests)}.` : `${meaning}; ${rests}`];
     }),

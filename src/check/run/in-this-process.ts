@@ -1,11 +1,11 @@
 /**
- * One check from options to report, by worker threads of this process. The spec's functions run only in those threads,
- * from the first line of the spec on, so that this thread can end them.
+ * Runs one check, from options to report, with worker threads of this process. All of the spec's code, including its
+ * top level, runs in the workers, so that this thread can terminate it.
  */
-import { unknownRun } from "../report/failed-run.ts";
-import { type CheckReport, checkReport } from "../report/formats/json.ts";
-import type { Expected, RunInfo } from "../report/run-info.ts";
-import { warningsOf } from "../report/warnings.ts";
+import { unknownRun } from "../../report/formats/failed-run.ts";
+import { type CheckReport, checkReport } from "../../report/formats/json.ts";
+import type { Expected, RunInfo } from "../../report/run-info.ts";
+import { warningsOf } from "../../report/warnings.ts";
 import type {
   CheckpointOptions,
   SearchFailure,
@@ -13,26 +13,27 @@ import type {
   SearchOptions,
   SearchResult,
   UnloadedSpec,
-} from "../search/result.ts";
-import { NeverLoaded, RefusedSpec, search } from "../search/search.ts";
-import { stoppedInTla } from "../search/tla-advice.ts";
-import type { Violation } from "../walk/trace.ts";
-import { type VariablesRead, variablesRead } from "./content-hash.ts";
-import { type ErrorData, thrownFrom } from "./error-data.ts";
-import { errorOf, expectedExitCode, isMet } from "./exit-code.ts";
-import { type Bundle, bundleSpec, displayPath, sourcePlace } from "./load/bundle.ts";
-import { fileWarnings } from "./load/data-files.ts";
-import { neverLoaded, strayError } from "./load/stray-error.ts";
-import { isTla } from "./load/tla-files.ts";
-import { commandFor } from "./options/check-words.ts";
-import type { CheckedOptions } from "./options/options.ts";
-import { placed } from "./placed.ts";
-import type { CheckAsk } from "./prepare.ts";
-import { ignoringSearch } from "./restart/ignoring-search.ts";
-import { splitSearch } from "./restart/split-search.ts";
-import { unreducedIfAsymmetric } from "./restart/unreduced-search.ts";
+} from "../../search/result.ts";
+import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
+import { stoppedInTla } from "../../search/tla-advice.ts";
+import type { Violation } from "../../walk/trace.ts";
+import { type ErrorData, thrownFrom } from "../error-data.ts";
+import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
+import { type Bundle, bundleSpec } from "../load/bundle.ts";
+import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
+import { fileWarnings } from "../load/data-files.ts";
+import { placed, sourcePlace } from "../load/source-map.ts";
+import { neverLoaded, strayError } from "../load/stray-error.ts";
+import { isTla } from "../load/tla-files.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { displayPath } from "../paths.ts";
+import { ignoringSearch } from "../restart/ignoring-search.ts";
+import { splitSearch } from "../restart/split-search.ts";
+import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
+import { packageVersion } from "../version.ts";
+import type { CheckRequest } from "./prepare.ts";
 import { simulate } from "./simulate.ts";
-import { packageVersion } from "./version.ts";
 
 export interface FinishedRun {
   readonly run: RunInfo;
@@ -41,14 +42,14 @@ export interface FinishedRun {
   readonly fullStates: boolean;
   readonly report: CheckReport;
   readonly variablesRead?: VariablesRead;
-  /** The text that a report of an error of dscheck itself needs; else null. */
+  /** The text for a bug report if the run ended with an internal error; else null. */
   readonly internalError: string | null;
 }
 
 export interface CheckHooks extends SearchHooks {
-  /** Is called at the end, also after an error. */
+  /** Called at the end, even after an error, with the environment variables and data files that the spec read. */
   readonly onRead?: (read: VariablesRead) => void;
-  /** Is called before a result arrives from another process. If it is given, an interrupt does not wait for a large result. */
+  /** Called just before the child process sends its result. If set, an interrupt does not wait for a large result. */
   readonly onEnding?: () => void;
 }
 
@@ -59,10 +60,7 @@ export type SearchWith = (
   hooks: SearchHooks,
 ) => Promise<SearchResult>;
 
-/**
- * Runs a check. Throws a UserError for wrong inputs; whatever the search found is in the result. `path`: of the spec's
- * file.
- */
+/** Checks the spec at `path`. Throws a UserError only for wrong inputs; the search's findings are in the result. */
 export async function checkHere(
   path: string,
   options: CheckedOptions,
@@ -73,25 +71,27 @@ export async function checkHere(
   const { checkpoint } = options.search;
   const bundling = bundleSpec(path, options.files);
   try {
-    const kept =
+    const checkpointing =
       checkpoint === undefined
         ? null
         : await bundling.then(async (bundled) =>
-            (await import("./checkpoints/checkpointed-search.ts")).keeping(
+            (await import("./checkpointed-search.ts")).prepareCheckpointing(
               path,
               bundled,
               options,
               checkpoint,
             ),
           );
-    const search = (given: CheckedOptions, told: SearchHooks) =>
-      searched(file, bundling, given, { ...told, ...kept?.hooks }, searchWith);
-    const { told, found } = await (options.seed === null
-      ? search(kept === null ? options : withCheckpoint(options, kept.checkpoint), hooks)
+    const search = (given: CheckedOptions, searchHooks: SearchHooks) =>
+      searched(file, bundling, given, { ...searchHooks, ...checkpointing?.hooks }, searchWith);
+    const { loadedInfo, found } = await (options.seed === null
+      ? search(checkpointing === null ? options : withCheckpoint(options, checkpointing.checkpoint), hooks)
       : simulate(options, options.seed, hooks, search));
     const bundled = await bundling;
     const info =
-      told === null ? unloadedRun(file, options) : { ...told, declared: placed(told.declared, bundled) };
+      loadedInfo === null
+        ? unloadedRun(file, options)
+        : { ...loadedInfo, declared: placed(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     const run = { ...info, ...remarks, command: commandFor(file, options, found.stopped !== null) };
     const result = withSourcePlaces(found, run, bundled, options.search.properties);
@@ -124,44 +124,44 @@ function withCheckpoint(options: CheckedOptions, checkpoint: CheckpointOptions):
   return { ...options, search: { ...options.search, checkpoint } };
 }
 
-/** `told`: what the first worker has reported of the spec; null if it never loaded it. Places are in the bundle. */
+/** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
 async function searched(
   file: string,
   bundling: Promise<Bundle>,
   options: CheckedOptions,
   hooks: SearchHooks,
   searchWith: SearchWith,
-): Promise<{ readonly told: RunInfo | null; readonly found: SearchResult }> {
+): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
   const preparedBy = new URL("./prepare.js", import.meta.url).href;
   const ask = bundling.then(
-    ({ file: module, inputs, readers, links }): CheckAsk => ({
+    ({ file: module, inputs, readers, links }): CheckRequest => ({
       file,
       bundle: { file: module, inputs, readers, links },
       options,
     }),
   );
-  let told: RunInfo | null = null;
+  let loadedInfo: RunInfo | null = null;
   const onLoaded = (loaded: unknown): void => {
-    told = loaded as RunInfo;
+    loadedInfo = loaded as RunInfo;
   };
   try {
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
     const found = await repeating(options.search, { ...hooks, onLoaded }, (...given) =>
       searchWith({ preparedBy, ask }, ...given),
     );
-    return { found, told };
+    return { found, loadedInfo };
   } catch (error) {
     throw refusal(file, error);
   }
 }
 
-/** Returns the error that says why there is nothing to report. */
+/** Converts an error from loading or searching the spec into the error to show to the user. */
 function refusal(file: string, error: unknown): unknown {
   if (error instanceof RefusedSpec) return thrownFrom(error.why as ErrorData);
   return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 
-/** Returns what is known of a run that ended before its spec was loaded. */
+/** Returns the RunInfo of a run that ended before its spec was loaded. */
 function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunInfo {
   const { statesMax, depthMax, secondsMax, memoryBytesMax } = search;
   const unknown = unknownRun(packageVersion(), file, "");
@@ -175,7 +175,7 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
   };
 }
 
-/** Returns every property that was to be checked, also if the workers could not go on and reported none. */
+/** Returns the verdicts of the properties. If the workers failed and reported none, all selected ones are undecided. */
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
@@ -192,7 +192,7 @@ function undecided(
     .map(({ name, kind }) => ({ name, kind, verdict: "undecided" }));
 }
 
-/** Replaces places in the bundle, which worker threads report, by places in the spec. */
+/** Maps the locations that the workers report from the bundle to the spec's source files. */
 function withSourcePlaces(
   result: SearchResult,
   run: RunInfo,
@@ -225,14 +225,10 @@ function withSourcePlaces(
   };
 }
 
-/** Adds the place in the spec that the failure is about, if it is known. */
+/** Maps the failure's location, if it has one, to a source file, and prefixes the message with it. */
 function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
-  const message = firstLine(bundled.rewrite(failure.message));
+  const message = bundled.rewrite(failure.message).split("\n", 1)[0];
   const location = sourcePlace(failure.location, bundled);
   if (location === null) return { ...failure, message, location };
   return { ...failure, message: `${location.file}:${location.line}: ${message}`, location };
-}
-
-function firstLine(text: string): string {
-  return text.split("\n", 1)[0];
 }

@@ -1,58 +1,56 @@
-/** A run that never began, as reports can tell it: no states, no properties, and why. */
-import type { SearchFailure, SearchResult } from "../search/result.ts";
-import type { Place } from "../walk/trace.ts";
-import { errorReport } from "./formats/json.ts";
+/** Builds the report input for a run that failed before its search began. */
+import type { SearchFailure, SearchResult } from "../../search/result.ts";
+import type { Place } from "../../walk/trace.ts";
+import type { RunInfo } from "../run-info.ts";
+import { errorReport } from "./json.ts";
 import type { ReportInput } from "./kinds.ts";
-import type { RunInfo } from "./run-info.ts";
 
 export interface FailedRun {
   readonly version: string;
-  /** The spec as it was given. */
+  /** The spec's path as the user gave it. */
   readonly file: string;
   readonly command: string;
   readonly exitCode: number;
   readonly message: string;
   readonly kind: SearchFailure["kind"];
-  /** The place in a source file that the message names. */
+  /** The source location that the message names. */
   readonly location: Place | null;
 }
 
-export function failedInput({
-  version,
-  file,
-  command,
-  exitCode,
-  message,
-  kind,
-  location,
-}: FailedRun): ReportInput {
+export function failedInput(failed: FailedRun): ReportInput {
+  const { version, file, command, exitCode, message, kind, location } = failed;
   const report = {
     ...errorReport(version, { code: exitCode, message, action: null }),
     file,
     command,
   };
-  const result: SearchResult = {
+  const result: SearchResult = { ...emptyResult(), failure: { kind, message, action: null, location } };
+  const run = unknownRun(version, file, command);
+  return { run, result, expected: null, fullStates: false, report };
+}
+
+/** Returns the result of a search that explored nothing. */
+export function emptyResult(): SearchResult {
+  return {
     verdict: "failed",
     symmetry: [],
     workers: 0,
-    states: report.states,
+    states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
     levels: [],
     properties: [],
     bounds: [],
     violations: [],
     reached: [],
-    coverage: report.coverage,
+    coverage: { actions: {} },
     specWarnings: [],
     seconds: 0,
-    memory: report.memory,
+    memory: { peakBytes: 0, bytesPerState: 0 },
     stopped: null,
-    failure: { kind, message, action: null, location },
+    failure: null,
   };
-  const run = unknownRun(version, file, command);
-  return { run, result, expected: null, fullStates: false, report };
 }
 
-/** A run of which only the spec's file is known. */
+/** Returns the RunInfo for a spec that was not loaded. */
 export function unknownRun(version: string, file: string, command: string): RunInfo {
   return {
     version,
@@ -71,7 +69,7 @@ export function unknownRun(version: string, file: string, command: string): RunI
   };
 }
 
-/** `raft` for `specs/raft.ts`: the spec's own name is not known. */
+/** Derives a name from the file, as the spec's own name is unknown: `raft` for `specs/raft.ts`. */
 function nameOf(file: string): string {
   return (
     file

@@ -1,0 +1,210 @@
+/**
+ * Compiles a spec and its imports into one module, with esbuild.
+ *
+ * `dscheck` and `immutable` stay external, and resolve to the instances that the engine uses, whatever is installed
+ * next to the spec. Their exports are listed by name, so that esbuild reports a misspelt import with its line.
+ * `Record`, `update` and `updateIn` come from src/spec/immutable.ts.
+ */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { BuildFailure, BuildOptions, Location, Message, Metafile, Plugin } from "esbuild";
+import { EXIT, UserError } from "../errors.ts";
+import { displayPath, isSamePath } from "../paths.ts";
+import { refuseEncoding } from "./encoding.ts";
+import { filesOf } from "./metafile.ts";
+import { importCandidates } from "./spec-path.ts";
+
+// The package root, from both src/check/load and dist/check/load. Threads always import the built package.
+const PACKAGE_URL = new URL("../../..", import.meta.url);
+const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
+const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
+export const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).href;
+// The copy that the engine uses; see src/pack.js.
+const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
+
+/** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
+export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL, RUNTIME_URL];
+
+/** A placeholder for the entry point. In a real path, esbuild would treat `*` as a glob. */
+const ENTRY = "entry";
+
+const BUILD_OPTIONS = {
+  entryPoints: [ENTRY],
+  // Some systems write file names in capitals. esbuild knows the lower-case extensions.
+  loader: { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" },
+  bundle: true,
+  metafile: true,
+  format: "esm",
+  platform: "node",
+  target: "node20",
+  logLevel: "silent",
+} satisfies BuildOptions;
+
+/** Replacement contents for source files, by path. */
+export type Texts = ReadonlyMap<string, string>;
+
+/** Writes the module and its source map. */
+export async function compile(path: string, outfile: string, texts: Texts): Promise<Metafile> {
+  const { build } = esbuild();
+  try {
+    const { metafile } = await build({
+      ...BUILD_OPTIONS,
+      outfile,
+      sourcemap: "linked",
+      sourcesContent: false,
+      charset: "utf8",
+      // CommonJS packages in the bundle call require() for Node's own modules.
+      banner: {
+        // `import.meta.url` is written in pieces, because src/pack.js would otherwise replace it.
+        js: `import { createRequire as __createRequire } from "node:module"; const require = __createRequire(${["import", "meta", "url"].join(".")});`,
+      },
+      plugins: [entryIs(path), ownPackages(), ...(texts.size === 0 ? [] : [otherTexts(texts)])],
+    });
+    return metafile;
+  } catch (error) {
+    throw describeFailure(path, error);
+  }
+  // Leave esbuild's process running. It exits with this process and does not keep it alive, and a process that has
+  // reserved memory for a search may be unable to start a new one.
+}
+
+export interface BundledFiles {
+  readonly files: readonly string[];
+  /** False if the spec does not compile; `files` may then be incomplete. */
+  readonly complete: boolean;
+}
+
+/** Returns the files in a spec's bundle, and all files that its relative imports may name, even missing ones. */
+export async function compiledFiles(path: string): Promise<BundledFiles> {
+  const { build } = esbuild();
+  const found = new Set([path]);
+  const relativeImports: Plugin = {
+    name: "relative-imports",
+    setup({ onResolve }) {
+      onResolve({ filter: /^\.{1,2}\// }, ({ path, resolveDir, kind }) => {
+        if (kind !== "entry-point")
+          for (const file of importCandidates(resolve(resolveDir, path))) found.add(file);
+        return undefined;
+      });
+    },
+  };
+  try {
+    const { metafile } = await build({
+      ...BUILD_OPTIONS,
+      write: false,
+      plugins: [entryIs(path), relativeImports, ownPackages()],
+    });
+    for (const file of filesOf(metafile)) found.add(file);
+    return { files: [...found], complete: true };
+  } catch {
+    // The error is reported when the spec is bundled to run it.
+    return { files: [...found], complete: false };
+  }
+}
+
+/** Compiles TypeScript to JavaScript. Throws an Error with the first compiler message. */
+export async function withoutTypes(text: string): Promise<string> {
+  try {
+    return (await esbuild().transform(text, { loader: "ts", target: "es2023", logLevel: "silent" })).code;
+  } catch (error) {
+    throw new Error((error as BuildFailure).errors?.[0]?.text ?? String(error));
+  }
+}
+
+/** Strips comments and insignificant whitespace from a module. */
+export async function withoutBlanks(text: string): Promise<string> {
+  const options = { loader: "js", minifyWhitespace: true, legalComments: "none", charset: "utf8" } as const;
+  return (await esbuild().transform(text, { ...options, target: "esnext", logLevel: "silent" })).code;
+}
+
+/** Loads esbuild lazily. require() is faster than an import, for which Node.js would scan the file for exports. */
+function esbuild(): typeof import("esbuild") {
+  return createRequire(import.meta.url)("esbuild");
+}
+
+function entryIs(path: string): Plugin {
+  return {
+    name: "entry",
+    setup({ onResolve }) {
+      onResolve({ filter: /^entry$/ }, ({ kind }) =>
+        kind === "entry-point" ? { path: resolve(path) } : undefined,
+      );
+    },
+  };
+}
+
+/** Resolves `dscheck` and `immutable` to the instances that the engine uses. */
+function ownPackages(): Plugin {
+  const modules: Readonly<Record<string, string>> = {
+    dscheck: reExport(ENTRY_URL, []),
+    immutable: `${reExport(IMMUTABLE_URL, ["Record", "update", "updateIn"])}
+import * as original from ${JSON.stringify(IMMUTABLE_URL)};
+import { Record, update, updateIn } from ${JSON.stringify(WRAPPED_URL)};
+export { Record, update, updateIn };
+export default /* @__PURE__ */ Object.freeze({ ...original, Record, update, updateIn });`,
+  };
+  return {
+    name: "own-packages",
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^(dscheck|immutable)$/ }, ({ path }) => ({
+        path,
+        namespace: "own-package",
+        sideEffects: false,
+      }));
+      onResolve({ filter: /^file:/, namespace: "own-package" }, ({ path }) => ({ path, external: true }));
+      onLoad({ filter: /.*/, namespace: "own-package" }, ({ path }) => ({
+        contents: modules[path],
+        loader: "js",
+      }));
+    },
+  };
+}
+
+function otherTexts(texts: Texts): Plugin {
+  return {
+    name: "other-texts",
+    setup({ onLoad }) {
+      onLoad({ filter: /.*/ }, ({ path }) => {
+        const [, contents] = [...texts].find(([file]) => isSamePath(file, path)) ?? [];
+        return contents === undefined ? undefined : { contents, loader: /ts$/.test(path) ? "ts" : "js" };
+      });
+    },
+  };
+}
+
+/** Returns a module that re-exports a packed module. Parsing the export list at its end is faster than importing it. */
+function reExport(url: string, without: readonly string[]): string {
+  const text = readFileSync(fileURLToPath(url), "utf8");
+  const list = /\{([^}]*)\}/.exec(text.slice(text.lastIndexOf("\nexport {")))![1];
+  const names = list.split(",").map((name) => name.replace(/^.* as /s, "").trim());
+  const kept = names.filter((name) => name !== "" && !without.includes(name));
+  return `export { ${kept.join(", ")} } from ${JSON.stringify(url)};`;
+}
+
+/** Converts esbuild's column (UTF-8 bytes from 0) to the one that dscheck uses (UTF-16 units from 1). */
+function columnOf({ lineText, column }: Location): number {
+  return Buffer.from(lineText).subarray(0, column).toString().length + 1;
+}
+
+function describeFailure(path: string, error: unknown): UserError {
+  const messages = (error as BuildFailure).errors as Message[] | undefined;
+  const first = messages?.[0];
+  if (first === undefined)
+    return new UserError(EXIT.spec, `${displayPath(path)}: ${String((error as Error).message ?? error)}`);
+  const { location } = first;
+  refuseEncoding([location === null ? path : resolve(location.file)]);
+  const place =
+    location === null
+      ? null
+      : { file: displayPath(resolve(location.file)), line: location.line, column: columnOf(location) };
+  const where = place === null ? displayPath(path) : `${place.file}:${place.line}:${place.column}`;
+  const more = messages!.length - 1;
+  const text = first.text.replace(/"own-package:(\w+)"/, '"$1"');
+  return new UserError(
+    EXIT.spec,
+    `${where}: ${text}${more === 0 ? "" : ` (and ${more} more error${more === 1 ? "" : "s"})`}`,
+    place,
+  );
+}

@@ -1,0 +1,66 @@
+/**
+ * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
+ * `check()` does so only to get huge pages, and otherwise searches in this process.
+ */
+import type { CheckpointOptions } from "../../search/result.ts";
+import { specPath } from "../load/spec-path.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
+import { withHugePages } from "../system/huge-pages.ts";
+import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
+import { CheckProcess } from "./process.ts";
+
+/** Node.js flags for debugging and profiling. A developer who sets them expects the search to run in this process. */
+const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
+
+/**
+ * Starts the child process for a check, before all options are known. Returns null if the check should run in this
+ * process. `isApart` starts a child even without huge pages, so that a large trace cannot delay signal handling here.
+ */
+export function startCheck(isApart = false): CheckProcess | null {
+  const isDebugged = DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
+  const environment = isDebugged ? null : (withHugePages(process.env) ?? (isApart ? process.env : null));
+  return environment === null ? null : new CheckProcess(environment);
+}
+
+export interface OfCommand extends Pick<CheckHooks, "onEnding"> {
+  /** Adds settings that have no public option. */
+  readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
+}
+
+/** Runs a check, in the process `started` if there is one. Throws a UserError only for wrong inputs. */
+export async function runCheck(
+  specFileOrUrl: string | URL,
+  raw: RawOptions,
+  caller: Caller,
+  started: CheckProcess | null = null,
+  { adjust, onEnding }: OfCommand = {},
+): Promise<FinishedRun> {
+  const checked = checkOptions(raw, caller);
+  const options = adjust?.(checked) ?? checked;
+  const path = specPath(specFileOrUrl);
+  const { onProgress, signal } = raw as Pick<CheckOptions, "onProgress" | "signal">;
+  const hooks = {
+    ...(onEnding && { onEnding }),
+    ...(onProgress === undefined ? {} : { onProgress }),
+    ...(signal === undefined ? {} : { signal }),
+  };
+  const { checkpoint } = options.search;
+  const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
+  try {
+    const own = started ?? startCheck();
+    if (own !== null) return await own.check(path, options, hooks);
+    const { checkHere } = await import("./in-this-process.ts");
+    return await checkHere(path, options, hooks);
+  } finally {
+    release?.();
+  }
+}
+
+/** Locks the checkpoint directory in the name of this process, which the user started and which outlives its child. */
+async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
+  const { checkpointIn, prepareCheckpoint } = await import("../checkpoints/checkpoints.ts");
+  if (resume) checkpointIn(directory);
+  else prepareCheckpoint(directory);
+  return (await import("../checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
+}

@@ -1,0 +1,34 @@
+/** Runs in the first worker of a check: loads the spec, and validates the options against it. */
+import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
+import type { Prepared } from "../../search/worker-thread.ts";
+import { errorData } from "../error-data.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { allowWrites } from "../load/data-files.ts";
+import { openSpec } from "../load/load-spec.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
+import { runInfo } from "./model-info.ts";
+
+export interface CheckRequest {
+  /** The spec's path, formatted for display. */
+  readonly file: string;
+  readonly bundle: BundleFile;
+  readonly options: CheckedOptions;
+}
+
+/** Returns the RunInfo of the check, or an ErrorData that says why there is nothing to search. */
+export async function prepare({ file, bundle, options }: CheckRequest): Promise<Prepared> {
+  try {
+    watchEnvironment(bundle.file);
+    allowWrites();
+    const bundled = openBundle(bundle, () => {});
+    const loaded = await openSpec(file, bundled);
+    const parameters = loaded.resolve(givenParameters(loaded.spec, options));
+    const model = loaded.instantiate(parameters);
+    checkAgainstModel(loaded.spec, model, options);
+    const told = runInfo(loaded, model, parameters, options);
+    return { spec: { moduleUrl: bundled.url, parameters }, model, told };
+  } catch (error) {
+    return { refused: errorData(error) };
+  }
+}
