@@ -45,8 +45,8 @@ const PACKAGED = {
 };
 
 const onDisk = (spec, disk) => `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(root, "dist/check/")).href)}));
-const { checkOptions } = await at("options");
-const { checkHere } = await at("in-this-process").catch(() => at("check-here"));
+const { checkOptions } = await at("options/options").catch(() => at("options"));
+const { checkHere } = await at("run/in-this-process").catch(() => at("in-this-process")).catch(() => at("check-here"));
 const options = checkOptions({ disk: "${disk}", maxStates: 1000, workers: 1 }, "program");
 options.search.checkpoint.statesInMemory = 150;
 await checkHere(${JSON.stringify(join(scratch, spec))}, options, {});`;
