@@ -138,7 +138,7 @@ export class Engine {
 
   /** Forgets the effects of the spec's functions, so that they are called again. Serial. */
   forgetRuns(): void {
-    this.transitions.reset();
+    this.transitions.entries.reset();
     this.transitions.resetOperations();
     this.tree.reset();
   }
@@ -150,7 +150,7 @@ export class Engine {
     const { control } = this.memory;
     if (control[CONTROL.readsGrew] === 0) return;
     control[CONTROL.readsGrew] = 0;
-    this.transitions.reset();
+    this.transitions.entries.reset();
     this.transitions.resetOperations();
   }
 

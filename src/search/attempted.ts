@@ -1,7 +1,7 @@
 /** Runs functions of a spec on a state that need not be reachable, while a search goes on. */
 
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
-import { CapacityError } from "../engine/parts/part-store.ts";
+import { CapacityError } from "../engine/parts/capacity-error.ts";
 
 /** As `supposing`; but that there is no more room for values says nothing of the spec, and ends the search. */
 export function attempted<T>(run: () => T): T | null {

@@ -1,5 +1,5 @@
 /** What holds in every thread that runs functions of a spec, whatever it runs them for. */
-import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
+import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
 import { specConsole } from "../guard/patches/spec-console.ts";
 import { refuseMisuse } from "../spec/collections.ts";

@@ -1,5 +1,5 @@
 /** Finds numbered things by content, for one thread. It keeps their hashes; the caller keeps the things and compares them. */
-import { avalanche } from "../engine/parts/part-store.ts";
+import { avalanche } from "../engine/parts/words.ts";
 
 export function hashOfIds(ids: Int32Array): number {
   let hash = 0;

@@ -2,7 +2,7 @@
 
 import type { Engine } from "../engine/engine.ts";
 import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
-import type { Check } from "../engine/properties/checks.ts";
+import type { Check } from "../engine/properties/check.ts";
 import { storedValuesOf } from "../engine/split/stored-values.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";

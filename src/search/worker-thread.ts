@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
-import { CapacityError } from "../engine/parts/part-store.ts";
+import { CapacityError } from "../engine/parts/capacity-error.ts";
 import type { Plans } from "../engine/split/plan.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";

@@ -14,7 +14,8 @@ import { memoizesCalls } from "../engine/evaluation/recorded-calls.ts";
 import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
 import type { IgnoredMessages } from "../engine/ignore/ignored.ts";
 import { growBits } from "../engine/layout.ts";
-import { CapacityError, PartStore } from "../engine/parts/part-store.ts";
+import { CapacityError } from "../engine/parts/capacity-error.ts";
+import { PartStore } from "../engine/parts/part-store.ts";
 import { refuseTooLarge } from "../engine/parts/size.ts";
 import type { Checks } from "../engine/properties/checks.ts";
 import type { Finding, Findings } from "../engine/properties/findings.ts";
@@ -744,7 +745,7 @@ export class WorkerProgram {
     const { bits, bitsUsed, places } = this.#transitions;
     if (!growBits(this.#model, bits, bitsUsed, (kind) => this.#parts.countOf(kind))) return;
     control[CONTROL.layoutVersion]++;
-    this.#transitions.reset();
+    this.#transitions.entries.reset();
     const rewrite = (): void => {
       inner.clear();
       this.#refresh();

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { ask, isFinal, runAction, watchCalls } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { watchCalls } from "../../src/engine/evaluation/call-frame.ts";
+import { ask, isFinal, runAction } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import type { Model, Outcome, State } from "../../src/index.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";

@@ -2,7 +2,8 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { IgnoredMessages } from "../../src/engine/ignore/ignored.ts";
 import { KeySet } from "../../src/engine/key-set.ts";
-import { CapacityError, PartStore } from "../../src/engine/parts/part-store.ts";
+import { CapacityError } from "../../src/engine/parts/capacity-error.ts";
+import { PartStore } from "../../src/engine/parts/part-store.ts";
 import type { IdSet, Model, ModelValue, Network, PerNode } from "../../src/spec/index.ts";
 import { explore, modelOf } from "../support/engine.ts";
 

@@ -6,7 +6,9 @@
 import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
-import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { PartHashes } from "../../search/bfs/part-hashes.ts";
 import { reserve } from "../../search/reserve.ts";
@@ -87,7 +89,7 @@ export class LevelTables {
       control[CONTROL.layoutOverflow] = 0;
       if (growBits(model, transitions.bits, transitions.bitsUsed, (kind) => parts.countOf(kind))) {
         control[CONTROL.layoutVersion]++;
-        transitions.reset();
+        transitions.entries.reset();
       }
     }
     this.engine.refresh();

@@ -3,7 +3,7 @@
  * as blocks, first all states that were found, then all that are known. States are compared by the content of their
  * parts, and not by a hash, so the result is exact. Parts that only known states have are not kept.
  */
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { encodeBlock, keyOf, type PartContent, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 10;

@@ -6,9 +6,9 @@
 
 import { type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { type LoadedFile, openSpec } from "../../check/load/load-spec.ts";
-import { type FunctionKind, watchCalls } from "../../engine/evaluation/evaluate-spec.ts";
+import { type FunctionKind, watchCalls } from "../../engine/evaluation/call-frame.ts";
 import { IgnoreOffWanted } from "../../engine/ignore/ignore-off.ts";
-import { CapacityError } from "../../engine/parts/part-store.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { STOP } from "../../engine/stop.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import { StepsHash } from "../../search/bfs/steps-hash.ts";

@@ -9,6 +9,7 @@ import type { FaultKind } from "../../spec/faults/kinds.ts";
 import { saysUndefined } from "../../spec/source-facts.ts";
 import { type Call, type Operation, State } from "../../spec/state/state.ts";
 import { mapped } from "../mapped.ts";
+import { type FunctionKind, nameOf } from "./call-frame.ts";
 import type { ObservedSource } from "./observe.ts";
 
 export type Calls = Map<Operation, Call>;
@@ -29,8 +30,36 @@ export interface Made {
 
 export type Store<Stored> = (outcome: RunOutcome, source: ObservedSource) => Stored;
 
+/**
+ * Stores the outcomes of a function that made states. Throws if it threw a state away, or set a variable to `undefined`
+ * by accident.
+ */
+export function checked<Stored>(
+  kind: FunctionKind,
+  name: string,
+  made: Made,
+  store: Store<Stored>,
+  again: (calls: Calls) => Made,
+): Stored[] {
+  const place = placeThrownAway(made);
+  if (place !== null)
+    throw new RuleError(
+      `${nameOf(kind, name)} makes a state and throws it away; states do not change, so return the new one or continue with it`,
+      name,
+      place,
+    );
+  const unset = placeUndefined(made, again);
+  if (unset !== null)
+    throw new RuleError(
+      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which it never starts as; did a function forget return? For no value use null`,
+      name,
+      unset.place,
+    );
+  return storeAll(made, store, again);
+}
+
 /** Returns the call whose state a function threw away, or null. */
-export function placeThrownAway({ source }: Made): SourceLocation | null {
+function placeThrownAway({ source }: Made): SourceLocation | null {
   const lost = source.discarded?.find(({ made }) => !State.isUsed(made));
   return lost === undefined ? null : callSite(lost.stack);
 }
@@ -39,7 +68,7 @@ export function placeThrownAway({ source }: Made): SourceLocation | null {
  * Returns the call that sets a variable to `undefined` without writing it, as with the result of a function that has no
  * `return`. A variable that starts as `undefined` may be set to it. Null if there is no such call.
  */
-export function placeUndefined(
+function placeUndefined(
   { outcomes }: Made,
   again: (calls: Calls) => Made,
 ): { readonly variable: string; readonly place: SourceLocation | null } | null {
@@ -57,7 +86,7 @@ export function placeUndefined(
 }
 
 /** Stores outcomes. If a value is refused, the error names the call that put it into the state. */
-export function storeAll<Stored>(
+function storeAll<Stored>(
   { outcomes, source }: Made,
   store: Store<Stored>,
   again: (calls: Calls) => Made,

@@ -10,17 +10,14 @@
  * This file knows values and operations on them. It knows neither ids of parts nor remembered results.
  */
 import { is } from "immutable";
-import { callSite, type SourceLocation } from "../../spec/call-site.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import {
   AssertionFailure,
   EvaluationError,
   messageOf,
   RuleError,
   SpecError,
-  takeFailedAssertion,
   takeSpecError,
-  UnsupportedError,
-  withoutHooks,
 } from "../../spec/errors.ts";
 import type {
   IgnoreDefinition,
@@ -30,184 +27,35 @@ import type {
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
-import { Disabled, type OperationCode, type StateVariable } from "../../spec/state/state-variable.ts";
+import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
-import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf } from "../../spec/values/value.ts";
-import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
-import { haveSameContent } from "../identity/same.ts";
-import {
-  type Calls,
-  type Made,
-  placeThrownAway,
-  placeUndefined,
-  type RunOutcome,
-  type Store,
-  storeAll,
-} from "./error-places.ts";
+import { call, evaluate, evaluateValue, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
+import { type Calls, checked, type Made, type RunOutcome, type Store } from "./error-places.ts";
 import type { Instance } from "./instances.ts";
-import { type ObservedParts, ObservedSource, type PartAt, type Recorder } from "./observe.ts";
-
-/** The parts of a state, as values; or so that one field can be read without the rest (see observe.ts). */
-export type PartSource = PartAt | ObservedParts;
+import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
+import { asAnswer, forced, isSeveral } from "./returned.ts";
 
 /** A function of the spec that answers true or false. */
 export type Question =
   | { readonly kind: PropertyKind | "premise"; readonly of: PropertyDefinition }
   | { readonly kind: "constraint" | "final"; readonly of: PredicateDefinition };
 
-export type FunctionKind = "action" | "initial" | "history" | "change" | "ignore" | Question["kind"];
-
-/**
- * Called when a function of the spec begins to run, with its kind and the name that it was declared by, and when it
- * ends. So the search can name a function that does not return.
- */
-export interface CallWatcher {
-  readonly begins: (kind: FunctionKind, name: string) => void;
-  readonly ends: () => void;
-}
-
-let watcher: CallWatcher | null = null;
-
-/** Sets the watcher for all further calls in this thread; null for none. */
-export function watchCalls(next: CallWatcher | null): void {
-  watcher = next;
-}
-
-let hasReadOrder = false;
-
-/**
- * Whether the spec's function that ended last in this thread went through an unordered collection in the order that it
- * happened to have (see spec/values/order-reads.ts).
- */
-export function readsOrder(): boolean {
-  return hasReadOrder;
-}
-
-let callCount = 0;
-let traversingCallCount = 0;
-
-/** Calls `run`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
-export function watchingOrder<T>(run: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
-  const [calls, traversingCalls] = [callCount, traversingCallCount];
-  const made = run();
-  return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
-}
-
-class Thrown {
-  readonly error: Error;
-  constructor(thrown: unknown) {
-    this.error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
-  }
-}
-
-function call<T>(
-  kind: FunctionKind,
-  name: string,
-  sources: readonly ObservedSource[],
-  run: () => T,
-): T | Thrown {
-  takeSpecError();
-  takeOrderRead();
-  takeFailedAssertion();
-  let made: T | Thrown;
-  const traversalsBefore = traversals();
-  watcher?.begins(kind, name);
-  try {
-    made = run();
-  } catch (thrown) {
-    made = new Thrown(thrown);
-  }
-  hasReadOrder = takeOrderRead();
-  callCount++;
-  if (traversals() !== traversalsBefore) traversingCallCount++;
-  watcher?.ends();
-  const failed = takeFailedAssertion();
-  // A false assertion counts even if a `try` in the spec caught it.
-  if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
-  for (const source of sources) source.close();
-  const broken = takeSpecError();
-  if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
-  if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
-  return made;
-}
-
-/** Evaluates a function so that the result does not depend on the identity of values (see identity/comparisons.ts). */
-function evaluate<T>(
-  kind: FunctionKind,
-  name: string,
-  states: readonly PartSource[],
-  { attempt, agree, drop }: Pick<Evaluation<T>, "attempt" | "agree" | "drop">,
-): T {
-  let readsOrder = false;
-  const made = unambiguous({
-    attempt(copies) {
-      const one = attempt(copies);
-      // An attempt on shared objects is either the only one, or dropped. What it read counts in both cases.
-      readsOrder ||= hasReadOrder;
-      return one;
-    },
-    agree,
-    drop,
-    canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
-    refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
-  });
-  hasReadOrder = readsOrder;
-  return made;
-}
-
-/** The same for a function that returns a value or an answer. */
-function evaluateValue<T>(
-  kind: FunctionKind,
-  name: string,
-  states: readonly PartSource[],
-  attempt: (copies: Copies | null) => T | Thrown,
-): T | Thrown {
-  return evaluate(kind, name, states, { attempt, agree: areSameValues, drop: ignore });
-}
-
-function areSameValues(one: unknown, other: unknown): boolean {
-  if (one instanceof Thrown && other instanceof Thrown) return one.error.message === other.error.message;
-  if (one instanceof Disabled && other instanceof Disabled) return true;
-  return haveSameContent(one, other);
-}
-
-function ignore(): void {}
-
 const dropMade = ({ source }: Made): void => source.drop();
 
 /** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
 export function plainly<T>(kind: FunctionKind, name: string, run: () => T): T | null {
   const made = call(kind, name, [], run);
-  return made instanceof Thrown || (hasReadOrder && kind !== "initial") ? null : made;
+  return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
 }
 
 /** Returns the state that a function is given within `plainly`. */
 export function stateOver(source: Source): State {
   return new State(source);
-}
-
-function nameOf(kind: FunctionKind, name: string): string {
-  switch (kind) {
-    case "initial":
-      return "initial state:";
-    case "history":
-      return `history ${name}: append`;
-    case "change":
-      return `change of ${name}:`;
-    case "ignore":
-      return `ignore(${name})`;
-    case "action":
-    case "final":
-      return `${kind} ${name}:`;
-    default:
-      return `${name}:`;
-  }
 }
 
 /**
@@ -289,7 +137,7 @@ export function runAction(
   const run = (calls: Calls | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
   const made = run(null);
-  const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
+  const { source, error, argument, bounded, isRangeBounded } = made;
   const outcomes = error === null ? checked("action", instance.action.name, made, store, run) : [];
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
@@ -300,7 +148,7 @@ export function runAction(
     isRangeBounded,
     error,
     argument,
-    readsOrder,
+    readsOrder: made.readsOrder,
     missesMessage,
   };
 }
@@ -360,7 +208,7 @@ function perform(
         : one.error?.message === other.error?.message,
     drop: dropMade,
   });
-  return made.readsOrder === hasReadOrder ? made : { ...made, readsOrder: hasReadOrder };
+  return made.readsOrder === readsOrder() ? made : { ...made, readsOrder: readsOrder() };
 }
 
 function performOnce(
@@ -392,35 +240,7 @@ function performOnce(
     }
   });
   const error = made instanceof Thrown ? made.error : null;
-  return { source, outcomes, error, argument, bounded, isRangeBounded, readsOrder: hasReadOrder };
-}
-
-/**
- * Stores the outcomes of a function that made states. Throws if it threw a state away, or set a variable to `undefined`
- * by accident.
- */
-function checked<Stored>(
-  kind: FunctionKind,
-  name: string,
-  made: Made,
-  store: Store<Stored>,
-  again: (calls: Calls) => Made,
-): Stored[] {
-  const place = placeThrownAway(made);
-  if (place !== null)
-    throw new RuleError(
-      `${nameOf(kind, name)} makes a state and throws it away; states do not change, so return the new one or continue with it`,
-      name,
-      place,
-    );
-  const unset = placeUndefined(made, again);
-  if (unset !== null)
-    throw new RuleError(
-      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which it never starts as; did a function forget return? For no value use null`,
-      name,
-      unset.place,
-    );
-  return storeAll(made, store, again);
+  return { source, outcomes, error, argument, bounded, isRangeBounded, readsOrder: readsOrder() };
 }
 
 /**
@@ -453,29 +273,6 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
   if (receive === null || receive.keep) return new State(source);
   source.received = { network: receive.network, message: message as Addressed };
   return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
-}
-
-/** Returns the states that an action or initializer returned. A generator runs to its end here. */
-function forced(outcome: Outcome, source: ObservedSource): State[] {
-  if (outcome === null || outcome === undefined || outcome === false) return [];
-  if (outcome instanceof State) {
-    if (State.sourceOfReturned(outcome) === source) return [outcome];
-    throw new RuleError("returned a state of another run; keep no states between runs");
-  }
-  if (!isSeveral(outcome)) {
-    const what =
-      typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : `a ${typeof outcome}`;
-    throw new RuleError(`returned ${what}; an action returns the states it leads to, or nothing`);
-  }
-  const states: State[] = [];
-  for (const one of Unordered.itemsOf(outcome)) for (const state of forced(one, source)) states.push(state);
-  return states;
-}
-
-function isSeveral<T>(given: unknown): given is Iterable<T> | Unordered<T> {
-  return (
-    given instanceof Unordered || (typeof given === "object" && given !== null && Symbol.iterator in given)
-  );
 }
 
 /**
@@ -606,22 +403,6 @@ export function look<T>(parts: PartSource, question: (state: StateView) => T): T
     // If the user's question breaks a rule, that says nothing about the spec.
     takeSpecError();
   }
-}
-
-/**
- * Returns the answer if it is true or false, else throws: an object or a promise must not count as true, nor a missing
- * answer as false.
- */
-function asAnswer(given: unknown): boolean {
-  if (typeof given === "boolean") return given;
-  throw new RuleError(`gave ${describe(given)}, not true or false`);
-}
-
-function describe(given: unknown): string {
-  if (given === undefined) return "nothing";
-  if (given === null) return "null";
-  if (given instanceof Promise) return "a promise";
-  return typeof given === "object" ? "an object" : `a ${typeof given}`;
 }
 
 /** Whether a node ignores a message from now on, by one of the rules. `slot`: of the node's variable. */

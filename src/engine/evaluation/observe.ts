@@ -72,6 +72,9 @@ export interface ObservedParts {
   };
 }
 
+/** The parts of a state, as values; or so that one field can be read without the rest. */
+export type PartSource = PartAt | ObservedParts;
+
 /** Parts that exist as values. */
 export function partsOf(value: (slot: number) => unknown): ObservedParts {
   return {
@@ -103,7 +106,7 @@ export class ObservedSource implements Source, FieldReader {
 
   /** Without a recorder the function is given the parts as they are. Properties may read histories. */
   constructor(
-    parts: ObservedParts | ((slot: number) => unknown),
+    parts: PartSource,
     recorder: Recorder | null,
     isProperty: boolean,
     side: 0 | 1 = 0,

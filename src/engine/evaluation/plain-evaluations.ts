@@ -131,7 +131,7 @@ export class PlainEvaluations {
         slot,
         code === "assign"
           ? -1 - this.#idOf(kind.ordinal, operand)
-          : this.#parts.internOperation(slot, code, operand),
+          : this.#parts.operations.intern(slot, code, operand),
       );
     return steps;
   }

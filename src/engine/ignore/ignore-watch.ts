@@ -8,7 +8,8 @@ import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { SpecErrors } from "../evaluation/spec-errors.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Checks } from "../properties/checks.ts";
-import type { Run, Transitions } from "../transitions/transitions.ts";
+import type { Run } from "../transitions/action-evaluations.ts";
+import type { Transitions } from "../transitions/transitions.ts";
 import {
   handlesMessages,
   IgnoreOffWanted,
@@ -63,7 +64,7 @@ export class IgnoreWatch {
         const kind = parts.kindAt[slot];
         if (ignored.receiverAt[slot] >= 0) networks.push(kind);
         else if (model.variables[kind].role === "budget")
-          spends ||= steps[n + 1] !== parts.internOperation(slot, "spend", 0);
+          spends ||= steps[n + 1] !== parts.operations.intern(slot, "spend", 0);
       }
       if (!spends) for (const network of networks) parts.keepNote([CHANGES_LINKS, network, action]);
     }
@@ -75,7 +76,7 @@ export class IgnoreWatch {
    */
   checkSteps(): void {
     const { model, parts, checks } = this.#engine;
-    const { irreflexive } = checks;
+    const { irreflexive } = checks.reads;
     if (irreflexive.length === 0) return;
     const notes = [...parts.notes()].filter(([about]) => about === CHANGES_LINKS);
     for (const network of reducedNetworks(model)) {

@@ -17,7 +17,9 @@ import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-var
 import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import { ignores } from "../evaluation/evaluate-spec.ts";
 import { type PartAt, type Read, Recorder } from "../evaluation/observe.ts";
-import { EMPTY_LINK, IGNORE, type PartStore } from "../parts/part-store.ts";
+import { IGNORE } from "../parts/operations.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import { EMPTY_LINK } from "../parts/part-values.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 

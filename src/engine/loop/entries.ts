@@ -6,7 +6,7 @@
  * `Transitions` looks again, with `Atomics`.
  */
 
-import { EMPTY_LINK } from "../parts/part-store.ts";
+import { EMPTY_LINK } from "../parts/part-values.ts";
 import type { StateTable } from "../state-table.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";

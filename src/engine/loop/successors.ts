@@ -1,7 +1,8 @@
 /** The third stage of the loop: applies the effects of each state's entries, and appends the successors to the batch. */
 
 import type { IgnoredMessages } from "../ignore/ignored.ts";
-import { EMPTY_LINK, NOT_POSSIBLE } from "../parts/part-store.ts";
+import { NOT_POSSIBLE } from "../parts/operations.ts";
+import { EMPTY_LINK } from "../parts/part-values.ts";
 import type { StateTable } from "../state-table.ts";
 import {
   ACTION_MASK,

@@ -12,8 +12,9 @@ import { type Plans, UNSPLIT } from "../split/plan.ts";
 import { type Entry, type PartReader, PlanMismatch, type Split, type Write } from "../split/split.ts";
 import { splittingOf } from "../split/split-model.ts";
 import { SplitWanted } from "../split/split-wanted.ts";
+import { CapacityError } from "./capacity-error.ts";
 import { compareBytes } from "./codec.ts";
-import { CapacityError, type PartStore } from "./part-store.ts";
+import type { PartStore } from "./part-store.ts";
 
 export class StateValues {
   /** The model as the spec declares it. */

@@ -11,7 +11,8 @@
 
 import { KeySet } from "../key-set.ts";
 import type { PartViews } from "../parts/part-views.ts";
-import type { Check, CheckInstance, CheckMember, Checks } from "./checks.ts";
+import type { Check, CheckInstance, CheckMember } from "./check.ts";
+import type { Checks } from "./checks.ts";
 
 /** The values for which some instances of checks, the members, are known to hold. */
 export interface Memoized {
@@ -72,7 +73,7 @@ export class CheckGroups {
 
   /** Whether groups know all that was ever read, and so may remember. */
   get isCurrent(): boolean {
-    return this.#stamp !== null && this.#stamp === this.#checks.readsStamp;
+    return this.#stamp !== null && this.#stamp === this.#checks.reads.readsStamp;
   }
 
   /** After a barrier. */
@@ -80,12 +81,12 @@ export class CheckGroups {
     const kinds = this.#isOfSteps ? (["step"] as const) : (["invariant", "step", "reachable"] as const);
     const active = this.#checks.bitsOf(...kinds);
     if (this.isCurrent && this.#active === active) return;
-    this.#stamp = this.#checks.readsStamp;
+    this.#stamp = this.#checks.reads.readsStamp;
     this.#active = active;
     const members = this.#checks.all
       .filter((check) => check.active && kinds.some((kind) => kind === check.kind))
       .flatMap((check) =>
-        check.instances.map((instance) => ({ check, instance, reads: this.#checks.slotsOf(instance) })),
+        check.instances.map((instance) => ({ check, instance, reads: this.#checks.reads.slotsOf(instance) })),
       );
     const byReads = new Map<string, typeof members>();
     for (const member of members) {
@@ -140,11 +141,11 @@ export class CheckGroups {
   #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, Memoized>): Memoized {
     const slots = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
     const checks = [...new Set(members.map(({ check }) => check))];
-    const views = Array.from(slots, (slot) => this.#checks.viewOf(checks, slot));
+    const views = Array.from(slots, (slot) => this.#checks.reads.viewOf(checks, slot));
     const names = members.map(({ check, instance }) => `${check.ordinal}.${instance.ordinal}`).join();
     const key = `${views.map(({ positions }, n) => `${slots[n]}:${positions}`).join(";")} ${names}`;
     const memoized = old.get(key) ?? {
-      isClosed: this.#checks.isClosed(members),
+      isClosed: this.#checks.reads.isClosed(members),
       slots,
       views,
       known: new KeySet(Math.max(1, slots.length * (this.#isOfSteps ? 2 : 1))),

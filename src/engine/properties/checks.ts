@@ -1,19 +1,5 @@
-/**
- * Checks: properties, premises and constraints as functions of integers.
- *
- * Every check has a decision tree for each of its instances, over fields of parts. A check need not be
- * evaluated in a successor when no part that the step changed differs in a field that the check ever read
- * in any part of that kind, and the state before satisfied it. What was read is noted in shared memory:
- * for each check and part kind the fields, for each instance the locations. By the time a level is
- * expanded, all that was read in its states has been noted, which is what the rule needs: a check that
- * would read the same values in the same order gives the same answer.
- *
- * A step property is also evaluated on (s, s) in new states, so that the reads of a step that changes
- * nothing are known in every state; only then may steps be skipped by the same rule.
- */
-
-import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
-import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+/** Evaluates checks on states of part ids. Each instance of a check memoizes its answers in a decision tree. */
+import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
@@ -23,73 +9,25 @@ import { type Read, Recorder } from "../evaluation/observe.ts";
 import { PlainEvaluations } from "../evaluation/plain-evaluations.ts";
 import { mapped } from "../mapped.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { PartViews } from "../parts/part-views.ts";
 import { StateValues } from "../parts/state-values.ts";
-import { CONTROL, type SharedMemory } from "../store/memory.ts";
-import type { NamedWords } from "../store/savepoint.ts";
-import { RenamedInstances, type Renaming, swapsOf } from "../symmetry/renamings.ts";
-
-export type CheckKind = Question["kind"];
-
-/** The bit of a field mask that stands for the whole part. */
-const WHOLE = 31;
+import type { SharedMemory } from "../store/memory.ts";
+import { RenamedInstances } from "../symmetry/renamings.ts";
+import type { Check, CheckInstance, CheckKind } from "./check.ts";
+import { type NodeRead, ReadSets, slotWordsOf } from "./read-sets.ts";
 
 /** Bits of a mask of checks; with more checks than bits, several share one. */
 const CHECK_BITS = 31;
-
-/** The low bits of the stamp count the workers that are noting a read; the others count the reads that were noted. */
-const NOTING_MAX = 2 ** 11 - 1;
 
 export type CheckAnswer = true | false | Error;
 
 /** An evaluation returns its findings as these bits. */
 export const FOUND = { false: 1, error: 2 } as const;
 
-export interface CheckInstance {
-  readonly ordinal: number;
-  readonly bound: Record<string, unknown>;
-  /** Position of its bitmap of locations in the shared tables. */
-  readonly slotsAt: number;
-  /** Where the decision tree of what has been evaluated begins. */
-  readonly root: number;
-}
-
-/** A node of a decision tree reads a part, or a field of it, before or after a step. */
-interface NodeRead {
-  readonly slot: number;
-  readonly kind: number;
-  readonly side: 0 | 1;
-  /** Of the field among the part's members; -1 for the whole part. */
-  readonly position: number;
-}
-
 /** How a path of a decision tree ends, as a number below 0. */
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
 /** Stands for whatever a remembered evaluation threw: to know it, evaluate again. */
 const THREW = new Error("a remembered evaluation threw");
-
-export interface Check {
-  readonly ordinal: number;
-  readonly kind: CheckKind;
-  readonly name: string;
-  readonly bit: number;
-  /** The property, or null for constraints and final tests. */
-  readonly property: PropertyDefinition | null;
-  readonly question: Question;
-  readonly instances: readonly CheckInstance[];
-  readonly renamed: RenamedInstances<CheckInstance>;
-  /** Actions whose steps do not count, by ordinal. */
-  readonly except: ReadonlySet<number>;
-  /** False once it is decided: violated, reached, or its premise was seen. */
-  active: boolean;
-}
-
-/** A check for certain values of its parameters. */
-export interface CheckMember {
-  readonly check: Check;
-  readonly instance: CheckInstance;
-}
 
 /** One run of a check's function. */
 export interface CheckRun {
@@ -103,6 +41,7 @@ export interface CheckRun {
 
 export class Checks {
   readonly all: Check[] = [];
+  readonly reads: ReadSets;
   readonly plain: PlainEvaluations | null;
   /**
    * Given every run, for the audit; see Transitions.onEvaluation. The states are the caller's: copy them to keep them.
@@ -117,28 +56,18 @@ export class Checks {
   readonly #parts: PartStore;
   readonly #values: StateValues;
   readonly #memory: SharedMemory;
-  readonly #kindCount: number;
   readonly #slotWords: number;
-  /** Where the bits of the irreflexive step properties stand, and after them a word for each check that is one. */
-  readonly #irreflexiveAt: number;
-  readonly #fieldsAt: number;
-  /** By part kind: checks that read whole parts, checks that read anything, and those that read the field at a position. */
-  readonly #wholeMasks: Int32Array;
-  readonly #allMasks: Int32Array;
-  readonly #fieldMasks: { position: number; mask: number }[][] = [];
-  #masksStamp = -1;
   readonly #tree: DecisionTree;
   /** By the number that a node holds. */
-  readonly #reads: (NodeRead | undefined)[] = [];
-  /** They generate all renamings. */
-  readonly #swaps: readonly Renaming[];
-  /** By kind and by what is read of it. */
-  readonly #views = new Map<string, PartViews>();
+  readonly #nodeReads: (NodeRead | undefined)[] = [];
 
   /** Words of the shared tables that the checks of a model need. */
   static tableWords(model: Model): number {
-    const slotWords = Math.floor(model.slotCount / 32) + 1;
-    return 1 + Checks.count(model) * (1 + model.variables.length) + Checks.instanceCount(model) * slotWords;
+    return (
+      1 +
+      Checks.count(model) * (1 + model.variables.length) +
+      Checks.instanceCount(model) * slotWordsOf(model)
+    );
   }
 
   /** How many checks a model has, at most. */
@@ -169,15 +98,8 @@ export class Checks {
     this.#tree = trees.tree;
     let root = trees.firstRoot;
     this.#memory = memory;
-    this.#kindCount = model.variables.length;
-    this.#slotWords = Math.floor(model.slotCount / 32) + 1;
-    this.#irreflexiveAt = tablesAt;
-    this.#fieldsAt = tablesAt + 1 + Checks.count(model);
-    this.#wholeMasks = new Int32Array(this.#kindCount);
-    let next = this.#fieldsAt + Checks.count(model) * this.#kindCount;
-    this.#allMasks = new Int32Array(this.#kindCount);
-    for (let kind = 0; kind < this.#kindCount; kind++) this.#fieldMasks.push([]);
-    this.#swaps = swapsOf(model, parts.names, true);
+    this.#slotWords = slotWordsOf(model);
+    let next = tablesAt + 1 + Checks.count(model) * (1 + model.variables.length);
     const actionOrdinal = new Map(model.actions.map((action) => [action.name, action.ordinal]));
     const add = (question: Question): void => {
       const { kind, of } = question;
@@ -208,68 +130,7 @@ export class Checks {
       add({ kind: of.kind, of });
       if (of.premise !== null) add({ kind: "premise", of });
     }
-  }
-
-  /** Returns the words that a process needs to resume the search; by check, and by check and part kind. */
-  get persisted(): NamedWords[] {
-    const instances = this.all.flatMap((check) => check.instances);
-    const places = { at: instances[0]?.slotsAt ?? 0, length: instances.length * this.#slotWords };
-    return [
-      { name: "check fails where nothing changes", at: this.#irreflexiveAt + 1, length: this.all.length },
-      { name: "check reads fields", at: this.#fieldsAt, length: this.all.length * this.#kindCount },
-      { name: "check reads locations", ...places },
-    ];
-  }
-
-  /** Serial: `persisted` is there, from another process. */
-  restore(): void {
-    const { tables } = this.#memory;
-    tables[this.#irreflexiveAt] = this.irreflexive.reduce((bits, { bit }) => bits | bit, 0);
-  }
-
-  // --- which checks a change concerns ----------------------------------------------------------------
-
-  /** The checks (as bits) that may answer differently when a part of a kind changes from one id to another. */
-  maskOfChange(kind: number, before: number, after: number): number {
-    if (before === after) return 0;
-    if (this.#masksStamp !== this.#memory.control[CONTROL.readsNoted]) this.#refreshMasks();
-    // A check that reads whole parts concerns every change; others only changes of their fields.
-    let mask = this.#wholeMasks[kind];
-    const all = this.#allMasks[kind];
-    if (mask === all) return mask;
-    const parts = this.#parts;
-    // Parts of different shapes have nothing in common.
-    if (parts.member(kind, before, 0) !== parts.member(kind, after, 0)) return all;
-    for (const { position, mask: readers } of this.#fieldMasks[kind])
-      if (
-        (readers & ~mask) !== 0 &&
-        parts.member(kind, before, position) !== parts.member(kind, after, position)
-      )
-        mask |= readers;
-    return mask;
-  }
-
-  #refreshMasks(): void {
-    const { tables, control } = this.#memory;
-    this.#masksStamp = control[CONTROL.readsNoted];
-    for (let kind = 0; kind < this.#kindCount; kind++) {
-      const readers = (bit: number): number => {
-        let mask = 0;
-        for (const check of this.all)
-          if ((tables[this.#fieldsAt + check.ordinal * this.#kindCount + kind] & (1 << bit)) !== 0)
-            mask |= check.bit;
-        return mask;
-      };
-      this.#wholeMasks[kind] = readers(WHOLE);
-      this.#fieldMasks[kind] = Array.from({ length: WHOLE }, (_, position) => ({
-        position,
-        mask: readers(position),
-      })).filter(({ mask }) => mask !== 0);
-      this.#allMasks[kind] = this.#fieldMasks[kind].reduce(
-        (mask, field) => mask | field.mask,
-        this.#wholeMasks[kind],
-      );
-    }
+    this.reads = new ReadSets(model, parts, this.all, memory, tablesAt, Checks.count(model));
   }
 
   /** Bits of all active checks of some kinds. */
@@ -279,62 +140,13 @@ export class Checks {
     return bits;
   }
 
-  /** Changes when a check is seen to read more than before. Null while some worker notes a read. */
-  get readsStamp(): number | null {
-    // Pairs with the additions in `#noting`.
-    const stamp = Atomics.load(this.#memory.control, CONTROL.readsNoted);
-    return (stamp & NOTING_MAX) === 0 ? stamp : null;
-  }
-
   get slotCount(): number {
     return this.#parts.kindAt.length;
   }
 
-  /** The locations that an instance, under any naming, has ever read. */
-  slotsOf({ slotsAt }: CheckInstance): number[] {
-    const { tables } = this.#memory;
-    const slots: number[] = [];
-    for (let at = 0; at < this.slotCount; at++)
-      if ((tables[slotsAt + (at >>> 5)] & (1 << (at & 31))) !== 0) slots.push(at);
-    return slots;
-  }
-
-  /** Whether instances are, under all names, the same instances: then they hold in a state if they do in its orbit. */
-  isClosed(members: readonly CheckMember[]): boolean {
-    const keys = new Set(members.map(({ check, instance }) => `${check.ordinal} ${instance.ordinal}`));
-    return this.#swaps.every((swap) =>
-      members.every(({ check, instance }) =>
-        keys.has(`${check.ordinal} ${renamedInstance(check, instance, swap).ordinal}`),
-      ),
-    );
-  }
-
-  /** Returns what checks see of the part at a location: the fields that any of them has ever read in a part of that kind. */
-  viewOf(checks: readonly Check[], slot: number): PartViews {
-    const { tables } = this.#memory;
-    const kind = this.#parts.kindAt[slot];
-    let read = 0;
-    for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind];
-    const key = `${kind}:${Math.max(-1, read)}`;
-    const views = this.#views.get(key) ?? PartViews.seenBy(this.#parts, kind, read);
-    this.#views.set(key, views);
-    return views;
-  }
-
-  /** Notes that a step property fails, or throws, where nothing that it reads changes: it concerns every step. */
-  noteIrreflexive(check: Check): void {
-    Atomics.or(this.#memory.tables, this.#irreflexiveAt, check.bit);
-    Atomics.store(this.#memory.tables, this.#irreflexiveAt + 1 + check.ordinal, 1);
-  }
-
-  /** The step properties that fail, or throw, in some state where nothing that they read changes. */
-  get irreflexive(): Check[] {
-    return this.all.filter(({ ordinal }) => this.#memory.tables[this.#irreflexiveAt + 1 + ordinal] !== 0);
-  }
-
   /** The bits of step properties that concern every step. A state's are noted before it is expanded. */
   get irreflexiveBits(): number {
-    if (this.plain === null) return this.#memory.tables[this.#irreflexiveAt];
+    if (this.plain === null) return this.reads.irreflexiveBits;
     // Also of those that are decided: marking asks for them.
     return this.all.reduce((bits, check) => (this.#isToldChanges(check) ? bits | check.bit : bits), 0);
   }
@@ -346,58 +158,6 @@ export class Checks {
       if ((tables[instance.slotsAt + word] & changed[word]) !== 0) return true;
     return false;
   }
-
-  #note(check: Check, instance: CheckInstance, reads: readonly NodeRead[]): void {
-    const { tables, control } = this.#memory;
-    for (const { slot, kind, position } of reads) {
-      const bit = position < 0 ? WHOLE : Math.min(position, WHOLE);
-      const at = this.#fieldsAt + check.ordinal * this.#kindCount + kind;
-      if ((tables[at] & (1 << bit)) === 0) {
-        control[CONTROL.readsGrew] = 1;
-        this.#noting(() => Atomics.or(tables, at, 1 << bit));
-      }
-      if ((tables[instance.slotsAt + (slot >>> 5)] & (1 << (slot & 31))) === 0)
-        this.#noting(() => this.#noteSlot(check, instance, slot));
-    }
-  }
-
-  /**
-   * Notes that an instance reads a location, and the same for all renamings of both: a state is checked as it
-   * is and then stored under other names.
-   */
-  #noteSlot(check: Check, instance: CheckInstance, slot: number): void {
-    const { tables } = this.#memory;
-    const left = [{ instance, slot }];
-    for (let next = left.pop(); next !== undefined; next = left.pop()) {
-      const { instance, slot } = next;
-      const bit = 1 << (slot & 31);
-      const at = instance.slotsAt + (slot >>> 5);
-      if ((tables[at] & bit) !== 0) continue;
-      Atomics.or(tables, at, bit);
-      for (const swap of this.#swaps)
-        left.push({
-          instance: renamedInstance(check, instance, swap),
-          slot: swap.slots[slot],
-        });
-    }
-  }
-
-  /**
-   * Has `note` set bits of the notes. The stamp changes before and after it: a worker that finds a bit set, and so notes nothing
-   * itself, must not find the stamp that it had without the bit.
-   */
-  #noting(note: () => void): void {
-    const { control } = this.#memory;
-    // Both pair with the load in `readsStamp`.
-    Atomics.add(control, CONTROL.readsNoted, 1);
-    try {
-      note();
-    } finally {
-      Atomics.add(control, CONTROL.readsNoted, NOTING_MAX);
-    }
-  }
-
-  // --- evaluation ------------------------------------------------------------------------------------
 
   /**
    * Evaluates a check in a state, or on a step when `before` differs from `after`: FOUND.false if some instance
@@ -515,7 +275,7 @@ export class Checks {
     // Other workers may find the answer as soon as it is remembered; what was read must be noted by then. Final tests are
     // not skipped.
     if (check.kind !== "final" && !this.#isToldChanges(check))
-      this.#note(
+      this.reads.note(
         check,
         instance,
         mapped(path, (what) => this.#readOf(what)),
@@ -551,7 +311,7 @@ export class Checks {
 
   #readOf(what: number): NodeRead {
     const read = what & (BEYOND - 1);
-    return this.#reads[read] ?? this.#decoded(read);
+    return this.#nodeReads[read] ?? this.#decoded(read);
   }
 
   #decoded(what: number): NodeRead {
@@ -564,7 +324,7 @@ export class Checks {
       side: ((what - 1) & 1) as 0 | 1,
       position: Math.floor(rest / count) - 1,
     };
-    this.#reads[what] = read;
+    this.#nodeReads[what] = read;
     return read;
   }
 
@@ -594,10 +354,4 @@ export class Checks {
   ): CheckAnswer {
     return ask(check.question, bound, this.#values.whole(before, true), this.#values.whole(after, true));
   }
-}
-
-function renamedInstance(check: Check, instance: CheckInstance, renaming: Renaming): CheckInstance {
-  const renamed = check.renamed.of(instance, renaming);
-  if (renamed !== null) return renamed;
-  throw rangesNotClosed(check.name, check.name);
 }

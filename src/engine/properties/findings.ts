@@ -11,7 +11,8 @@ import type { Model } from "../../spec/model/model.ts";
 import { FULL, type Full, STOP } from "../stop.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
-import { type Check, type CheckInstance, Checks, FOUND } from "./checks.ts";
+import type { Check, CheckInstance } from "./check.ts";
+import { Checks, FOUND } from "./checks.ts";
 
 export { STOP };
 
@@ -129,7 +130,7 @@ export class Findings {
       const found = this.#checks.evaluate(check, ids, ids, changed);
       // A step property is evaluated on a step that changes nothing, to learn what it reads then and whether it fails.
       if (check.kind === "invariant") this.#noteFound(check, found);
-      else if (found !== 0) this.#checks.noteIrreflexive(check);
+      else if (found !== 0) this.#checks.reads.noteIrreflexive(check);
     } else if (isTemporal(check.property?.kind ?? "")) {
       // The temporal search asks this later, of stored states. It is asked of every state now, so that an error ends
       // the search.
@@ -163,7 +164,7 @@ export class Findings {
       if (found === 0) continue;
       isFine = false;
       // As in `checkState`: what the property reads, and whether it fails, if nothing changes.
-      if (check.kind === "step" && before === after) this.#checks.noteIrreflexive(check);
+      if (check.kind === "step" && before === after) this.#checks.reads.noteIrreflexive(check);
       else this.#noteFound(check, found);
     }
     return isFine;

@@ -9,7 +9,8 @@
  */
 
 import type { Model } from "../../spec/model/model.ts";
-import { EMPTY_LINK, type PartStore } from "../parts/part-store.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import { EMPTY_LINK } from "../parts/part-values.ts";
 import { ColouredSignatures } from "./coloured-signatures.ts";
 import type { Permutation } from "./permutation.ts";
 import { TieBreaker } from "./tie-breaker.ts";

@@ -11,7 +11,7 @@
  */
 
 import type { DecisionTree } from "../../engine/evaluation/decision-tree.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { AUDITED_SLOTS, CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
 /**

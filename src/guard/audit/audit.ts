@@ -18,18 +18,18 @@
  * Broken rules are reported when the level ends (broken-rules.ts).
  */
 
-import { readsOrder, watchingOrder } from "../../engine/evaluation/evaluate-spec.ts";
+import { readsOrder, watchingOrder } from "../../engine/evaluation/call-frame.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { type CheckRun, Checks } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
-import type { Run } from "../../engine/transitions/transitions.ts";
+import type { Run } from "../../engine/transitions/action-evaluations.ts";
 import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";

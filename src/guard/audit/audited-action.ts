@@ -3,10 +3,10 @@
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
 import { mapped } from "../../engine/mapped.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
 import type { RenamedInstances, Renaming } from "../../engine/symmetry/renamings.ts";
-import type { ObservedValues, Run } from "../../engine/transitions/transitions.ts";
+import type { ObservedValues, Run } from "../../engine/transitions/action-evaluations.ts";
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
 import {
   type AuditContext,
@@ -72,7 +72,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     let hash = avalanche(Math.imul(outcomes.length + 1, 0x85ebca6b) ^ boundsHit ^ (error === null ? 0 : 1));
     for (const { steps } of outcomes)
       for (let n = 0; n < steps.length; n += 2)
-        hash = (hash + placeOf(parts, steps[n], null, parts.hashOfWrite(steps[n + 1]) + 2)) | 0;
+        hash = (hash + placeOf(parts, steps[n], null, parts.operations.hashOfWrite(steps[n + 1]) + 2)) | 0;
     return hash;
   }
 
@@ -113,7 +113,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
       for (let n = 0; n < steps.length; n += 2) {
         const slot = steps[n];
         const code = steps[n + 1];
-        const result = code < 0 ? -1 - code : parts.apply(code, after.get(slot) ?? ids[slot]);
+        const result = code < 0 ? -1 - code : parts.operations.apply(code, after.get(slot) ?? ids[slot]);
         if (result < 0) refused.push(code);
         else after.set(slot, result);
       }
@@ -228,7 +228,10 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   #madeOf(before: number, codes: readonly number[], renamed: (part: number) => number): string {
     const { parts } = this.#context;
     try {
-      const after = codes.reduce((part, code) => (code < 0 ? -1 - code : parts.apply(code, part)), before);
+      const after = codes.reduce(
+        (part, code) => (code < 0 ? -1 - code : parts.operations.apply(code, part)),
+        before,
+      );
       return `made ${renamed(after)}`;
     } catch (error) {
       if (error instanceof EvaluationError) return "threw";
@@ -248,7 +251,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     if (role !== "mailbox") return codes;
     let cleared = 0;
     const keys = mapped(codes, (code) => {
-      const { code: name, operand } = parts.operationOf(code);
+      const { code: name, operand } = parts.operations.operationOf(code);
       if (isBucket)
         return { code, cleared, message: parts.member(parts.messageKindAt(slot), operand, KEY_OF_ENTRY) };
       if (name === "clear") cleared++;

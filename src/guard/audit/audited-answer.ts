@@ -1,7 +1,7 @@
 /** An answer to a property, a premise, a constraint or a final test, as the audit sees it. */
 
 import type { Read } from "../../engine/evaluation/observe.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { CheckAnswer, CheckRun } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { IMPURITY } from "../../spec/errors.ts";

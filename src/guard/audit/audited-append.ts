@@ -55,14 +55,14 @@ export class AuditedAppend implements AuditedEvaluation<number> {
     this.of = model.actions.length + Checks.count(model) + variable.ordinal;
     const pattern = new NamePattern(parts);
     pattern.addPart(variable.ordinal, part, slot, 1);
-    pattern.addPart(...parts.appended(operation), slot, 2);
+    pattern.addPart(...parts.operations.appended(operation), slot, 2);
     this.content = pattern.hash;
   }
 
   keep(): void {}
 
   isRepeatable(): boolean {
-    return this.#parts.apply(this.#operation, this.#part, true) === this.made;
+    return this.#parts.operations.apply(this.#operation, this.#part, true) === this.made;
   }
 
   under(renaming: Renaming): RenamedRun<number> {
@@ -71,7 +71,7 @@ export class AuditedAppend implements AuditedEvaluation<number> {
     const part = parts.rename(this.#kind, this.#part, renaming);
     return {
       input: () => wideHash(operation, part),
-      make: () => ({ made: orThrew(() => parts.apply(operation, part)), reads: [] }),
+      make: () => ({ made: orThrew(() => parts.operations.apply(operation, part)), reads: [] }),
       told: (history) =>
         history === THREW ? "error" : `${parts.rename(this.#kind, history, renaming.inverse)}`,
       whole: () => null,

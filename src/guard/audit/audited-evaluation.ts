@@ -7,7 +7,8 @@
 import { type Read, SHAPE } from "../../engine/evaluation/observe.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { mapped } from "../../engine/mapped.ts";
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import { KEY_POSITION, keyOfField } from "../../engine/split/key-reads.ts";
 import type { Canonicalizer } from "../../engine/symmetry/canonicalizer.ts";

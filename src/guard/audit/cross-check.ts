@@ -10,7 +10,8 @@
  * content, and their number does not depend on time, so each run of a search gives the same second opinion.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { avalanche, CapacityError } from "../../engine/parts/part-store.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import { ContentHashes } from "../../search/bfs/content-hashes.ts";

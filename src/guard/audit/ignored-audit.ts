@@ -27,7 +27,8 @@ import { toItf } from "../../engine/itf.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import { type Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
-import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { locateMessage } from "../../spec/state/state.ts";
@@ -171,7 +172,7 @@ export class IgnoredAudit {
     for (let n = 0; n < steps.length; n += 2) {
       const [slot, operation] = [steps[n], steps[n + 1]];
       if (operation < 0 || this.#ignored.receiverAt[slot] < 0 || this.#sentOnce.has(operation)) continue;
-      const message = this.#parts.messageSentOnce(operation);
+      const message = this.#parts.operations.messageSentOnce(operation);
       if (message < 0) continue;
       this.#sentOnce.add(operation);
       this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[slot], message]);
@@ -267,7 +268,7 @@ export class IgnoredAudit {
     parts.closeMessages(network.ordinal, this.#swaps);
     const notes = [...parts.notes()].filter(([, kind]) => kind === network.ordinal);
     const isLookedInto = notes.some(([about]) => about === NOTE.network);
-    const sentOnce = parts.messagesSentOnce(network.ordinal);
+    const sentOnce = parts.operations.messagesSentOnce(network.ordinal);
     const sentOnceWithMore = new Set(
       notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message] : [])),
     );

@@ -15,8 +15,10 @@
 
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
-import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
-import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
+import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { attempted } from "../../search/attempted.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
@@ -160,15 +162,16 @@ export class IgnoredDeliveries {
       const code = steps[n + 1];
       if (slot === instance.slot) {
         // On its own link the delivery may only take the message, once.
-        if (isTaken || code < 0 || this.#parts.messageTaken(code) !== message) return "does something";
+        if (isTaken || code < 0 || this.#parts.operations.messageTaken(code) !== message)
+          return "does something";
         isTaken = true;
         continue;
       }
-      const changed = code < 0 ? ALL : this.#parts.positionsChanged(code);
+      const changed = code < 0 ? ALL : this.#parts.operations.positionsChanged(code);
       if (slot === receiver) attempt.seen |= changed;
       else untried.push([slot, changed]);
       const before = parts.get(slot) ?? ids[slot];
-      const made = code < 0 ? -1 - code : attempted(() => this.#parts.apply(code, before));
+      const made = code < 0 ? -1 - code : attempted(() => this.#parts.operations.apply(code, before));
       if (made === null || made < 0) isPossible = false;
       else parts.set(slot, made);
     }

@@ -13,7 +13,8 @@ import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { attempted } from "../../search/attempted.ts";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
@@ -108,7 +109,7 @@ export class IgnoredLooks {
       for (let n = 0; n < steps.length; n += 2) {
         const link = steps[n];
         if (steps[n + 1] < 0 || this.#ignored.receiverAt[link] < 0) continue;
-        const message = this.#parts.messageTaken(steps[n + 1]);
+        const message = this.#parts.operations.messageTaken(steps[n + 1]);
         if (message >= 0 && message !== received) taken.push({ link, message });
       }
       return 2 * taken.length < steps.length ? taken : [];

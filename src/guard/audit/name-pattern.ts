@@ -4,7 +4,9 @@
  * It sums up how each name occurs in the whole input, so two votes for one node differ from votes for two nodes.
  * Different inputs can still have the same hash. So it decides which runs to audit, and no result is looked up by it.
  */
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 
 export class NamePattern {

@@ -2,8 +2,10 @@
  * Evaluates the properties on a batch of breadth-first search: on states that are new or outside the constraints, and on all
  * steps. It asks only those that read something which the step has changed (the skip rule of engine/properties/checks.ts). One for each worker.
  */
+
+import type { Check } from "../../engine/properties/check.ts";
 import { type CheckGroup, CheckGroups } from "../../engine/properties/check-groups.ts";
-import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Checks } from "../../engine/properties/checks.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import { isTemporal, TEMPORAL_KINDS } from "../../spec/model/definitions.ts";

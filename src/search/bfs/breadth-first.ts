@@ -5,8 +5,10 @@
  * matter who finds it.
  */
 
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
-import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import type { Checks } from "../../engine/properties/checks.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
@@ -116,7 +118,7 @@ export class BreadthFirst implements Pass {
   }
 
   onEnd(_: number, ids: Int32Array, boundsHit: number): void {
-    const by = boundsHit === 0 ? "nothing" : this.#transitions.cutBy(ids, boundsHit);
+    const by = boundsHit === 0 ? "nothing" : this.#transitions.replay.cutBy(ids, boundsHit);
     if (by !== "nothing") {
       this.#boundTerminal++;
       if (by === "faults" && this.#deadlock && !this.#checks.isFinal(ids)) this.#faultTerminal++;
@@ -128,7 +130,7 @@ export class BreadthFirst implements Pass {
   /** Faults need not come: without them the state would be a deadlock, unless a bound or a budget ends it. */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
-    if (boundsHit === 0 || this.#transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
+    if (boundsHit === 0 || this.#transitions.replay.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
   }
 
   onStuttering(ids: Int32Array): void {

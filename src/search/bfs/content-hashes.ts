@@ -5,7 +5,7 @@
  * states near them, so the sums of these are cached.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { StateTable } from "../../engine/state-table.ts";
 import { PartHashes } from "./part-hashes.ts";
 

@@ -92,7 +92,7 @@ function initialized(
       const part =
         code === "assign"
           ? intern(parts, kind, slot, operand)
-          : parts.apply(parts.internOperation(slot, code, operand), made[slot]);
+          : parts.operations.apply(parts.operations.intern(slot, code, operand), made[slot]);
       if (part < 0) throw refusedInitially(operation);
       made[slot] = part;
     }

@@ -3,7 +3,7 @@
  * again for each state, and the search is faster if it begins anew with these variables split (engine/split).
  */
 import type { Engine } from "../../engine/engine.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { finenessOf, type Plan, type Plans, planFor, UNSPLIT } from "../../engine/split/plan.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";

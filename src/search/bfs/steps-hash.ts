@@ -6,7 +6,9 @@
  * It depends neither on the order in which states are found nor on ids of parts. States before a step are representatives;
  * which state represents others follows from their content. 64 bits: for comparing hundreds of searches, never for a verdict.
  */
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 
 export class StepsHash {

@@ -12,7 +12,14 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import { layoutIn } from "../../engine/layout.ts";
-import { type CheckpointParts, CODES, PartStore, type PersistedKind } from "../../engine/parts/part-store.ts";
+import { CODES } from "../../engine/parts/operations.ts";
+import {
+  type CheckpointParts,
+  contentsIn,
+  type PersistedKind,
+  persistedKinds,
+  restoreParts,
+} from "../../engine/parts/part-checkpoint.ts";
 import type { Plans } from "../../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
@@ -70,7 +77,7 @@ export function schemaOf({
   values,
 }: Engine): CheckpointSchema {
   const renamed = new Set(parts.names.sets);
-  const kinds = parts.persisted;
+  const kinds = persistedKinds(parts);
   return {
     model: {
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),
@@ -88,7 +95,7 @@ export function schemaOf({
       ...(Object.keys(values.plans).length > 0 && { plans: values.plans }),
       ...(model.ignoreOff.length > 0 && { ignoreOff: model.ignoreOff }),
     },
-    tables: [checks, ignored, transitions, findings].flatMap(({ persisted }) => persisted),
+    tables: [checks.reads, ignored, transitions, findings].flatMap(({ persisted }) => persisted),
     kinds,
     slotCount: model.slotCount,
   };
@@ -141,7 +148,7 @@ export function* storedWords(
   memory: SharedMemory,
   saved: Saved,
 ): Generator<Int32Array> {
-  yield* PartStore.contentsIn(memory, saved, kinds);
+  yield* contentsIn(memory, saved, kinds);
   yield beginningOf(memory.levels, 2 * saved.control[CONTROL.levelCount]);
   yield PairTable.storedIn(memory.inner, headerOf(saved, "inner"));
   yield PairTable.storedIn(memory.roots, headerOf(saved, "roots"));
@@ -178,9 +185,9 @@ export function restore(
   for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
   for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);
-  checks.restore();
+  checks.reads.restore();
   if (search.files !== null) new StateFiles(memory).restore(search.files);
-  parts.restore(search.parts, wordsFrom(fill));
+  restoreParts(parts, search.parts, wordsFrom(fill));
   fill(beginningOf(levels, 2 * search.control.levelCount));
 }
 

@@ -8,11 +8,14 @@
  */
 
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
-import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
-import { type Check, type Checks, FOUND } from "../../engine/properties/checks.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import { type Checks, FOUND } from "../../engine/properties/checks.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
-import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
+import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { FairnessDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -86,7 +89,7 @@ export class FairSteps {
     for (const instance of this.#transitions.instances) {
       if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
-      for (const run of this.#transitions.knownRunsOf(instance, ids)) {
+      for (const run of this.#transitions.replay.knownRunsOf(instance, ids)) {
         if (run.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
             `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
@@ -94,9 +97,9 @@ export class FairSteps {
           );
         for (const outcome of run.outcomes) {
           const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOBODY;
-          const to = this.#transitions.applyTo(outcome.steps, ids);
+          const to = this.#transitions.replay.applyTo(outcome.steps, ids);
           if (to === null) {
-            const by = process === NOBODY ? 0 : this.#transitions.refusalOf(outcome.steps, ids);
+            const by = process === NOBODY ? 0 : this.#transitions.replay.refusalOf(outcome.steps, ids);
             if (by !== 0) refuse(process, by);
           } else if (to.some((part, at) => part !== ids[at])) {
             if (this.#isInside(to)) {

@@ -7,7 +7,7 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
-import type { Check } from "../../engine/properties/checks.ts";
+import type { Check } from "../../engine/properties/check.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { GraphLasso, View } from "../../spec/model/front-end.ts";

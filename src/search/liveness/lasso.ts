@@ -6,7 +6,7 @@
  * through the state at which it begins, as long as few ways have to be looked at; else it goes to the nearest state at which
  * somebody has had his turn, again and again, and then home.
  */
-import type { CheckInstance } from "../../engine/properties/checks.ts";
+import type { CheckInstance } from "../../engine/properties/check.ts";
 import { compareSteps, type Step, type TraceContext, Way } from "../trace/counterexample.ts";
 import { AT_END, FAULT_COST, STEP_COST } from "./distances.ts";
 import { type Decision, nodeOf } from "./fair-scc-check.ts";

@@ -8,7 +8,8 @@
  */
 
 import { productOf } from "../../engine/evaluation/instances.ts";
-import type { Check, CheckInstance, Checks } from "../../engine/properties/checks.ts";
+import type { Check, CheckInstance } from "../../engine/properties/check.ts";
+import type { Checks } from "../../engine/properties/checks.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { EvaluationError, rangesNotClosed } from "../../spec/errors.ts";

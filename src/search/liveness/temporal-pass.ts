@@ -1,5 +1,5 @@
 /** What all passes over stored states have in common that decide temporal properties: they find successors, and store none. */
-import type { Check } from "../../engine/properties/checks.ts";
+import type { Check } from "../../engine/properties/check.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";

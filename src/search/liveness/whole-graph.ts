@@ -101,7 +101,7 @@ export class WholeGraph {
     const states = [this.#idsOf(path.start)];
     const steps = path.steps.map((step) => {
       const wanted = keyOf(this.#idsOf(this.#made.items[step]));
-      const found = this.#engine.transitions
+      const found = this.#engine.transitions.replay
         .successors(states.at(-1)!)
         .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
@@ -132,7 +132,7 @@ export class WholeGraph {
     this.#made.push(state);
     this.#by.push(-1);
     for (const instance of transitions.instances)
-      for (const to of transitions.knownSuccessors(instance, ids) ?? this.#throwFor(instance, ids)) {
+      for (const to of transitions.replay.knownSuccessors(instance, ids) ?? this.#throwFor(instance, ids)) {
         const made = this.#numberOf(to);
         if (made === state) continue;
         this.#made.push(made);

@@ -14,11 +14,13 @@ import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/
 import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { compareBytes } from "../../engine/parts/codec.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding, Findings } from "../../engine/properties/findings.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { CompiledOutcome, Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { CompiledOutcome, Run } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import type { Audit } from "../../guard/audit/audit.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
@@ -125,7 +127,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
   const last = depth === finding.levelDepth;
   let best: Step | null = null;
   let bestCost = Number.POSITIVE_INFINITY;
-  for (const step of context.transitions.successors(ids)) {
+  for (const step of context.transitions.replay.successors(ids)) {
     const fault = step.outcome.fault ? 1 : 0;
     let cost: number;
     if (last) {
@@ -271,7 +273,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
     .filter((outcome) => compareBytes(argumentBytes(parts, step.instance, outcome), argument) === 0);
   const isSame = ({ steps }: CompiledOutcome): boolean => steps.join() === step.outcome.steps.join();
   const outcome = found.find(isSame) ?? found[0];
-  const to = outcome === undefined ? null : transitions.applyTo(outcome.steps, ids);
+  const to = outcome === undefined ? null : transitions.replay.applyTo(outcome.steps, ids);
   return to === null ? null : { instance: step.instance, outcome: outcome, to };
 }
 
@@ -279,7 +281,9 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
 function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
   if (kind === "deadlock")
     return (
-      transitions.successors(ids).length === 0 && transitions.cutBy(ids) === "nothing" && !checks.isFinal(ids)
+      transitions.replay.successors(ids).length === 0 &&
+      transitions.replay.cutBy(ids) === "nothing" &&
+      !checks.isFinal(ids)
     );
   return transitions.instances.some(
     (instance) =>
@@ -384,7 +388,7 @@ function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"]
   const sent: { slot: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
     if (outcome.steps[n + 1] < 0) continue;
-    const { code, operand } = parts.describeOperation(outcome.steps[n + 1]);
+    const { code, operand } = parts.operations.describe(outcome.steps[n + 1]);
     if (SENDING.has(code)) sent.push({ slot: outcome.steps[n], message: operand });
   }
   return sent;

@@ -3,7 +3,8 @@
  * shows the finding, or that has a marked successor in the next level. A mark is one more than the fewest faults on the
  * way; 0 is "unmarked". See counterexample.ts.
  */
-import type { Check, Checks } from "../../engine/properties/checks.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding, Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -37,7 +38,7 @@ export class Marking implements Pass {
 
   onEnd(slot: number, ids: Int32Array, boundsHit: number): void {
     if (this.target!.kind !== "deadlock" || !this.#isLast()) return;
-    if (boundsHit !== 0 && this.#transitions.cutBy(ids, boundsHit) !== "nothing") return;
+    if (boundsHit !== 0 && this.#transitions.replay.cutBy(ids, boundsHit) !== "nothing") return;
     if (!this.#checks.isFinal(ids)) this.#mark(slot, 0);
   }
 

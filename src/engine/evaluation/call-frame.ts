@@ -1,0 +1,162 @@
+/** The frame around each call that evaluate-spec.ts makes: watchers, caught errors, and order and identity of values. */
+import { callSite } from "../../spec/call-site.ts";
+import {
+  RuleError,
+  takeFailedAssertion,
+  takeSpecError,
+  UnsupportedError,
+  withoutHooks,
+} from "../../spec/errors.ts";
+import type { PropertyKind } from "../../spec/model/definitions.ts";
+import { Disabled } from "../../spec/state/state-variable.ts";
+import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
+import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
+import type { Copies } from "../identity/copies.ts";
+import { haveSameContent } from "../identity/same.ts";
+import type { ObservedSource, PartSource } from "./observe.ts";
+
+export type FunctionKind =
+  | "action"
+  | "initial"
+  | "history"
+  | "change"
+  | "ignore"
+  | PropertyKind
+  | "premise"
+  | "constraint"
+  | "final";
+
+/**
+ * Called when a function of the spec begins to run, with its kind and the name that it was declared by, and when it
+ * ends. So the search can name a function that does not return.
+ */
+export interface CallWatcher {
+  readonly begins: (kind: FunctionKind, name: string) => void;
+  readonly ends: () => void;
+}
+
+let watcher: CallWatcher | null = null;
+
+/** Sets the watcher for all further calls in this thread; null for none. */
+export function watchCalls(next: CallWatcher | null): void {
+  watcher = next;
+}
+
+let hasReadOrder = false;
+
+/**
+ * Whether the spec's function that ended last in this thread went through an unordered collection in the order that it
+ * happened to have (see spec/values/order-reads.ts).
+ */
+export function readsOrder(): boolean {
+  return hasReadOrder;
+}
+
+let callCount = 0;
+let traversingCallCount = 0;
+
+/** Calls `run`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
+export function watchingOrder<T>(run: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
+  const [calls, traversingCalls] = [callCount, traversingCallCount];
+  const made = run();
+  return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
+}
+
+export class Thrown {
+  readonly error: Error;
+  constructor(thrown: unknown) {
+    this.error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
+  }
+}
+
+export function call<T>(
+  kind: FunctionKind,
+  name: string,
+  sources: readonly ObservedSource[],
+  run: () => T,
+): T | Thrown {
+  takeSpecError();
+  takeOrderRead();
+  takeFailedAssertion();
+  let made: T | Thrown;
+  const traversalsBefore = traversals();
+  watcher?.begins(kind, name);
+  try {
+    made = run();
+  } catch (thrown) {
+    made = new Thrown(thrown);
+  }
+  hasReadOrder = takeOrderRead();
+  callCount++;
+  if (traversals() !== traversalsBefore) traversingCallCount++;
+  watcher?.ends();
+  const failed = takeFailedAssertion();
+  // A false assertion counts even if a `try` in the spec caught it.
+  if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
+  for (const source of sources) source.close();
+  const broken = takeSpecError();
+  if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
+  if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
+  return made;
+}
+
+/** Evaluates a function so that the result does not depend on the identity of values (see identity/comparisons.ts). */
+export function evaluate<T>(
+  kind: FunctionKind,
+  name: string,
+  states: readonly PartSource[],
+  { attempt, agree, drop }: Pick<Evaluation<T>, "attempt" | "agree" | "drop">,
+): T {
+  let readsOrder = false;
+  const made = unambiguous({
+    attempt(copies) {
+      const one = attempt(copies);
+      // An attempt on shared objects is either the only one, or dropped. What it read counts in both cases.
+      readsOrder ||= hasReadOrder;
+      return one;
+    },
+    agree,
+    drop,
+    canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
+    refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
+  });
+  hasReadOrder = readsOrder;
+  return made;
+}
+
+/** The same for a function that returns a value or an answer. */
+export function evaluateValue<T>(
+  kind: FunctionKind,
+  name: string,
+  states: readonly PartSource[],
+  attempt: (copies: Copies | null) => T | Thrown,
+): T | Thrown {
+  return evaluate(kind, name, states, { attempt, agree: areSameValues, drop: ignore });
+}
+
+function areSameValues(one: unknown, other: unknown): boolean {
+  if (one instanceof Thrown && other instanceof Thrown) return one.error.message === other.error.message;
+  if (one instanceof Disabled && other instanceof Disabled) return true;
+  return haveSameContent(one, other);
+}
+
+function ignore(): void {}
+
+export function nameOf(kind: FunctionKind, name: string): string {
+  switch (kind) {
+    case "initial":
+      return "initial state:";
+    case "history":
+      return `history ${name}: append`;
+    case "change":
+      return `change of ${name}:`;
+    case "ignore":
+      return `ignore(${name})`;
+    case "action":
+    case "final":
+      return `${kind} ${name}:`;
+    default:
+      return `${name}:`;
+  }
+}

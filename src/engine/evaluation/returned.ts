@@ -1,0 +1,44 @@
+/** Checks the values that functions of a spec return. */
+import { RuleError } from "../../spec/errors.ts";
+import { type Outcome, State } from "../../spec/state/state.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
+import type { ObservedSource } from "./observe.ts";
+
+/** Returns the states that an action or initializer returned. A generator runs to its end here. */
+export function forced(outcome: Outcome, source: ObservedSource): State[] {
+  if (outcome === null || outcome === undefined || outcome === false) return [];
+  if (outcome instanceof State) {
+    if (State.sourceOfReturned(outcome) === source) return [outcome];
+    throw new RuleError("returned a state of another run; keep no states between runs");
+  }
+  if (!isSeveral(outcome)) {
+    const what =
+      typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : `a ${typeof outcome}`;
+    throw new RuleError(`returned ${what}; an action returns the states it leads to, or nothing`);
+  }
+  const states: State[] = [];
+  for (const one of Unordered.itemsOf(outcome)) for (const state of forced(one, source)) states.push(state);
+  return states;
+}
+
+export function isSeveral<T>(given: unknown): given is Iterable<T> | Unordered<T> {
+  return (
+    given instanceof Unordered || (typeof given === "object" && given !== null && Symbol.iterator in given)
+  );
+}
+
+/**
+ * Returns the answer if it is true or false, else throws: an object or a promise must not count as true, nor a missing
+ * answer as false.
+ */
+export function asAnswer(given: unknown): boolean {
+  if (typeof given === "boolean") return given;
+  throw new RuleError(`gave ${describe(given)}, not true or false`);
+}
+
+function describe(given: unknown): string {
+  if (given === undefined) return "nothing";
+  if (given === null) return "null";
+  if (given instanceof Promise) return "a promise";
+  return typeof given === "object" ? "an object" : `a ${typeof given}`;
+}

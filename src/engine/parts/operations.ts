@@ -1,0 +1,285 @@
+/** Operations: changes of a part that an action makes without reading the part. Each distinct operation has an id. */
+import { hash, is } from "immutable";
+import type { FifoRules, UnorderedRules } from "../../spec/networks/index.ts";
+import { Disabled, type OperationCode, SENDING } from "../../spec/state/state-variable.ts";
+import { applied, storing } from "../evaluation/evaluate-spec.ts";
+import { KEY_OF_ENTRY, KEY_POSITION } from "../split/key-reads.ts";
+import { looksFor, mistakenMessage } from "./equal-messages.ts";
+import { PartCache } from "./part-cache.ts";
+import type { StoredKind } from "./part-kinds.ts";
+import { RECORD } from "./part-table.ts";
+import type { PartValues } from "./part-values.ts";
+import { sortPairs } from "./words.ts";
+
+/** Hashes of messages that a worker keeps, twice. */
+const HASHES_MAX = 2 ** 17;
+
+/** Results of an operation that are not a part: not possible, or refused by the budget with this ordinal. */
+export const NOT_POSSIBLE = -1;
+function refusedBy(budget: number): number {
+  return -2 - budget;
+}
+
+export const CODES: readonly (OperationCode | "change" | "ignore" | "put" | "drop")[] = [
+  "assign",
+  "spend",
+  "record",
+  "send",
+  "sendOnce",
+  "remove",
+  "clear",
+  "change",
+  "ignore",
+  "sendIfNew",
+  "put",
+  "drop",
+];
+/** The number of the operation `assign`. */
+export const ASSIGN = 0;
+/** The number of the operation that replaces fields of a record and leaves the others as they are. */
+const CHANGE = 7;
+/** The number of the operation that takes off a link what its receiver ignores; see ignored.ts. */
+export const IGNORE = 8;
+
+const REMOVE = CODES.indexOf("remove");
+export const SEND_ONCE = CODES.indexOf("sendOnce");
+
+export class Operations {
+  readonly #parts: PartValues;
+  /** Immutable's hashes of messages. */
+  readonly #hashes = new PartCache<number>(HASHES_MAX);
+
+  constructor(parts: PartValues) {
+    this.#parts = parts;
+  }
+
+  /** The id of an operation at a location. */
+  intern(slot: number, code: OperationCode | "put" | "drop", operand: unknown): number {
+    const kind = this.#parts.kindAt[slot];
+    let id = 0;
+    if (code === "assign") id = this.#parts.intern(kind, operand);
+    else if (code === "spend") id = operand as number;
+    else if (code === "record") id = this.#parts.intern(this.#parts.eventKind[kind], operand);
+    else if (code !== "clear") id = this.#parts.internMessage(kind, operand);
+    return this.#parts.internOperationWords(slot, CODES.indexOf(code), id);
+  }
+
+  /** The id of the operation that changes fields of a record such as `part`, whatever the others are. */
+  internChange(slot: number, part: number, changed: ReadonlyMap<string, unknown>): number {
+    const stored = this.#parts.kinds[this.#parts.kindAt[slot]];
+    const members = this.#parts.kinds[stored.members];
+    const shape = this.#parts.shapeAt(stored, part);
+    const words: number[] = [];
+    for (const [field, value] of changed)
+      words.push(shape.positions.get(field)!, this.#parts.internField(members, field, value));
+    const id = this.#parts.internWords(this.#parts.kinds[this.#parts.changesKind], sortPairs(words));
+    return this.#parts.internOperationWords(slot, CHANGE, id);
+  }
+
+  /** Returns the location, the code and the operand of an operation. */
+  wordsOf(operation: number): {
+    readonly slot: number;
+    readonly code: number;
+    readonly operand: number;
+  } {
+    const { arena } = this.#parts.memory;
+    const start = this.#parts.record(this.#parts.operationKind, operation) + RECORD.rows;
+    return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };
+  }
+
+  /** For traces: what an operation does, and with which message if it is about one. */
+  describe(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
+    const { slot, code, operand } = this.wordsOf(operation);
+    const kind = this.#parts.kindAt[slot];
+    const name = CODES[code];
+    return { code: name, kind, operand: isOfMessage(name) ? this.#parts.message(kind, operand) : operand };
+  }
+
+  /** Returns the code of an operation, and the id of its operand. */
+  operationOf(operation: number): { readonly code: (typeof CODES)[number]; readonly operand: number } {
+    const { code, operand } = this.wordsOf(operation);
+    return { code: CODES[code], operand };
+  }
+
+  /** Whether an operation calls a function of the spec, as recording in a history does. */
+  isRecording(operation: number): boolean {
+    return CODES[this.wordsOf(operation).code] === "record";
+  }
+
+  /** Whether an operation on anything but a budget may answer NOT_POSSIBLE. */
+  mayRefuse(operation: number): boolean {
+    const code = CODES[this.wordsOf(operation).code];
+    return code === "remove" || code === "sendOnce";
+  }
+
+  /** Positions of the fields that an operation replaces, as bits; -1 if it changes a part in another way. */
+  positionsChanged(operation: number): number {
+    const { code, operand: changes } = this.wordsOf(operation);
+    if (code !== CHANGE) return -1;
+    const words = this.#parts.content(this.#parts.kinds[this.#parts.changesKind], changes);
+    let bits = 0;
+    for (let at = 0; at < words.length; at += 2) bits |= words[at] < 31 ? 1 << words[at] : -1;
+    return bits;
+  }
+
+  /** The message that an operation takes off a network; -1 if it does something else. */
+  messageTaken(operation: number): number {
+    const { code, operand: message } = this.wordsOf(operation);
+    return code === REMOVE ? message : -1;
+  }
+
+  /** The message that an operation sends only if it is not there; -1 if it does something else. */
+  messageSentOnce(operation: number): number {
+    const { code, operand: message } = this.wordsOf(operation);
+    return code === SEND_ONCE ? message : -1;
+  }
+
+  /** The messages of a network that something sends only if they are not there. */
+  messagesSentOnce(network: number): Set<number> {
+    const found = new Set<number>();
+    for (let operation = 0; operation < this.#parts.countOf(this.#parts.operationKind); operation++) {
+      const { slot, code, operand: message } = this.wordsOf(operation);
+      if (code === SEND_ONCE && this.#parts.kindAt[slot] === network) found.add(message);
+    }
+    return found;
+  }
+
+  /** An event that an operation appends to a history, and its kind. */
+  appended(operation: number): readonly [number, number] {
+    const { slot, operand: event } = this.wordsOf(operation);
+    return [this.#parts.eventKind[this.#parts.kindAt[slot]], event];
+  }
+
+  /** A hash of what a step of an outcome does to a part, whatever with: which operation, and which fields it changes. */
+  hashOfWrite(step: number): number {
+    if (step < 0) return ASSIGN;
+    const { code, operand } = this.wordsOf(step);
+    if (code !== CHANGE) return code;
+    return this.#parts
+      .content(this.#parts.kinds[this.#parts.changesKind], operand)
+      .reduce((hash, word, at) => (at % 2 === 0 ? Math.imul(hash ^ word, 0x9e3779b1) : hash), code);
+  }
+
+  /**
+   * The part after an operation, NOT_POSSIBLE, or refusedBy(budget). `reversed`: what appends to a history is given values
+   * built in another order, for the audit.
+   */
+  apply(operation: number, part: number, reversed = false): number {
+    const words = this.wordsOf(operation);
+    const kind = this.#parts.kindAt[words.slot];
+    const code = CODES[words.code];
+    const { operand } = words;
+    if (code === "assign") return operand;
+    if (code === "ignore") throw new Error("what is ignored depends on the receiver");
+    const stored = this.#parts.kinds[kind];
+    if (code === "change") return this.#applyChange(stored, part, operand);
+    if (code === "put" || code === "drop") return this.#applyToBucket(stored, part, code, operand);
+    if (stored.declared!.rules === null) {
+      const given = (of: number, id: number): unknown =>
+        reversed ? this.#parts.valueReversed(of, id) : this.#parts.value(of, id);
+      const event = code === "spend" ? operand : given(this.#parts.eventKind[kind], operand);
+      const result = applied(stored.declared!, given(kind, part), code, event);
+      if (result instanceof Disabled)
+        return result.budget === null ? NOT_POSSIBLE : refusedBy(result.budget.ordinal);
+      return storing(
+        () => stored.declared!.eventNames.result,
+        null,
+        () => this.#parts.intern(kind, result),
+      );
+    }
+    return stored.form === "ordered"
+      ? this.#applyOrdered(stored, part, code, operand)
+      : this.#applyUnordered(stored, part, code, operand);
+  }
+
+  /** A record with some fields replaced. What the change was made from has told the record's shape. */
+  #applyChange(stored: StoredKind, part: number, changes: number): number {
+    const parts = this.#parts;
+    const pairs = parts.content(parts.kinds[parts.changesKind], changes);
+    const words = parts.content(stored, part);
+    for (let at = 0; at < pairs.length; at += 2) words[pairs[at]] = pairs[at + 1];
+    return this.#parts.internCollection(stored, words);
+  }
+
+  #applyToBucket(stored: StoredKind, part: number, code: "put" | "drop", entry: number): number {
+    const key = this.#parts.member(stored.members, entry, KEY_OF_ENTRY);
+    const old = this.#parts.member(stored.ordinal, part, KEY_POSITION + key) - 1;
+    const words = this.#parts.content(stored, part).filter((_, at, all) => all[at & ~1] !== old);
+    if (code === "put") words.push(entry, 1);
+    return this.#parts.internCollection(stored, sortPairs(words));
+  }
+
+  #applyUnordered(stored: StoredKind, part: number, code: OperationCode, message: number): number {
+    const rules = stored.declared!.rules as UnorderedRules;
+    const words = this.#parts.content(stored, part);
+    if (code === "clear") words.length = 0;
+    else {
+      let at = 0;
+      while (at < words.length && words[at] < message) at += 2;
+      const held = at < words.length && words[at] === message;
+      if (!held) this.#refuseMistakes(stored, words, 2, code, message);
+      if (code === "remove") {
+        if (!held || words[at + 1] === 0) return NOT_POSSIBLE;
+        const left = rules.taken(words[at + 1]);
+        if (left === 0 && !rules.memoizes) words.splice(at, 2);
+        else words[at + 1] = left;
+      } else {
+        if (held && code === "sendOnce") return NOT_POSSIBLE;
+        if (held && code === "sendIfNew") return part;
+        if (held) words[at + 1] = rules.sent(words[at + 1]);
+        else words.splice(at, 0, message, rules.sent(0));
+      }
+    }
+    return this.#parts.internCollection(stored, words);
+  }
+
+  #applyOrdered(stored: StoredKind, part: number, code: OperationCode, message: number): number {
+    const rules = stored.declared!.rules as FifoRules;
+    const words = this.#parts.content(stored, part);
+    if (code === "clear") words.length = 0;
+    else if (code === "remove") {
+      const at = words.indexOf(message);
+      // One before it that Immutable calls equal would be taken in its place.
+      if (at !== 0) this.#refuseMistakes(stored, at === -1 ? words : words.slice(0, at), 1, code, message);
+      if (at === -1) return NOT_POSSIBLE;
+      words.splice(at, 1);
+    } else {
+      const isQueued = words.includes(message);
+      if (!isQueued) this.#refuseMistakes(stored, words, 1, code, message);
+      if (isQueued && code === "sendOnce") return NOT_POSSIBLE;
+      if (isQueued && code === "sendIfNew") return part;
+      if (rules.appends(isQueued)) words.push(message);
+    }
+    return this.#parts.internCollection(stored, words);
+  }
+
+  /** See equal-messages.ts. `words` hold a message every `step`, and not this one where it is looked for. */
+  #refuseMistakes(
+    stored: StoredKind,
+    words: readonly number[],
+    step: 1 | 2,
+    code: OperationCode,
+    message: number,
+  ): void {
+    if (looksFor(stored.declared!, code) === "nothing") return;
+    const messages = stored.members;
+    for (let at = 0; at < words.length; at += step)
+      if (
+        this.#hashOf(messages, words[at]) === this.#hashOf(messages, message) &&
+        is(this.#parts.value(messages, words[at]), this.#parts.value(messages, message))
+      )
+        throw mistakenMessage(stored.declared!);
+  }
+
+  #hashOf(kind: number, id: number): number {
+    const known = this.#hashes.get(kind, id);
+    if (known !== undefined) return known;
+    const made = hash(this.#parts.value(kind, id));
+    this.#hashes.put(kind, id, made, 1);
+    return made;
+  }
+}
+
+export function isOfMessage(code: (typeof CODES)[number]): boolean {
+  return SENDING.has(code) || code === "remove" || code === "put" || code === "drop";
+}

@@ -1,0 +1,483 @@
+/**
+ * Parts as integers: every distinct value of a part kind has an id, the same in all workers.
+ *
+ * A part is stored once, in a record in a shared arena, under its canonical content. What has members is a list of
+ * their ids: a record of its fields, a mailbox of its messages (with counts), a channel of its messages in order. All
+ * else is the encoding of its value. So a changed field, a sent message, a renamed id are a few integers; nothing else
+ * of the part is looked at. Ids are dense within a kind, so that few bits hold them. What is derived from a part and needed often (signatures of the names in it,
+ * its renamings) stands in its record; everything derived from it is a function of content, never of the
+ * order in which workers found parts.
+ *
+ * Threads: a record is written whole, entered in the directory of its kind, and then published by swapping an
+ * index slot from 0 to its offset. A worker that loses the swap keeps the id for its next part of that kind.
+ *
+ * The index is one table, and grows at a barrier. What finds no room in it before that, however much it is, goes
+ * to tables behind it: they begin at its size and at every doubling of it, and each is as large as all before.
+ */
+import type { Model } from "../../spec/model/model.ts";
+import { KEY_OF_ENTRY, KEY_POSITION, SIZE_POSITION } from "../split/key-reads.ts";
+import { Memo } from "../store/memo.ts";
+import { headerOf, PART_CHUNK, PART_CHUNKS_MAX, type SharedMemory } from "../store/memory.ts";
+import type { ScalarsetMembers } from "../symmetry/permutation.ts";
+import { CapacityError } from "./capacity-error.ts";
+import { Codec } from "./codec.ts";
+import { kindsOf, type StoredKind } from "./part-kinds.ts";
+import { Probe } from "./probe.ts";
+import { avalanche, equalWords, hashWords } from "./words.ts";
+
+/**
+ * The header holds: words used in the arena, slots in use, entries of the index, and the slots in use with the
+ * tables behind it, or 0.
+ */
+const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
+
+/** Words of a part's record before its rows. */
+export const RECORD = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, rows: 6 } as const;
+
+/**
+ * In place of a kind: a record that was made in vain, as another worker stored the same content. In place of a length in a
+ * file: an id that stands for nothing.
+ */
+export const UNUSED = -1;
+
+/** Groups up to this order keep a part's renamings in its record; larger ones in the shared memo. */
+const DENSE_ORDER_MAX = 24;
+
+/** In place of a position: the whole part. */
+const WHOLE_PART = -1;
+
+export class PartTable {
+  readonly codec: Codec;
+  readonly names: ScalarsetMembers;
+  /** Kind ordinal of each location. */
+  readonly kindAt: Int32Array;
+  readonly memory: SharedMemory;
+  readonly kinds: readonly StoredKind[];
+  readonly operationKind: number;
+  readonly changesKind: number;
+  readonly notesKind: number;
+  /** Kind of the events of a history, by the ordinal of its kind. */
+  readonly eventKind: Int32Array;
+  protected readonly denseOrder: number;
+  protected readonly renames: Memo;
+  readonly #header: Int32Array;
+  protected readonly rowWords: number;
+  #indexMask = 0;
+  #arenaNext = 0;
+  #arenaEnd = 0;
+  #bytes = new Uint8Array(4096);
+  #contentWords = new Int32Array(this.#bytes.buffer);
+  readonly #probe = new Probe();
+
+  constructor(model: Model, names: ScalarsetMembers, memory: SharedMemory) {
+    this.codec = new Codec(model.idSets);
+    this.names = names;
+    this.memory = memory;
+    this.#header = headerOf(memory, "parts");
+    this.rowWords = names.nameCount;
+    this.denseOrder = names.nameCount > 0 && names.order <= DENSE_ORDER_MAX ? names.order : 0;
+    this.kindAt = new Int32Array(model.slotCount);
+    for (const { ordinal, firstSlot, slotCount } of model.variables)
+      this.kindAt.fill(ordinal, firstSlot, firstSlot + slotCount);
+    const all = kindsOf(model, names.nameCount > 0);
+    this.kinds = all.kinds;
+    this.operationKind = all.operationKind;
+    this.changesKind = all.changesKind;
+    this.notesKind = all.notesKind;
+    this.eventKind = all.eventKind;
+    this.renames = new Memo(memory.renames, 3, headerOf(memory, "renames"));
+    this.refresh();
+  }
+
+  /** Serial: makes the memory of a search that has ended fit for the next, which expects zeros. */
+  static wipe(memory: SharedMemory): void {
+    const header = headerOf(memory, "parts");
+    const { arena, partIndex, partCounts, partChunks } = memory;
+    arena.fill(0, 0, header[HEADER.top]);
+    partIndex.fill(0, 0, Math.max(header[HEADER.slots], header[HEADER.spilled]));
+    for (const [kind, count] of partCounts.entries()) {
+      const first = kind * PART_CHUNKS_MAX;
+      partChunks.fill(0, first, first + Math.ceil(count / PART_CHUNK));
+    }
+    partCounts.fill(0);
+  }
+
+  /** How many part kinds the engine has for a model: for reserving memory. */
+  static kindCount(model: Model): number {
+    return 3 * model.variables.length + 3;
+  }
+
+  beginEmpty(): void {
+    this.#header[HEADER.top] = 64;
+    this.#header[HEADER.slots] = 2 ** 16;
+    this.renames.reset(2 ** 14);
+    this.refresh();
+  }
+
+  /** Before a barrier at which a savepoint may be taken: ids that were taken and not used stay so, and no id changes its part. */
+  release(): void {
+    for (const { freeIds } of this.kinds) freeIds.length = 0;
+  }
+
+  /** After a barrier. */
+  refresh(): void {
+    this.#indexMask = this.#header[HEADER.slots] - 1;
+    this.renames.refresh();
+  }
+
+  /** Serial: makes the index and the renamings larger if they are filling up. */
+  makeRoom(): void {
+    const { partIndex } = this.memory;
+    if (this.renames.needsResizing) this.renames.makeRoom();
+    const before = this.#header[HEADER.slots];
+    const slots = this.#slotsFor(this.#header[HEADER.entries], before);
+    if (slots === before) return;
+    const kept = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
+    partIndex.fill(0, 0, kept.length);
+    this.#header[HEADER.slots] = slots;
+    this.#header[HEADER.spilled] = 0;
+    for (const record of kept) if (record !== 0) this.#index(record, slots);
+  }
+
+  /** Slots for an index of so many entries: `slots`, or as many more as the region allows. */
+  #slotsFor(entries: number, slots: number): number {
+    let enough = slots;
+    while (entries >= enough * 0.4 && enough * 4 <= this.memory.partIndex.length) enough *= 4;
+    return enough;
+  }
+
+  /** Serial: enters a record that is not in the index. */
+  #index(record: number, slots: number): void {
+    const { partIndex, arena } = this.memory;
+    const probe = this.#probe;
+    probe.begin(this.#indexHash(arena, record), slots, partIndex.length);
+    while (partIndex[probe.at] !== 0) probe.next();
+    partIndex[probe.at] = record;
+    this.#noteSpill(probe);
+  }
+
+  /** Serial, as above, where no worker waits at a barrier: between the initial states. */
+  resizeIfNeeded(): void {
+    if (!this.crowded) return;
+    this.makeRoom();
+    this.refresh();
+  }
+
+  #noteSpill({ tableEnd }: Probe): void {
+    if (tableEnd <= this.#header[HEADER.slots]) return;
+    for (;;) {
+      const noted = Atomics.load(this.#header, HEADER.spilled);
+      if (noted >= tableEnd) return;
+      Atomics.compareExchange(this.#header, HEADER.spilled, noted, tableEnd);
+    }
+  }
+
+  /** Whether the index or the arena is so full that the workers should meet. */
+  get crowded(): boolean {
+    return this.renames.needsResizing || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
+  }
+
+  get isIndexFull(): boolean {
+    return this.#header[HEADER.entries] > this.memory.partIndex.length * 0.8;
+  }
+
+  /** Whether no more parts can be stored. */
+  get full(): boolean {
+    return this.#header[HEADER.top] > this.memory.arena.length - 2 ** 20 || this.isIndexFull;
+  }
+
+  countOf(kind: number): number {
+    return this.memory.partCounts[kind];
+  }
+
+  /** The id of the member at a position of a part's content; of a record, 0 is its shape. */
+  member(kind: number, id: number, position: number): number {
+    const stored = this.kinds[kind];
+    const start = (id < stored.starts.length && stored.starts[id]) || this.#startOf(stored, id);
+    if (position >= SIZE_POSITION && this.isBucket(kind)) return this.#inBucket(stored, start, position);
+    return this.memory.arena[start + position];
+  }
+
+  isBucket(kind: number): boolean {
+    return this.kinds[kind].declared?.isBucket === true;
+  }
+
+  /** Returns the kind of the keys and values in a kind of buckets. */
+  keyKindOf(buckets: number): number {
+    return this.kinds[this.kinds[buckets].members].members;
+  }
+
+  /** Returns the size of a bucket; or the id, plus 1, of the entry of a key, 0 if it has none. See split/key-reads.ts. */
+  #inBucket(stored: StoredKind, start: number, position: number): number {
+    const { arena } = this.memory;
+    const length = arena[start - this.contentOffset(stored) + RECORD.length];
+    if (position === SIZE_POSITION) return length >> 1;
+    for (let at = start; at < start + length; at += 2)
+      if (this.member(stored.members, arena[at], KEY_OF_ENTRY) === position - KEY_POSITION)
+        return arena[at] + 1;
+    return 0;
+  }
+
+  /** Where the content of a part begins in the arena. */
+  #startOf(stored: StoredKind, id: number): number {
+    if (id >= stored.starts.length) {
+      const larger = new Int32Array(2 ** Math.ceil(Math.log2(id + 2)));
+      larger.set(stored.starts);
+      stored.starts = larger;
+    }
+    const start = this.record(stored.ordinal, id) + this.contentOffset(stored);
+    stored.starts[id] = start;
+    return start;
+  }
+
+  content(stored: StoredKind, id: number): number[] {
+    const record = this.record(stored.ordinal, id);
+    const start = record + this.contentOffset(stored);
+    const length = this.memory.arena[record + RECORD.length];
+    const { arena } = this.memory;
+    const words: number[] = [];
+    for (let at = 0; at < length; at++) words.push(arena[start + at]);
+    return words;
+  }
+
+  protected bytesAt(word: number, length: number): Uint8Array {
+    return new Uint8Array(this.memory.arena.buffer, word * 4, length).slice();
+  }
+
+  /**
+   * A number for some members of a part, or (`positions` null) for all of it. Equal for parts of one kind that have the
+   * same there, and for nothing else: neither for parts of another kind, nor for what is seen of a part at other positions.
+   */
+  internView(kind: number, id: number, positions: readonly number[] | null): number {
+    const count = positions === null ? 1 : positions.length;
+    this.#reserveContent(2 * count + 2);
+    const words = this.#contentWords;
+    words[0] = kind;
+    for (let n = 0; n < count; n++) {
+      words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
+      words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
+    }
+    // An odd number of words: no change of fields has the same content.
+    return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
+  }
+
+  /** Keeps some words for a search that goes on from here in another process. */
+  keepNote(words: readonly number[]): void {
+    this.internWords(this.kinds[this.notesKind], words);
+  }
+
+  /** All that was kept so. */
+  *notes(): Generator<readonly number[]> {
+    const stored = this.kinds[this.notesKind];
+    for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);
+  }
+
+  internOperationWords(slot: number, code: number, operand: number): number {
+    const stored = this.kinds[this.operationKind];
+    const words = this.#contentWords;
+    words[0] = slot;
+    words[1] = code;
+    words[2] = operand;
+    return this.#store(stored, hashWords(words, 3), 3, 3, 0, 0, 0);
+  }
+
+  /** Content that is known by its words alone. */
+  internWords(stored: StoredKind, words: readonly number[]): number {
+    this.#reserveContent(words.length + 1);
+    for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at];
+    return this.#internContent(stored, words.length);
+  }
+
+  /** The id of the part whose content is the first `count` words of #contentWords. */
+  #internContent(stored: StoredKind, count: number): number {
+    return this.#store(stored, hashWords(this.#contentWords, count), count, count, 0, 0, 0);
+  }
+
+  internBytes(stored: StoredKind, bytes: Uint8Array): number {
+    const wordCount = (bytes.length + 3) >>> 2;
+    this.#reserveContent(wordCount);
+    this.#contentWords[wordCount - 1] = 0;
+    this.#bytes.set(bytes);
+    let low = 0x811c9dc5 ^ bytes.length;
+    let high = 0x2c1b3c6d;
+    for (let at = 0; at < bytes.length; at++) {
+      const byte = bytes[at];
+      low = Math.imul(low ^ byte, 0x01000193);
+      high = Math.imul((high << 5) ^ (high >>> 27) ^ byte, 0x85ebca6b);
+    }
+    low = avalanche(low);
+    return this.#store(stored, low ^ stored.ordinal, wordCount, bytes.length, low, avalanche(high ^ low), -2);
+  }
+
+  /** `words`: ids of members in order, or sorted pairs of message and count. */
+  internCollection(stored: StoredKind, words: readonly number[]): number {
+    this.#reserveContent(words.length + 1);
+    const content = this.#contentWords;
+    for (let at = 0; at < words.length; at++) content[at] = words[at];
+    const hash = hashWords(content, words.length) ^ stored.ordinal;
+    const known = this.#peek(stored, hash, words.length);
+    return known >= 0 ? known : this.#storeCollection(stored, hash, words);
+  }
+
+  /**
+   * Returns the id of the collection in #contentWords if it has the first slot for its hash; else -1. A plain
+   * load suffices: a record is written before its slot, and is read through it.
+   */
+  #peek(stored: StoredKind, hash: number, length: number): number {
+    const { arena, partIndex } = this.memory;
+    const record = partIndex[hash & this.#indexMask];
+    const isFound =
+      record !== 0 &&
+      arena[record + RECORD.kind] === stored.ordinal &&
+      arena[record + RECORD.length] === length &&
+      equalWords(arena, record + this.contentOffset(stored), this.#contentWords, length);
+    return isFound ? arena[record + RECORD.id] : -1;
+  }
+
+  #storeCollection(stored: StoredKind, hash: number, words: readonly number[]): number {
+    const { members } = stored;
+    const paired = stored.form === "unordered";
+    let low = 0x51ed270b;
+    let high = 0x2127599b;
+    let names = 0;
+    for (let at = 0; at < words.length; at += paired ? 2 : 1) {
+      const record = this.record(members, words[at]);
+      const { arena } = this.memory;
+      names |= arena[record + RECORD.names];
+      if (!paired) {
+        low = avalanche(Math.imul(low, 31) ^ arena[record + RECORD.hashLow]);
+        high = avalanche(Math.imul(high, 37) ^ arena[record + RECORD.hashHigh]);
+      } else {
+        low = (low + avalanche(arena[record + RECORD.hashLow] ^ Math.imul(words[at + 1], 0x9e3779b1))) | 0;
+        high = (high + avalanche(arena[record + RECORD.hashHigh] ^ Math.imul(words[at + 1], 0x85ebca6b))) | 0;
+      }
+    }
+    return this.#store(stored, hash, words.length, words.length, avalanche(low), avalanche(high), names);
+  }
+
+  #reserveContent(wordCount: number): void {
+    if (wordCount <= this.#contentWords.length) return;
+    this.#bytes = new Uint8Array(2 ** Math.ceil(Math.log2(wordCount * 4)));
+    this.#contentWords = new Int32Array(this.#bytes.buffer);
+  }
+
+  #indexHash(arena: Int32Array, record: number): number {
+    const stored = this.kinds[arena[record + RECORD.kind]];
+    if (stored.form === "value") return arena[record + RECORD.hashLow] ^ stored.ordinal;
+    const length = arena[record + RECORD.length];
+    const start = record + this.contentOffset(stored);
+    const hash = hashWords(arena.subarray(start, start + length), length);
+    return stored.form === "operation" || stored.form === "changes" ? hash : hash ^ stored.ordinal;
+  }
+
+  contentOffset(stored: StoredKind): number {
+    return RECORD.rows + stored.rowCount * (1 + this.rowWords) + (stored.rowCount > 0 ? this.denseOrder : 0);
+  }
+
+  /** Finds or makes the record of the content in #contentWords; the id of the part. `names` -2: compute. */
+  #store(
+    stored: StoredKind,
+    hash: number,
+    wordCount: number,
+    length: number,
+    low: number,
+    high: number,
+    names: number,
+  ): number {
+    const { arena, partIndex } = this.memory;
+    const content = this.#contentWords;
+    const offset = this.contentOffset(stored);
+    let ours = 0;
+    let id = -1;
+    const probe = this.#probe;
+    for (probe.begin(hash, this.#indexMask + 1, partIndex.length); ; probe.next()) {
+      const { at } = probe;
+      // Pairs with the compareExchange below: the record at a nonzero offset has been written.
+      let record = Atomics.load(partIndex, at);
+      if (record === 0) {
+        if (ours === 0) {
+          const made = content.slice(0, wordCount);
+          const mask = names === -2 ? this.#namesIn(made, length) : names;
+          ours = this.#allocate(offset + wordCount);
+          id = stored.freeIds.pop() ?? Atomics.add(this.memory.partCounts, stored.ordinal, 1);
+          if (id >= PART_CHUNK * PART_CHUNKS_MAX) throw new CapacityError("values of one variable");
+          arena[ours + RECORD.kind] = stored.ordinal;
+          arena[ours + RECORD.id] = id;
+          arena[ours + RECORD.hashLow] = low;
+          arena[ours + RECORD.hashHigh] = high;
+          arena[ours + RECORD.length] = length;
+          arena[ours + RECORD.names] = mask;
+          arena.set(made, ours + offset);
+          this.enter(stored.ordinal, id, ours);
+          // Finding the names may have used the content buffer.
+          content.set(made);
+        }
+        record = Atomics.compareExchange(partIndex, at, 0, ours);
+        if (record === 0) {
+          Atomics.add(this.#header, HEADER.entries, 1);
+          this.#noteSpill(probe);
+          return id;
+        }
+      }
+      if (
+        arena[record + RECORD.kind] === stored.ordinal &&
+        arena[record + RECORD.length] === length &&
+        equalWords(arena, record + offset, content, wordCount)
+      ) {
+        if (id >= 0) {
+          arena[ours + RECORD.kind] = UNUSED;
+          stored.freeIds.push(id);
+        }
+        return arena[record + RECORD.id];
+      }
+    }
+  }
+
+  /** The names that occur in an encoded value, as bits; all bits when there are too many names for a word. */
+  #namesIn(words: Int32Array, length: number): number {
+    const { nameCount, firstName } = this.names;
+    if (nameCount === 0) return 0;
+    if (nameCount > 31) return -1;
+    let mask = 0;
+    const bytes = new Uint8Array(words.buffer, words.byteOffset, length);
+    this.codec.encode(this.codec.decode(bytes), (set, index) => {
+      const first = firstName[set];
+      if (first >= 0) mask |= 1 << (first + index);
+      return index;
+    });
+    return mask;
+  }
+
+  #allocate(wordCount: number): number {
+    if (this.#arenaNext + wordCount > this.#arenaEnd) {
+      const size = Math.max(4096, wordCount);
+      this.#arenaNext = Atomics.add(this.#header, HEADER.top, size);
+      this.#arenaEnd = this.#arenaNext + size;
+      // The region may be so large that what is beyond it is a number below 0 in the control region.
+      if (this.#arenaNext < 0 || this.#arenaEnd > this.memory.arena.length) {
+        this.#arenaNext = this.#arenaEnd = 0;
+        throw new CapacityError("values");
+      }
+    }
+    const at = this.#arenaNext;
+    this.#arenaNext += wordCount;
+    return at;
+  }
+
+  enter(kind: number, id: number, record: number): void {
+    const { partChunks, arena } = this.memory;
+    const slot = kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK);
+    let chunk = Atomics.load(partChunks, slot);
+    if (chunk === 0) {
+      const made = this.#allocate(PART_CHUNK);
+      chunk = Atomics.compareExchange(partChunks, slot, 0, made);
+      if (chunk === 0) chunk = made;
+    }
+    arena[chunk + (id % PART_CHUNK)] = record;
+  }
+
+  record(kind: number, id: number): number {
+    const chunk = this.memory.partChunks[kind * PART_CHUNKS_MAX + (id >>> 10)];
+    return this.memory.arena[chunk + (id & (PART_CHUNK - 1))];
+  }
+}

@@ -1,0 +1,316 @@
+/** Converts between values and the ids of parts. Each worker decodes lazily, into bounded caches of its own. */
+import { Map as ImmutableMap, isRecord, List } from "immutable";
+import { fieldNamesOf } from "../../spec/values/field-names.ts";
+import { findRecordType, type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
+import { type ObservedParts, SHAPE } from "../evaluation/observe.ts";
+import { KEY_POSITION, keyOfField, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
+import { atPath, compareBytes, STRING_LENGTH_MAX } from "./codec.ts";
+import { PartCache } from "./part-cache.ts";
+import type { Shape, StoredKind } from "./part-kinds.ts";
+import { PartTable, RECORD } from "./part-table.ts";
+import { sortPairs } from "./words.ts";
+
+/** Bytes of content whose values a worker keeps, twice; as objects they take some four times as much. */
+const DECODED_BYTES_MAX = 2 ** 24;
+/** The same for values that were built in the opposite order. */
+const REVERSED_BYTES_MAX = 2 ** 20;
+
+/** A small value takes so many bytes beside its content. */
+const VALUE_BYTES = 64;
+
+/** Ids of numbers, short texts and the like that a worker keeps for each kind. */
+const PRIMITIVES_MAX = 10_000;
+
+/** The part that every link begins with: no messages. */
+export const EMPTY_LINK = 0;
+
+/** The shape of values that have no fields; their one member is the value itself. */
+const WHOLE = "whole";
+
+export class PartValues extends PartTable {
+  readonly #values = new PartCache<unknown>(DECODED_BYTES_MAX);
+  readonly #reversed = new PartCache<unknown>(REVERSED_BYTES_MAX);
+
+  /** Serial, before the search. */
+  reset(): void {
+    this.beginEmpty();
+    for (const { ordinal, declared } of this.kinds)
+      if (
+        declared !== null &&
+        declared.rules !== null &&
+        this.intern(ordinal, declared.initial([])) !== EMPTY_LINK
+      )
+        throw new Error(`an empty link of ${declared.name} is not part ${EMPTY_LINK}`);
+  }
+
+  /** The id of a value as a part of a kind. */
+  intern(kind: number, value: unknown): number {
+    const stored = this.kinds[kind];
+    if (stored.form === "value") return this.#internValue(stored, value);
+    const known = this.#knownId(stored, value);
+    if (known !== undefined) return known;
+    const words: number[] = [];
+    if (stored.form === "fields") this.#fieldWords(stored, value, words);
+    else if (stored.form === "ordered")
+      for (const m of value as List<unknown>) words.push(this.intern(stored.members, m));
+    else
+      for (const [m, count] of value as ImmutableMap<unknown, number>)
+        words.push(this.intern(stored.members, m), count);
+    return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
+  }
+
+  /** Only what was decoded here is known by identity: other objects may be built in a way that lets them change. */
+  #knownId(stored: StoredKind, value: unknown): number | undefined {
+    return typeof value === "object" && value !== null
+      ? stored.objects.get(value)
+      : stored.primitives.get(value);
+  }
+
+  #internValue(stored: StoredKind, value: unknown): number {
+    const known = this.#knownId(stored, value);
+    if (known !== undefined) return known;
+    const id = this.internBytes(stored, this.codec.encode(value));
+    if (isSmall(value) && stored.primitives.size < PRIMITIVES_MAX) stored.primitives.set(value, id);
+    return id;
+  }
+
+  /** The ids of a value's shape and of its fields. */
+  #fieldWords(stored: StoredKind, value: unknown, words: number[]): void {
+    const members = this.kinds[stored.members];
+    if (isRecord(value)) {
+      const type = recordTypeOf(value as never);
+      words.push(this.#shapeId(members, type, type.fields));
+      for (const field of type.fields)
+        words.push(this.internField(members, field, value.get(field as never)));
+    } else if (isValueObject(value)) {
+      if (Object.getOwnPropertySymbols(value).length > 0) this.codec.encode(value);
+      const fields = fieldNamesOf(value);
+      words.push(this.#shapeId(members, null, fields));
+      for (const field of fields) words.push(this.internField(members, field, value[field]));
+    } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
+  }
+
+  /** The id of a shape among the values of fields: a list of the record type's name (or none) and the fields. */
+  #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
+    const key = type ?? fields;
+    let id = members.shapeIds.get(key);
+    if (id === undefined) {
+      id = this.#internValue(members, List<string | null>([type === null ? null : type.name, ...fields]));
+      members.shapeIds.set(key, id);
+    }
+    return id;
+  }
+
+  /** The shape of a part that has members, by the id that its content begins with. */
+  #shapeOf(stored: StoredKind, id: number): Shape {
+    const known = stored.shapes[id];
+    if (known !== undefined) return known;
+    const told = this.value(stored.members, id) as string | List<string | null>;
+    const [name = null, ...fields] = told === WHOLE ? [] : told;
+    const names = fields as string[];
+    const shape: Shape = {
+      type: name === null ? null : findRecordType(name, names)!,
+      fields: told === WHOLE ? null : names,
+      positions: new Map(names.map((field, at) => [field, at + 1])),
+    };
+    stored.shapes[id] = shape;
+    return shape;
+  }
+
+  /** Where a field stands among the members of a part: 0 for SHAPE, -1 for the whole part. */
+  positionOf(kind: number, id: number, field: string | null): number {
+    if (field === null) return -1;
+    if (this.isBucket(kind)) return field === SIZE ? SIZE_POSITION : KEY_POSITION + keyOfField(field);
+    return field === SHAPE ? 0 : this.shapeAt(this.kinds[kind], id).positions.get(field)!;
+  }
+
+  shapeAt(stored: StoredKind, id: number): Shape {
+    return this.#shapeOf(stored, this.member(stored.ordinal, id, 0));
+  }
+
+  /** The parts of a state, for a function that is to be observed: fields are had without their record. */
+  observed(ids: Int32Array, reversed = false): ObservedParts {
+    const { kindAt } = this;
+    const found = (kind: number, id: number): unknown =>
+      reversed ? this.valueReversed(kind, id) : this.value(kind, id);
+    return {
+      value: (at) => found(kindAt[at], ids[at]),
+      recordType: (at) => {
+        const stored = this.kinds[kindAt[at]];
+        return stored.form === "fields" ? this.shapeAt(stored, ids[at]).type : null;
+      },
+      field: (at, field) => {
+        const stored = this.kinds[kindAt[at]];
+        const position = this.positionOf(stored.ordinal, ids[at], field);
+        return found(stored.members, this.member(stored.ordinal, ids[at], position));
+      },
+    };
+  }
+
+  internField(members: StoredKind, field: string, value: unknown): number {
+    try {
+      return this.#internValue(members, value);
+    } catch (error) {
+      throw atPath(field, error);
+    }
+  }
+
+  /** How many messages were ever made for a network. */
+  messageCount(network: number): number {
+    return this.countOf(this.kinds[network].members);
+  }
+
+  /** The id of a message of a network. */
+  internMessage(network: number, value: unknown): number {
+    return this.intern(this.kinds[network].members, value);
+  }
+
+  /** The value of a part; mailboxes as a Map from message to count, channels as a List. */
+  value(kind: number, id: number): unknown {
+    const known = this.#values.get(kind, id);
+    if (known !== undefined) return known;
+    const stored = this.kinds[kind];
+    const made = this.#decode(stored, id, false);
+    this.#values.put(kind, id, made, this.#bytesTaken(stored, id));
+    if (typeof made === "object" && made !== null) stored.objects.set(made, id);
+    return made;
+  }
+
+  #bytesTaken({ form, ordinal }: StoredKind, id: number): number {
+    const length = this.memory.arena[this.record(ordinal, id) + RECORD.length];
+    return VALUE_BYTES + (form === "value" ? length : 4 * length);
+  }
+
+  /** The value with unordered collections filled in the opposite order, for the audit. Equal parts are one object. */
+  valueReversed(kind: number, id: number): unknown {
+    const known = this.#reversed.get(kind, id);
+    if (known !== undefined) return known;
+    const stored = this.kinds[kind];
+    const made = this.#decode(stored, id, true);
+    this.#reversed.put(kind, id, made, this.#bytesTaken(stored, id));
+    return made;
+  }
+
+  message(network: number, id: number): unknown {
+    return this.value(this.kinds[network].members, id);
+  }
+
+  messageReversed(network: number, id: number): unknown {
+    return this.valueReversed(this.kinds[network].members, id);
+  }
+
+  #decode(stored: StoredKind, id: number, reversed: boolean): unknown {
+    const record = this.record(stored.ordinal, id);
+    const { arena } = this.memory;
+    const length = arena[record + RECORD.length];
+    const start = record + this.contentOffset(stored);
+    if (stored.form === "value") return this.codec.decode(this.bytesAt(start, length), reversed);
+    const { members } = stored;
+    const memberAt = (at: number): unknown => {
+      const member = arena[start + at];
+      return reversed ? this.valueReversed(members, member) : this.value(members, member);
+    };
+    if (stored.form === "fields") {
+      const { type, fields } = this.#shapeOf(stored, arena[start]);
+      if (fields === null) return memberAt(1);
+      // Without a prototype, so that __proto__ is a field like others.
+      const made: Record<string, unknown> = type === null ? unfinishedValue() : Object.create(null);
+      for (let at = 0; at < fields.length; at++) made[fields[at]] = memberAt(at + 1);
+      return type === null ? Object.freeze(made) : type.make(made);
+    }
+    if (stored.form === "ordered") return List(Array.from({ length }, (_, at) => memberAt(at)));
+    const entries: { bytes: Uint8Array; entry: [unknown, number] }[] = [];
+    for (let at = 0; at < length; at += 2)
+      entries.push({
+        bytes: this.bytesOf(members, arena[start + at]),
+        entry: [memberAt(at), arena[start + at + 1]],
+      });
+    entries.sort((a, b) => (reversed ? compareBytes(b.bytes, a.bytes) : compareBytes(a.bytes, b.bytes)));
+    return ImmutableMap(entries.map(({ entry }) => entry));
+  }
+
+  /** The canonical encoding of a part of any kind, for orders by content. */
+  bytesOf(kind: number, id: number): Uint8Array {
+    const stored = this.kinds[kind];
+    if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
+    const record = this.record(kind, id);
+    const length = this.memory.arena[record + RECORD.length];
+    return this.bytesAt(record + this.contentOffset(stored), length);
+  }
+
+  /** All values of a variable, or all messages of a network, in no certain order; null if there are more than `max`. */
+  valuesOf(kind: number, max: number): unknown[] | null {
+    const { form, members } = this.kinds[kind];
+    const of = form === "ordered" || form === "unordered" ? members : kind;
+    const count = this.countOf(of);
+    return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
+  }
+
+  /** Ids of the messages in a mailbox (with a count above 0 unless `delivered`) or of a channel's head. */
+  messagesIn(kind: number, id: number, delivered: boolean): number[] {
+    const stored = this.kinds[kind];
+    const record = this.record(kind, id);
+    const { arena } = this.memory;
+    const length = arena[record + RECORD.length];
+    const start = record + this.contentOffset(stored);
+    if (stored.form === "ordered") return length === 0 ? [] : [arena[start]];
+    const ids: number[] = [];
+    for (let at = 0; at < length; at += 2)
+      if (delivered || arena[start + at + 1] > 0) ids.push(arena[start + at]);
+    return ids;
+  }
+
+  /** The head of a channel as an id + 1; 0 when it is empty. */
+  head(kind: number, id: number): number {
+    const isEmpty = this.memory.arena[this.record(kind, id) + RECORD.length] === 0;
+    return isEmpty ? 0 : this.member(kind, id, 0) + 1;
+  }
+
+  /** Compares two parts of one kind by content: by hash, then by encoding. */
+  compare(kind: number, a: number, b: number): number {
+    if (a === b) return 0;
+    const { arena } = this.memory;
+    const ra = this.record(kind, a);
+    const rb = this.record(kind, b);
+    const low = arena[ra + RECORD.hashLow] - arena[rb + RECORD.hashLow];
+    if (low !== 0) return low;
+    const high = arena[ra + RECORD.hashHigh] - arena[rb + RECORD.hashHigh];
+    if (high !== 0) return high;
+    return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
+  }
+
+  /** A link without the messages that are ignored. */
+  filtered(kind: number, id: number, isIgnored: (message: number) => boolean): number {
+    const stored = this.kinds[kind];
+    const words = this.content(stored, id);
+    const step = stored.form === "unordered" ? 2 : 1;
+    const kept: number[] = [];
+    for (let at = 0; at < words.length; at += step)
+      if (!isIgnored(words[at])) for (let n = 0; n < step; n++) kept.push(words[at + n]);
+    return kept.length === words.length ? id : this.internCollection(stored, kept);
+  }
+
+  /** The id of the part at a location, or of the value of a field of it. */
+  found(ids: Int32Array, slot: number, field: string | null): number {
+    const kind = this.kindAt[slot];
+    const id = ids[slot];
+    return field === null ? id : this.member(kind, id, this.positionOf(kind, id, field));
+  }
+
+  /** The kind of the messages on the link at a location. */
+  messageKindAt(link: number): number {
+    return this.kinds[this.kindAt[link]].members;
+  }
+
+  /** Returns the kind and the id of the part at a location, or of the value of a field of it. */
+  foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
+    const kind = this.kindAt[slot];
+    return [field === null ? kind : this.kinds[kind].members, this.found(ids, slot, field)];
+  }
+}
+
+function isSmall(value: unknown): boolean {
+  if (typeof value === "string") return value.length <= STRING_LENGTH_MAX;
+  return value === null || (typeof value !== "object" && typeof value !== "bigint");
+}

@@ -1,0 +1,37 @@
+/** Hashing, comparing and sorting of 32-bit words. */
+
+export function avalanche(word: number): number {
+  let hash = word;
+  hash ^= hash >>> 16;
+  hash = Math.imul(hash, 0x7feb352d);
+  hash ^= hash >>> 15;
+  hash = Math.imul(hash, 0x846ca68b);
+  return hash ^ (hash >>> 16);
+}
+
+export function hashWords(words: Int32Array, count: number): number {
+  let hash = count;
+  for (let at = 0; at < count; at++) hash = Math.imul(hash ^ words[at], 0x9e3779b1) ^ (hash >>> 13);
+  return avalanche(hash);
+}
+
+export function equalWords(a: Int32Array, from: number, b: Int32Array, count: number): boolean {
+  for (let at = 0; at < count; at++) if (a[from + at] !== b[at]) return false;
+  return true;
+}
+
+/** Sorts pairs of words by their first, in place; they are few and nearly sorted. */
+export function sortPairs(words: number[]): number[] {
+  for (let n = 2; n < words.length; n += 2) {
+    const key = words[n];
+    const count = words[n + 1];
+    let at = n;
+    for (; at > 0 && words[at - 2] > key; at -= 2) {
+      words[at] = words[at - 2];
+      words[at + 1] = words[at - 1];
+    }
+    words[at] = key;
+    words[at + 1] = count;
+  }
+  return words;
+}

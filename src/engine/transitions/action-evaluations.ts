@@ -1,0 +1,395 @@
+/** Evaluates action instances on states of part ids, and memoizes the evaluations in their decision trees. */
+import { EvaluationError, RuleError } from "../../spec/errors.ts";
+import type { FaultKind } from "../../spec/faults/kinds.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Operation } from "../../spec/state/state.ts";
+import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
+import type { RunOutcome } from "../evaluation/error-places.ts";
+import { runAction, storing } from "../evaluation/evaluate-spec.ts";
+import type { EvaluationTree } from "../evaluation/evaluation-tree.ts";
+import { type Instance, instancesOf } from "../evaluation/instances.ts";
+import {
+  type ObservedParts,
+  type ObservedSource,
+  type PartAt,
+  type Read,
+  Recorder,
+} from "../evaluation/observe.ts";
+import { PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
+import { RefusedActions } from "../evaluation/refused-actions.ts";
+import { mapped } from "../mapped.ts";
+import { PartCache } from "../parts/part-cache.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import { StateValues } from "../parts/state-values.ts";
+import { CONTROL, type SharedMemory } from "../store/memory.ts";
+import { ActionGroups } from "./action-groups.ts";
+
+/**
+ * Operations of an outcome: all of them may be left for the search to apply, each with a look at what is ignored, and an
+ * effect counts those in 16 bits.
+ */
+const OPERATIONS_MAX = 0x7fff;
+
+/** Types of messages that a worker keeps, twice. */
+const TYPES_MAX = 2 ** 17;
+
+/** Stands for the messages of an action that receives none. */
+const NO_MESSAGE: readonly number[] = [-1];
+
+export interface CompiledOutcome {
+  /** Pairs (location, code): an operation id, or -1 - part id to assign a part. */
+  readonly steps: Int32Array;
+  readonly fault: FaultKind | null;
+  /** The action was called with this: bindings by name, or the message. */
+  readonly argument: unknown;
+}
+
+export interface Run {
+  readonly outcomes: readonly CompiledOutcome[];
+  readonly boundsHit: number;
+  /** See ActionRun. */
+  readonly bounded: readonly unknown[];
+  readonly isRangeBounded: boolean;
+  readonly error: Error | null;
+  readonly argument: unknown;
+  readonly reads: readonly Read[];
+  /** See run-spec.ts. */
+  readonly readsOrder: boolean;
+  readonly missesMessage: boolean;
+}
+
+/**
+ * How an action is given a state: with records that are observed by fields; the same with unordered collections filled in the
+ * opposite order; or whole values so filled. The audit compares the three.
+ */
+export type ObservedValues = "observed" | "reversed" | "whole, reversed";
+
+export class ActionEvaluations {
+  readonly model: Model;
+  readonly parts: PartStore;
+  readonly values: StateValues;
+  readonly plain: PlainEvaluations | null;
+  readonly instances: readonly Instance[];
+  readonly groups: ActionGroups;
+  /** Bits of bounds and budgets in a bounds-hit mask. */
+  readonly boundBit: (name: string) => number;
+  readonly boundNames: readonly string[];
+  readonly bitOfBudget: Int32Array;
+  /** Why actions were never enabled. */
+  readonly refused: RefusedActions;
+  /** 1 for the locations of budgets. */
+  readonly isBudget: Uint8Array;
+  /**
+   * Given every run that is made, for the audit. It says what else the run is to be remembered under: reads of the same
+   * function under other names, as reads of this state.
+   */
+  onEvaluation: ((instance: Instance, message: number, ids: Int32Array, run: Run) => readonly Read[]) | null =
+    null;
+  /** Given the ordinal of the action and the reads of every run that is made. */
+  onReads: ((action: number, run: Run) => void) | null = null;
+  /** Given what an action did that no spec may do; the search then goes on to the end of the level. */
+  onSpecError: (action: number, error: RuleError) => void = (_, error) => {
+    throw error;
+  };
+  readonly runs: EvaluationTree;
+  protected readonly memory: SharedMemory;
+  readonly #slotCount: number;
+  readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
+  /** Of messages, by network. */
+  readonly #types = new PartCache<string>(TYPES_MAX);
+  // The instances of one group ask for the messages of the same mailbox one after the other.
+  #asked: { slot: number; part: number; delivered: boolean; messages: readonly number[] } = {
+    slot: -1,
+    part: -1,
+    delivered: false,
+    messages: [],
+  };
+
+  /** `groupsAt`: the position in `memory.tables` of the words of ActionGroups; those of RefusedActions follow. */
+  constructor(model: Model, parts: PartStore, runs: EvaluationTree, memory: SharedMemory, groupsAt: number) {
+    this.model = model;
+    this.parts = parts;
+    this.plain = PlainEvaluations.of(model, parts);
+    this.values = new StateValues(model, parts);
+    this.memory = memory;
+    this.instances = instancesOf(model.actions);
+    this.#slotCount = model.slotCount;
+    this.groups = new ActionGroups(model, parts, this.instances, memory, groupsAt);
+    this.runs = runs;
+    const budgets = model.variables.filter((variable) => variable.role === "budget");
+    this.boundNames = [...model.bounds.map((b) => b.name), ...budgets.map((b) => b.name)];
+    this.boundBit = (name) => 1 << this.boundNames.indexOf(name);
+    this.bitOfBudget = new Int32Array(model.variables.length);
+    this.isBudget = new Uint8Array(model.slotCount);
+    for (const variable of budgets) {
+      this.bitOfBudget[variable.ordinal] = this.boundBit(variable.name);
+      this.isBudget[variable.firstSlot] = 1;
+    }
+    const refusedAt = groupsAt + ActionGroups.tableWords(model);
+    this.refused = new RefusedActions(model, this.boundNames, memory.tables, refusedAt);
+  }
+
+  /**
+   * The id of what was read: `at` is a location; beyond the locations, the head of the channel at one; beyond those, a
+   * field of the record at one. What the audit read counts from BEYOND on.
+   */
+  idAt(at: number, ids: Int32Array): number {
+    const count = this.#slotCount;
+    if (at < count) return ids[at];
+    if (at >= BEYOND) return this.idAt(at - BEYOND, ids);
+    const slot = at % count;
+    const kind = this.parts.kindAt[slot];
+    return at < 2 * count
+      ? this.parts.head(kind, ids[slot])
+      : this.parts.member(kind, ids[slot], Math.floor(at / count) - 2);
+  }
+
+  /** A read as `idAt` takes it. */
+  #numberOf({ slot, field }: Read, ids: Int32Array): number {
+    const position = this.parts.positionOf(this.parts.kindAt[slot], ids[slot], field);
+    const at = slot + (position + 2) * this.#slotCount;
+    // From BEYOND on numbers mean something else; the whole part says more than a field.
+    return position < 0 || at >= BEYOND - 1 ? slot : at;
+  }
+
+  /** The messages that an instance may receive in a state, or the entries of its bucket; -1 for other instances. */
+  messagesFor(instance: Instance, ids: Int32Array): readonly number[] {
+    const { receive } = instance.action;
+    const { slot } = instance;
+    if (slot < 0) return NO_MESSAGE;
+    const kind = this.parts.kindAt[slot];
+    const messages = this.#messagesAt(slot, kind, ids[slot], receive?.delivered ?? false);
+    const type = receive?.type ?? null;
+    return type === null ? messages : messages.filter((message) => this.#messageType(kind, message) === type);
+  }
+
+  #messagesAt(slot: number, kind: number, part: number, delivered: boolean): readonly number[] {
+    const asked = this.#asked;
+    if (asked.slot === slot && asked.part === part && asked.delivered === delivered) return asked.messages;
+    const messages = this.parts.messagesIn(kind, part, delivered);
+    this.#asked = { slot, part, delivered, messages };
+    return messages;
+  }
+
+  /** The instances that may receive a message from its link, all but the losses and duplications of the network. */
+  receiversOf(link: number, message: number): readonly Instance[] {
+    const kind = this.parts.kindAt[link];
+    return this.instances.filter(({ slot, action: { receive, transport } }) => {
+      const isOfLink = slot === link && transport === null;
+      return isOfLink && (receive!.type === null || receive!.type === this.#messageType(kind, message));
+    });
+  }
+
+  #messageType(kind: number, message: number): string {
+    const known = this.#types.get(kind, message);
+    if (known !== undefined) return known;
+    const { type } = this.parts.message(kind, message) as { type?: unknown };
+    const text = typeof type === "string" ? type : "";
+    this.#types.put(kind, message, text, 1);
+    return text;
+  }
+
+  /** The position of a run in the record of #runs. */
+  run(instance: Instance, message: number, ids: Int32Array): number {
+    const known = this.runs.find(instance.ordinal, message, ids, this.#idAt);
+    if (known !== 0) return known;
+    try {
+      return this.#runPlainly(instance, ids) ?? this.#runAnew(instance, message, ids);
+    } catch (error) {
+      if (!(error instanceof RuleError)) throw error;
+      this.onSpecError(instance.action.ordinal, error);
+      return this.runs.keepApart(recordOf({ outcomes: [], boundsHit: 0, error }, []));
+    }
+  }
+
+  #runPlainly(instance: Instance, ids: Int32Array): number | null {
+    const reads: number[] = [];
+    const outcomes = this.plain?.action(instance, ids, reads) ?? null;
+    if (outcomes === null) return null;
+    this.refused.note(instance.action.ordinal, outcomes, 0, false);
+    this.groups.noteReads(instance, reads);
+    const record = [outcomes.length, 0, 0, 0, reads.length];
+    for (const read of reads) record.push(read);
+    for (const steps of outcomes) {
+      // Read when the search is over.
+      if (steps.length === 0) Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
+      record.push(0, steps.length / 2);
+      for (const word of steps) record.push(word);
+    }
+    return this.runs.add(instance.ordinal, -1, (at) => ids[at], record);
+  }
+
+  #runAnew(instance: Instance, message: number, ids: Int32Array): number {
+    const run = this.observe(instance, message, ids);
+    const steps = mapped(run.outcomes, (outcome) => outcome.steps);
+    const limits = run.boundsHit | this.#spentBy(run);
+    this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
+    this.onReads?.(instance.action.ordinal, run);
+    const beyond = this.onEvaluation?.(instance, message, ids, run) ?? [];
+    const reads = [
+      ...mapped(this.plain === null ? run.reads : wholeReads(run.reads), (read) => this.#numberOf(read, ids)),
+      ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
+    ];
+    this.groups.noteReads(instance, reads);
+    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]);
+    try {
+      return this.runs.add(instance.ordinal, message, (at) => this.idAt(at, ids), recordOf(run, reads));
+    } catch (error) {
+      if (error instanceof NotDeterministicError)
+        throw new RuleError(
+          `action ${instance.action.name} reads different parts of equal states; actions must not read time, Math.random or module variables`,
+          instance.action.name,
+        );
+      throw error;
+    }
+  }
+
+  /** The budgets that a run spends, as bits, whether they have enough left or not. */
+  #spentBy({ outcomes }: Run): number {
+    let spent = 0;
+    for (const { steps } of outcomes)
+      for (let n = 0; n < steps.length; n += 2)
+        if (this.isBudget[steps[n]] === 1) spent |= this.bitOfBudget[this.parts.kindAt[steps[n]]];
+    return spent;
+  }
+
+  /** All runs of an instance in a state: one, or one for each message that it may receive. */
+  runsOf(instance: Instance, ids: Int32Array): Run[] {
+    return this.messagesFor(instance, ids).map((message) => this.observe(instance, message, ids));
+  }
+
+  /** Runs the spec's function, observing it. */
+  observe(instance: Instance, message: number, ids: Int32Array, values: ObservedValues = "observed"): Run {
+    const isReversed = values !== "observed";
+    const observed =
+      values === "whole, reversed" ? this.values.whole(ids, true) : this.values.observed(ids, isReversed);
+    return this.observeGiven(instance, message, ids, observed, isReversed);
+  }
+
+  /** The same where the function is given other values than those of the state. */
+  observeGiven(
+    instance: Instance,
+    message: number,
+    ids: Int32Array,
+    observed: ObservedParts | PartAt,
+    isReversed = false,
+  ): Run {
+    const recorder = new Recorder();
+    const { parts } = this;
+    const network = message < 0 ? -1 : parts.kindAt[instance.slot];
+    const received =
+      message < 0
+        ? null
+        : isReversed
+          ? parts.messageReversed(network, message)
+          : parts.message(network, message);
+    const run = runAction(instance, received, observed, recorder, (outcome, source) =>
+      this.#compile(instance, outcome, source, ids),
+    );
+    let boundsHit = 0;
+    for (const bound of run.boundsHit) boundsHit |= this.boundBit(bound.name);
+    // The result of several events may depend on their order, and on the variable's value before them.
+    if (run.readsOrder)
+      for (const { steps } of run.outcomes)
+        for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
+    // Spreading `run` would take a tenth of the time of the whole call.
+    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = run;
+    const { reads } = recorder;
+    return {
+      outcomes,
+      boundsHit,
+      bounded,
+      isRangeBounded,
+      error,
+      argument,
+      reads,
+      readsOrder,
+      missesMessage,
+    };
+  }
+
+  /** Where an outcome records several different events. */
+  recordedOften(steps: Int32Array): Set<number> {
+    const first = new Map<number, number>();
+    const often = new Set<number>();
+    for (let n = 0; n < steps.length; n += 2) {
+      const slot = steps[n];
+      const code = steps[n + 1];
+      if (code < 0 || !this.parts.operations.isRecording(code)) continue;
+      const known = first.get(slot);
+      if (known === undefined) first.set(slot, code);
+      else if (known !== code) often.add(slot);
+    }
+    return often;
+  }
+
+  #compile(
+    { action }: Instance,
+    { operations: all, fault, argument }: RunOutcome,
+    source: ObservedSource,
+    ids: Int32Array,
+  ): CompiledOutcome {
+    const operations = storing(
+      () => `action ${action.name}:`,
+      action.name,
+      () => this.values.writesOf(withoutOverwritten(all), source),
+    );
+    // Read when the search is over.
+    if (all.length === 0 && action.receive === null)
+      Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
+    // A change of each member of a split collection is one change of the whole value, and that search decides.
+    if (operations.length > OPERATIONS_MAX && this.values.isSplit)
+      throw new RuleError(
+        `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
+        action.name,
+      );
+    if (operations.length > OPERATIONS_MAX)
+      throw new EvaluationError(
+        "action",
+        `action ${action.name} makes ${operations.length} changes in one step, more than ${OPERATIONS_MAX}; make it several steps`,
+      );
+    const steps = new Int32Array(operations.length * 2);
+    operations.forEach(({ slot, code, operand, kind }, n) => {
+      steps[2 * n] = slot;
+      steps[2 * n + 1] = storing(
+        () => `action ${action.name}: ${kind.describe(slot)}`,
+        action.name,
+        () => {
+          if (code !== "assign") return this.parts.operations.intern(slot, code, operand);
+          const changed = source.changesOf(operand, slot);
+          return changed === null
+            ? -1 - this.parts.intern(kind.ordinal, operand)
+            : this.parts.operations.internChange(slot, ids[slot], changed);
+        },
+      );
+    });
+    return { steps, fault, argument: this.values.persisted(action, argument) };
+  }
+}
+
+/**
+ * The operations without what a later assignment to the same variable replaces: what an action made of a record is told
+ * by the fields that it changed of the record in the state.
+ */
+function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
+  const assigned = new Set<number>();
+  const kept: Operation[] = [];
+  for (const operation of [...operations].reverse()) {
+    if (assigned.has(operation.slot)) continue;
+    if (operation.code === "assign") assigned.add(operation.slot);
+    kept.push(operation);
+  }
+  return kept.reverse();
+}
+
+function recordOf(
+  { outcomes, boundsHit, error }: Pick<Run, "outcomes" | "boundsHit" | "error">,
+  reads: readonly number[],
+): number[] {
+  const record = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];
+  for (const { steps, fault } of outcomes) {
+    record.push(fault === null ? 0 : 1, steps.length / 2);
+    for (const word of steps) record.push(word);
+  }
+  return record;
+}

@@ -1,0 +1,140 @@
+/** The shared hash table of cached transitions ("entries"; see entry-layout.ts). It is insert-only between barriers. */
+import { EvaluationError } from "../../spec/errors.ts";
+import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../store/memory.ts";
+import type { ActionGroup } from "./action-groups.ts";
+import { ENTRY_EFFECTS, ENTRY_GROUP, ENTRY_KEY, finish, mix } from "./entry-layout.ts";
+
+/** The header of the table of entries holds: words used, slots in use, entries, and whether there should be more room. */
+const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3 } as const;
+
+/** Returned in place of a position: the entry does not fit until the next barrier has emptied the table. */
+export const NO_ROOM = -1;
+
+export class EntryTable {
+  readonly #memory: SharedMemory;
+  readonly #header: Int32Array;
+  readonly #scratchBase: number;
+  readonly #arenaBase: number;
+  #next = 0;
+  #end = 0;
+
+  constructor(memory: SharedMemory, worker: number, workers: number) {
+    this.#memory = memory;
+    this.#header = headerOf(memory, "effects");
+    this.#scratchBase = worker * SCRATCH_WORDS;
+    this.#arenaBase = workers * SCRATCH_WORDS;
+  }
+
+  get slots(): number {
+    return this.#header[HEADER.slots];
+  }
+
+  get needsResizing(): boolean {
+    return this.#header[HEADER.needsResizing] === 1;
+  }
+
+  /** Serial, before the search and whenever remembered transitions are forgotten. */
+  reset(slots = this.slots || 2 ** 14): void {
+    const { effectIndex } = this.#memory;
+    effectIndex.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]));
+    this.#header[HEADER.slots] = slots;
+    this.#header[HEADER.entries] = 0;
+    this.#header[HEADER.top] = this.#arenaBase;
+    this.#header[HEADER.needsResizing] = 0;
+  }
+
+  /** After a barrier. */
+  refresh(): void {
+    this.#next = this.#end = 0;
+  }
+
+  /** Serial: makes room for more entries, or forgets them all. */
+  makeRoom(groups: readonly ActionGroup[]): void {
+    const { effectIndex, effects } = this.#memory;
+    const { slots } = this;
+    const arenaFull = this.#header[HEADER.top] > effects.length * 0.9;
+    if (arenaFull || (this.#header[HEADER.entries] > slots * 0.5 && slots * 4 > effectIndex.length)) {
+      this.reset(slots);
+      return;
+    }
+    this.#header[HEADER.needsResizing] = 0;
+    if (this.#header[HEADER.entries] > slots * 0.4) this.reindex(groups, slots * 4);
+  }
+
+  /** Makes the index anew. `groups`: by the ordinal that an entry has, its group from now on; null to forget it. */
+  reindex(groups: readonly (ActionGroup | null)[], slots = this.slots): void {
+    const { effectIndex, effects } = this.#memory;
+    const kept = effectIndex.slice(0, this.#header[HEADER.slots]);
+    effectIndex.fill(0, 0, slots);
+    const mask = slots - 1;
+    let count = 0;
+    for (let slot = 0; slot < kept.length; slot++) {
+      const entry = kept[slot];
+      const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]]!;
+      if (group === null) continue;
+      effects[entry + ENTRY_GROUP] = group.ordinal;
+      let hash = group.ordinal + 1;
+      for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY_KEY + n]);
+      let at = finish(hash) & mask;
+      while (effectIndex[at] !== 0) at = (at + 1) & mask;
+      effectIndex[at] = entry;
+      count++;
+    }
+    this.#header[HEADER.slots] = slots;
+    this.#header[HEADER.entries] = count;
+  }
+
+  /** Writes the entry under construction where it will be found, or in scratch memory when it may not be. */
+  add(words: readonly number[], hash: number, mask: number, isCacheable: boolean): number {
+    const { effectIndex, effects } = this.#memory;
+    const entries = this.#header[HEADER.entries];
+    const slots = mask + 1;
+    if (entries > slots * 0.6) this.#header[HEADER.needsResizing] = 1;
+    const storable = isCacheable && entries < slots * 0.8 && this.#allocate(words.length);
+    if (!storable) {
+      if (words.length > SCRATCH_WORDS) return this.#placeApart(words);
+      effects.set(words, this.#scratchBase);
+      return this.#scratchBase;
+    }
+    const entry = this.#write(words);
+    for (let at = hash & mask; ; at = (at + 1) & mask)
+      if (Atomics.compareExchange(effectIndex, at, 0, entry) === 0) {
+        // A second worker may have stored the same entry before; both are right.
+        Atomics.add(this.#header, HEADER.entries, 1);
+        return entry;
+      }
+  }
+
+  /** An entry that is too large for scratch memory takes room among the remembered ones, and is not entered in the index. */
+  #placeApart(words: readonly number[]): number {
+    if (words.length > (this.#memory.effects.length - this.#arenaBase) / 2)
+      throw new EvaluationError(
+        "action",
+        `one state has ${words[ENTRY_EFFECTS]} successors by actions that read the same variables, more than there is room for; raise --max-memory, or make the choice in several steps`,
+      );
+    return this.#allocate(words.length) ? this.#write(words) : NO_ROOM;
+  }
+
+  /** Writes the entry under construction where room was allocated for it. */
+  #write(words: readonly number[]): number {
+    const entry = this.#next;
+    this.#next += words.length;
+    this.#memory.effects.set(words, entry);
+    return entry;
+  }
+
+  #allocate(count: number): boolean {
+    if (this.#next + count <= this.#end) return true;
+    const { effects } = this.#memory;
+    if (this.#header[HEADER.top] > effects.length * 0.9) {
+      this.#header[HEADER.needsResizing] = 1;
+      if (this.#header[HEADER.top] + 2 * SCRATCH_WORDS > effects.length) return false;
+    }
+    const size = Math.max(8192, count);
+    this.#next = Atomics.add(this.#header, HEADER.top, size);
+    this.#end = this.#next + size;
+    if (this.#end <= effects.length) return true;
+    this.#next = this.#end = 0;
+    return false;
+  }
+}

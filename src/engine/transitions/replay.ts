@@ -1,0 +1,170 @@
+/** Computes the successors of single states without cached transitions: for traces, liveness and terminal states. */
+import { RUN } from "../evaluation/evaluation-tree.ts";
+import type { Instance } from "../evaluation/instances.ts";
+import type { IgnoredMessages } from "../ignore/ignored.ts";
+import { NOT_POSSIBLE } from "../parts/operations.ts";
+import type { ActionEvaluations, CompiledOutcome, Run } from "./action-evaluations.ts";
+
+/** Runs that a worker keeps with the arguments of their outcomes. */
+const OBSERVED_MAX = 2 ** 16;
+
+type Limit = "nothing" | "faults" | "bounds";
+
+export class Replay {
+  readonly #actions: ActionEvaluations;
+  readonly #ignored: IgnoredMessages;
+  /** Bits in a bounds-hit mask that stand for bounds alone, and those that stand for budgets of faults alone. */
+  readonly #bitsOfBounds: number;
+  readonly #bitsOfFaults: number;
+  /** The instance that `cutBy` asks first: what cut off one state mostly cuts off the next. */
+  #lastCut = 0;
+  readonly #after: Int32Array;
+  /** By the position of the record of a run. */
+  readonly #observed = new Map<number, Run>();
+  #observedVersion = -1;
+
+  constructor(actions: ActionEvaluations, ignored: IgnoredMessages) {
+    const { model, boundBit } = actions;
+    this.#actions = actions;
+    this.#ignored = ignored;
+    this.#after = new Int32Array(model.slotCount);
+    const budgets = model.variables.filter((variable) => variable.role === "budget");
+    const bitsOf = (those: readonly { readonly name: string }[]): number =>
+      those.reduce((bits, { name }) => bits | boundBit(name), 0);
+    this.#bitsOfBounds = bitsOf(model.bounds) & ~bitsOf(budgets);
+    const others = budgets.filter(({ fault }) => !fault);
+    this.#bitsOfFaults = bitsOf(budgets) & ~bitsOf([...model.bounds, ...others]);
+  }
+
+  /** The same, observed once where they are remembered: by one worker, for long. */
+  knownRunsOf(instance: Instance, ids: Int32Array): Run[] {
+    const version = this.#actions.runs.version;
+    if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
+    this.#observedVersion = version;
+    return this.#actions.messagesFor(instance, ids).map((message) => {
+      const at = this.#actions.run(instance, message, ids);
+      const known = this.#observed.get(at) ?? this.#actions.observe(instance, message, ids);
+      if (at !== 0) this.#observed.set(at, known);
+      return known;
+    });
+  }
+
+  /** The successors by an instance that receives nothing, from its remembered run; null if it throws. */
+  knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
+    const run = this.#actions.run(instance, -1, ids);
+    const { record } = this.#actions.runs;
+    if (record[run + RUN.error] !== 0) return null;
+    const found: Int32Array[] = [];
+    let at = run + RUN.reads + record[run + RUN.readCount];
+    for (let left = record[run + RUN.outcomes]; left > 0; left--) {
+      const end = at + 2 + 2 * record[at + 1];
+      const to = this.applyTo(record.subarray(at + 2, end), ids);
+      if (to !== null) found.push(to);
+      at = end;
+    }
+    return found;
+  }
+
+  /** Every successor of a state with what made it, in no particular order. */
+  successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
+    const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
+    for (const instance of this.#actions.instances)
+      for (const run of this.#actions.runsOf(instance, ids))
+        for (const outcome of run.outcomes) {
+          const to = this.applyTo(outcome.steps, ids);
+          if (to !== null) found.push({ instance, outcome, to });
+        }
+    return found;
+  }
+
+  /** The state after the steps of an outcome, or null if one is disabled. */
+  applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
+    const to = ids.slice();
+    for (let n = 0; n < steps.length; n += 2) {
+      const slot = steps[n];
+      const result = this.#applyStep(steps[n + 1], to[slot]);
+      if (result < 0) return null;
+      to[slot] = result;
+    }
+    this.#ignored.settle(to);
+    return to;
+  }
+
+  /** Returns the part after one step of an outcome (see CompiledOutcome), or a negative result of Operations.apply. */
+  #applyStep(code: number, part: number): number {
+    return code < 0 ? -1 - code : this.#actions.parts.operations.apply(code, part);
+  }
+
+  /**
+   * Returns the limit that alone keeps a state from having a successor: with more of it there would be one. A bound or a budget, if any does;
+   * else budgets of faults; else nothing. `boundsHit`: which bounds and budgets its successors ran into, where that is known.
+   */
+  cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
+    if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";
+    const isByFaultsAtMost = (boundsHit & ~this.#bitsOfFaults) === 0;
+    let byFaults = false;
+    const count = this.#actions.instances.length;
+    for (let asked = 0, at = this.#lastCut; asked < count; asked++, at = (at + 1) % count) {
+      this.#lastCut = at;
+      const instance = this.#actions.instances[at];
+      for (const message of this.#actions.messagesFor(instance, ids)) {
+        const run = this.#actions.run(instance, message, ids);
+        const { record } = this.#actions.runs;
+        if (record[run + RUN.boundsHit] !== 0) return "bounds";
+        let next = run + RUN.reads + record[run + RUN.readCount];
+        for (let n = record[run + RUN.outcomes]; n > 0; n--) {
+          const stepsEnd = next + 2 + 2 * record[next + 1];
+          const short = this.#budgetsShort(record, next + 2, stepsEnd, ids);
+          if (short === "bounds") return short;
+          byFaults ||= short === "faults";
+          if (byFaults && isByFaultsAtMost) return "faults";
+          next = stepsEnd;
+        }
+      }
+    }
+    return byFaults ? "faults" : "nothing";
+  }
+
+  /** The bits of the budgets that alone keep an outcome from being possible. */
+  refusalOf(steps: Int32Array, ids: Int32Array): number {
+    const to = ids.slice();
+    let refused = 0;
+    for (let n = 0; n < steps.length; n += 2) {
+      const slot = steps[n];
+      const result = this.#applyStep(steps[n + 1], to[slot]);
+      if (result >= 0) to[slot] = result;
+      else if (result === NOT_POSSIBLE) return 0;
+      else refused |= this.#actions.bitOfBudget[-2 - result];
+    }
+    return refused;
+  }
+
+  /** Which budgets an outcome needs more of, if it is possible but for them; faults, if any of them is one of faults. */
+  #budgetsShort(record: Int32Array, start: number, end: number, ids: Int32Array): Limit {
+    const to = this.#after;
+    let short: Limit = "nothing";
+    let mayRefuse = false;
+    for (let n = start; n < end; n += 2) to[record[n]] = ids[record[n]];
+    for (let n = start; n < end; n += 2) {
+      const slot = record[n];
+      const code = record[n + 1];
+      if (this.#actions.isBudget[slot] === 0) {
+        mayRefuse ||= code >= 0 && this.#actions.parts.operations.mayRefuse(code);
+        continue;
+      }
+      const result = this.#actions.parts.operations.apply(code, to[slot]);
+      if (result >= 0) to[slot] = result;
+      else if (short !== "faults")
+        short = this.#actions.model.variables[this.#actions.parts.kindAt[slot]].fault ? "faults" : "bounds";
+    }
+    if (short === "nothing" || !mayRefuse) return short;
+    for (let n = start; n < end; n += 2) {
+      const slot = record[n];
+      if (this.#actions.isBudget[slot] === 1) continue;
+      const result = this.#applyStep(record[n + 1], to[slot]);
+      if (result === NOT_POSSIBLE) return "nothing";
+      to[slot] = result;
+    }
+    return short;
+  }
+}
