@@ -77,22 +77,11 @@ export class Engine {
     const checkCount = Checks.instanceCount(model);
     this.spareRoot = spareRootOf(model);
     this.tree = new DecisionTree(memory, this.spareRoot);
-    this.checks = new Checks(
-      model,
-      this.parts,
-      { tree: this.tree, firstRoot: instanceCount + 1 },
-      memory,
-      0,
-      options.properties,
-    );
+    const { parts, tree } = this;
+    this.checks = new Checks(model, parts, { tree, firstRoot: instanceCount + 1 }, memory, 0, this.#selected);
     let tables = Checks.tableWords(model);
-    this.ignored = new IgnoredMessages(
-      model,
-      this.parts,
-      { tree: this.tree, firstRoot: instanceCount + checkCount + 1 },
-      memory,
-      tables,
-    );
+    const firstRoot = instanceCount + checkCount + 1;
+    this.ignored = new IgnoredMessages(model, parts, { tree, firstRoot }, memory, tables);
     tables += IgnoredMessages.ruleCount(model);
     this.transitions = new Transitions(
       model,

@@ -14,10 +14,7 @@ export function toItf(value: unknown): Itf {
   if (isId(value)) return nameOfId(value);
   if (value instanceof Unordered) return { "#set": Unordered.itemsOf(value).map(toItf).sort(byText) };
   if (isRecord(value)) return fieldsToItf(value.toObject());
-  if (isMap(value)) {
-    const entries = [...value.entries()].map(([key, item]) => [toItf(key), toItf(item)] as const);
-    return { "#map": entries.map(([key, item]) => [key, item]).sort(byText) };
-  }
+  if (isMap(value)) return { "#map": [...value.entries()].map((entry) => entry.map(toItf)).sort(byText) };
   if (isSet(value)) return { "#set": [...value.values()].map(toItf).sort(byText) };
   if (isList(value) || Array.isArray(value)) return [...value.values()].map(toItf);
   if (isCollection(value)) return [...(value as unknown as Iterable<unknown>)].map(toItf);

@@ -13,6 +13,7 @@ import type { Model } from "../spec/model/model.ts";
 import type { IgnoredMessages } from "./ignore/ignored.ts";
 import { BATCH_SIZE, type Batch, BLOCK_SIZE, type OpenBatch } from "./loop/batch.ts";
 import { createLoop, type Loop } from "./loop/loop.ts";
+import type { LoopEvents } from "./loop/successors.ts";
 import type { PartStore } from "./parts/part-store.ts";
 import type { Check } from "./properties/check.ts";
 import type { Checks } from "./properties/checks.ts";
@@ -26,11 +27,9 @@ import type { Transitions } from "./transitions/transitions.ts";
 const NONE = -(2 ** 31);
 
 /** A pass works off the states of a range and their successors. */
-export interface Pass {
+export interface Pass extends LoopEvents {
   /** Whether the pass stores successors and asks nothing of those that were stored before; it then gets no representative of some. */
   readonly skipsKnown?: true;
-  /** Whether steps that change nothing may be left out of the batch; `generated` and `enabled` count them all the same. */
-  readonly skipsStuttering?: boolean;
   /**
    * Whether a state is expanded. All are, if it is left out. `isKnown`: it was wanted before, in a batch that was put off,
    * or is from `next`. Its slot, if it is wanted, will be `parentCount`.
@@ -38,13 +37,6 @@ export interface Pass {
   readonly wants?: (state: number, isKnown: boolean) => boolean;
   /** Another state to expand that is not in the range, or that was left out when its turn came; -1 for none. */
   readonly next?: () => number;
-  /** A state from which nothing leads on; `boundsHit`: bounds and budgets that were short of something there, as bits. */
-  readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
-  /** A state from which faults alone lead on. */
-  readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
-  /** A state all of whose successors are the state itself. */
-  readonly onStuttering?: (ids: Int32Array) => void;
-  readonly onError: (slot: number, action: number) => void;
   /** A constraint that excludes a successor, or throws: what was found, as bits. */
   readonly onExcluded: (check: Check, found: number) => void;
   /** Whether the workers must meet, for reasons of the pass. */

@@ -243,12 +243,7 @@ export function readerOf(
 }
 
 /** The tree of pairs over the words of a state: what each inner node pairs, and what the root pairs. */
-function pairing(wordCount: number): {
-  left: Int32Array;
-  right: Int32Array;
-  rootLeft: number;
-  rootRight: number;
-} {
+function pairing(wordCount: number): Pick<StateTable, "left" | "right" | "rootLeft" | "rootRight"> {
   const left: number[] = [];
   const right: number[] = [];
   let row = Array.from({ length: wordCount }, (_, word) => word);
@@ -265,10 +260,5 @@ function pairing(wordCount: number): {
     }
     row = next;
   }
-  return {
-    left: Int32Array.from(left),
-    right: Int32Array.from(right),
-    rootLeft: row[0],
-    rootRight: row[1],
-  };
+  return { left: Int32Array.from(left), right: Int32Array.from(right), rootLeft: row[0], rootRight: row[1] };
 }

@@ -160,6 +160,22 @@ export class DecisionTree {
     return said === 0 ? end : said;
   }
 
+  /** Memoizes an answer as `memoize` does. Returns false if it contradicts an earlier path or answer. */
+  memoizeAnswer(
+    root: number,
+    reads: readonly number[],
+    foundBy: (read: number) => number,
+    end: number,
+  ): boolean {
+    try {
+      const said = this.memoize(root, reads, foundBy, end);
+      return said === 0 || said === end;
+    } catch (error) {
+      if (error instanceof NotDeterministicError) return false;
+      throw error;
+    }
+  }
+
   /** Ends a path at a node where only the audit has read further: the end is the same, whatever is found there. */
   #cut(node: number, end: number): number {
     // Pairs with the load in `at`: what the word leads to was written before it.

@@ -137,20 +137,12 @@ export function runAction(
   const run = (calls: Calls | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
   const made = run(null);
-  const { source, error, argument, bounded, isRangeBounded } = made;
+  const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
   const outcomes = error === null ? checked("action", instance.action.name, made, store, run) : [];
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
-  return {
-    outcomes,
-    boundsHit: source.boundsHit,
-    bounded,
-    isRangeBounded,
-    error,
-    argument,
-    readsOrder: made.readsOrder,
-    missesMessage,
-  };
+  const { boundsHit } = source;
+  return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder, missesMessage };
 }
 
 /** Whether a delivery does something else if the message stays in the network. */

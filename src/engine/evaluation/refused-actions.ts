@@ -27,22 +27,15 @@ export class RefusedActions {
   }
 
   /** `names`: of the bounds and budgets, in the order of their bits. */
-  constructor(
-    { actions, bounds, variables }: Model,
-    names: readonly string[],
-    tables: Int32Array,
-    at: number,
-  ) {
+  constructor(model: Model, names: readonly string[], tables: Int32Array, at: number) {
+    const { bounds, variables } = model;
     this.#tables = tables;
     this.#at = at;
-    this.#length = WORDS * actions.length;
+    this.#length = RefusedActions.tableWords(model);
     this.#limits = names.map((name) => {
       const budget = variables.find((variable) => variable.role === "budget" && variable.name === name);
-      return {
-        name,
-        limit: (budget ?? bounds.find((bound) => bound.name === name)!).limit,
-        isBudget: budget !== undefined,
-      };
+      const { limit } = budget ?? bounds.find((bound) => bound.name === name)!;
+      return { name, limit, isBudget: budget !== undefined };
     });
   }
 

@@ -90,14 +90,8 @@ function missedFields(
     if (missed === undefined) return [];
     const { name } = kindAt(missed.slot);
     const message = `${of.name} reads the field ${missed.field} of ${name}, which none of its values ever has`;
-    return [
-      {
-        kind: "field" as const,
-        name,
-        message,
-        location: placeOfWord(missed.field, of.location) ?? of.location,
-      },
-    ];
+    const location = placeOfWord(missed.field, of.location) ?? of.location;
+    return [{ kind: "field" as const, name, message, location }];
   });
 }
 
@@ -122,12 +116,8 @@ function fieldSlips(variable: StateVariable, values: readonly unknown[]): SpecWa
         const warning = slipBetween(one, other);
         if (warning === null) continue;
         const location = placeOfWord(warning.word, variable.place) ?? variable.place;
-        specWarnings.push({
-          kind: "field",
-          name: variable.name,
-          message: `${place}: ${warning.message}`,
-          location,
-        });
+        const message = `${place}: ${warning.message}`;
+        specWarnings.push({ kind: "field", name: variable.name, message, location });
       }
     });
   }

@@ -14,20 +14,19 @@ import { RuleError } from "../../spec/errors.ts";
 import type { IgnoreDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
-import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
+import { BEYOND, type DecisionTree } from "../evaluation/decision-tree.ts";
 import { ignores } from "../evaluation/evaluate-spec.ts";
 import { type PartAt, type Read, Recorder } from "../evaluation/observe.ts";
 import { IGNORE } from "../parts/operations.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { EMPTY_LINK } from "../parts/part-values.ts";
+import { fieldBit, positionsIn } from "../parts/part-views.ts";
+import { withRoomFor } from "../parts/words.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 
 /** How a path of the decision tree ends. */
 const ANSWER = { ignored: -1, kept: -2 } as const;
-
-/** The bit for reads of the whole part, and of fields at positions that have no bit of their own. */
-const WHOLE = 31;
 
 /** The claims of the spec about one network. `by`: the variable of the receivers that decides. */
 interface Rule {
@@ -130,18 +129,10 @@ export class IgnoredMessages {
   }
 
   #operationOf(rule: Rule, receiver: number): number {
-    if (receiver >= rule.operations.length) {
-      const larger = new Int32Array(2 ** Math.ceil(Math.log2(receiver + 2)));
-      larger.set(rule.operations);
-      rule.operations = larger;
-    }
+    rule.operations = withRoomFor(rule.operations, receiver);
     const { stamp, by, network } = rule;
-    const positions: number[] = [];
-    for (let position = 0; position < WHOLE; position++)
-      if ((stamp & (1 << position)) !== 0) positions.push(position);
     // This is always the number of a view: the id of a part could equal that of another receiver's view.
-    const seen = (stamp & (1 << WHOLE)) !== 0 ? null : positions;
-    const view = this.#parts.internView(by.ordinal, receiver, seen);
+    const view = this.#parts.internView(by.ordinal, receiver, positionsIn(stamp));
     const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, view);
     rule.operations[receiver] = operation + 1;
     return operation;
@@ -195,31 +186,20 @@ export class IgnoredMessages {
     const parts = this.#parts;
     const { by } = rule;
     const recorder = new Recorder();
-    const answer = this.#answerOf(rule, message, receiver, recorder);
+    const answer = this.askOther(link, message, receiver, recorder);
     const { reads } = recorder;
     const asked = { link, message, receiver, isIgnored: answer, reads };
     const beyond = this.onAsked?.(asked) ?? [];
     const whatOf = ({ field }: Read): number => parts.positionOf(by.ordinal, receiver, field) + 2;
     const path = [...reads.map(whatOf), ...beyond.map((read) => BEYOND + whatOf(read))];
-    let seen = 0;
-    for (const what of [...reads, ...beyond].map(whatOf))
-      seen |= 1 << (what === 1 ? WHOLE : Math.min(what - 2, WHOLE));
+    const seen = [...reads, ...beyond].reduce((mask, read) => mask | fieldBit(whatOf(read) - 2), 0);
     Atomics.or(this.#memory.tables, rule.readsAt, seen);
-    this.#memoize(rule, message, receiver, path, answer ? ANSWER.ignored : ANSWER.kept);
-    return answer;
-  }
-
-  #answerOf(
-    { by, network, definitions }: Rule,
-    message: number,
-    receiver: number,
-    recorder: Recorder,
-  ): boolean {
-    const parts = this.#parts;
-    const ids = new Int32Array(parts.kindAt.length);
-    ids[by.firstSlot] = receiver;
-    const given = parts.message(network.ordinal, message);
-    return ignores(definitions, given, by.firstSlot, parts.observed(ids), recorder);
+    const root = this.#tree.grow(rule.root, message);
+    const found = (what: number): number => this.#found(rule, what, receiver);
+    if (this.#tree.memoizeAnswer(root, path, found, answer ? ANSWER.ignored : ANSWER.kept)) return answer;
+    throw new RuleError(
+      `ignore(${rule.network.name}) answers differently for the same receiver and message; it must depend on them alone`,
+    );
   }
 
   /** Asks the question again, on values that were built in another order, for the audit. */
@@ -231,26 +211,12 @@ export class IgnoredMessages {
 
   /** Asks about another message and receiver, for the audit, and notes the reads in `recorder`. */
   askOther(link: number, message: number, receiver: number, recorder: Recorder): boolean {
-    return this.#answerOf(this.#ruleAt[link]!, message, receiver, recorder);
-  }
-
-  #memoize(rule: Rule, message: number, receiver: number, path: readonly number[], end: number): void {
-    const root = this.#tree.grow(rule.root, message);
-    if (root === 0) return;
-    const found = (what: number): number => this.#found(rule, what, receiver);
-    try {
-      const said = this.#tree.memoize(root, path, found, end);
-      if (said !== 0 && said !== end) this.#refuse(rule);
-    } catch (error) {
-      if (error instanceof NotDeterministicError) this.#refuse(rule);
-      throw error;
-    }
-  }
-
-  #refuse({ network }: Rule): never {
-    throw new RuleError(
-      `ignore(${network.name}) answers differently for the same receiver and message; it must depend on them alone`,
-    );
+    const { by, network, definitions } = this.#ruleAt[link]!;
+    const parts = this.#parts;
+    const ids = new Int32Array(parts.kindAt.length);
+    ids[by.firstSlot] = receiver;
+    const given = parts.message(network.ordinal, message);
+    return ignores(definitions, given, by.firstSlot, parts.observed(ids), recorder);
   }
 }
 

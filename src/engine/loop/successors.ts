@@ -37,9 +37,13 @@ const MET_STUTTERING = 2;
 
 /** The loop tells these to the pass that it runs for; see Pass. */
 export interface LoopEvents {
+  /** Whether stuttering steps may be left out of the batch. `generated` and `enabled` still count them. */
   readonly skipsStuttering?: boolean;
+  /** Called for a state without successors. `boundsHit`: the bounds and budgets that blocked a step there, as bits. */
   readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
+  /** Called for a state in which only faults are enabled. */
   readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
+  /** Called for a state that has only stuttering steps. */
   readonly onStuttering?: (ids: Int32Array) => void;
   readonly onError: (slot: number, action: number) => void;
 }

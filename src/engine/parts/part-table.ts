@@ -23,7 +23,7 @@ import { CapacityError } from "./capacity-error.ts";
 import { Codec } from "./codec.ts";
 import { kindsOf, type StoredKind } from "./part-kinds.ts";
 import { Probe } from "./probe.ts";
-import { avalanche, equalWords, hashWords } from "./words.ts";
+import { avalanche, equalWords, hashWords, withRoomFor } from "./words.ts";
 
 /**
  * The header holds: words used in the arena, slots in use, entries of the index, and the slots in use with the
@@ -127,33 +127,24 @@ export class PartTable {
 
   /** Serial: makes the index and the renamings larger if they are filling up. */
   makeRoom(): void {
-    const { partIndex } = this.memory;
+    const { partIndex, arena } = this.memory;
     if (this.renames.needsResizing) this.renames.makeRoom();
     const before = this.#header[HEADER.slots];
-    const slots = this.#slotsFor(this.#header[HEADER.entries], before);
+    let slots = before;
+    while (this.#header[HEADER.entries] >= slots * 0.4 && slots * 4 <= partIndex.length) slots *= 4;
     if (slots === before) return;
     const kept = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
     partIndex.fill(0, 0, kept.length);
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.spilled] = 0;
-    for (const record of kept) if (record !== 0) this.#index(record, slots);
-  }
-
-  /** Slots for an index of so many entries: `slots`, or as many more as the region allows. */
-  #slotsFor(entries: number, slots: number): number {
-    let enough = slots;
-    while (entries >= enough * 0.4 && enough * 4 <= this.memory.partIndex.length) enough *= 4;
-    return enough;
-  }
-
-  /** Serial: enters a record that is not in the index. */
-  #index(record: number, slots: number): void {
-    const { partIndex, arena } = this.memory;
     const probe = this.#probe;
-    probe.begin(this.#indexHash(arena, record), slots, partIndex.length);
-    while (partIndex[probe.at] !== 0) probe.next();
-    partIndex[probe.at] = record;
-    this.#noteSpill(probe);
+    for (const record of kept) {
+      if (record === 0) continue;
+      probe.begin(this.#indexHash(arena, record), slots, partIndex.length);
+      while (partIndex[probe.at] !== 0) probe.next();
+      partIndex[probe.at] = record;
+      this.#noteSpill(probe);
+    }
   }
 
   /** Serial, as above, where no worker waits at a barrier: between the initial states. */
@@ -220,11 +211,7 @@ export class PartTable {
 
   /** Where the content of a part begins in the arena. */
   #startOf(stored: StoredKind, id: number): number {
-    if (id >= stored.starts.length) {
-      const larger = new Int32Array(2 ** Math.ceil(Math.log2(id + 2)));
-      larger.set(stored.starts);
-      stored.starts = larger;
-    }
+    stored.starts = withRoomFor(stored.starts, id);
     const start = this.record(stored.ordinal, id) + this.contentOffset(stored);
     stored.starts[id] = start;
     return start;

@@ -2,27 +2,46 @@
  * The parts of one kind as a function sees them that reads some of their fields: a number for each part, equal for
  * parts that have the same there. Numbers are the same in all workers; the table of them is private to one.
  */
-import type { PartStore } from "./part-store.ts";
+import type { PartTable } from "./part-table.ts";
+import { withRoomFor } from "./words.ts";
+
+/** The bit of a field mask that stands for the whole part, and for the fields that have no bit of their own. */
+export const WHOLE = 31;
+
+/** Returns the mask of the field at a position; a negative position stands for the whole part. */
+export function fieldBit(position: number): number {
+  return 1 << (position < 0 ? WHOLE : Math.min(position, WHOLE));
+}
+
+/** Returns the positions of the fields in a mask, or null if the mask includes the whole part. */
+export function positionsIn(mask: number): number[] | null {
+  const positions = Array.from({ length: WHOLE }, (_, position) => position);
+  return mask < 0 ? null : positions.filter((position) => (mask & (1 << position)) !== 0);
+}
+
+const projections = new WeakMap<PartTable, Map<string, PartViews>>();
 
 export class PartViews {
   /** Of the fields among the members of a part; null for the whole part. */
   readonly positions: readonly number[] | null;
-  readonly #parts: PartStore;
+  readonly #parts: PartTable;
   readonly #kind: number;
   /** By part, plus 1; 0 where `of` has not been asked yet. */
-  #numbers = new Int32Array(1024);
+  #numbers: Int32Array = new Int32Array(1024);
 
-  constructor(parts: PartStore, kind: number, positions: readonly number[] | null) {
+  constructor(parts: PartTable, kind: number, positions: readonly number[] | null) {
     this.#parts = parts;
     this.#kind = kind;
     this.positions = positions;
   }
 
   /** `seen`: positions of fields as bits; all bits, or any below 0, for the whole part. */
-  static seenBy(parts: PartStore, kind: number, seen: number): PartViews {
-    const positions = Array.from({ length: 31 }, (_, position) => position);
-    const some = seen < 0 ? null : positions.filter((position) => (seen & (1 << position)) !== 0);
-    return new PartViews(parts, kind, some);
+  static seenBy(parts: PartTable, kind: number, seen: number): PartViews {
+    const known = projections.get(parts) ?? new Map<string, PartViews>();
+    const key = `${kind}:${Math.max(-1, seen)}`;
+    if (!known.has(key))
+      projections.set(parts, known.set(key, new PartViews(parts, kind, positionsIn(seen))));
+    return known.get(key)!;
   }
 
   of(part: number): number {
@@ -32,11 +51,7 @@ export class PartViews {
   }
 
   #number(part: number): number {
-    if (part >= this.#numbers.length) {
-      const larger = new Int32Array(2 ** Math.ceil(Math.log2(part + 2)));
-      larger.set(this.#numbers);
-      this.#numbers = larger;
-    }
+    this.#numbers = withRoomFor(this.#numbers, part);
     const number = this.#parts.internView(this.#kind, part, this.positions!);
     this.#numbers[part] = number + 1;
     return number;

@@ -20,6 +20,14 @@ export function equalWords(a: Int32Array, from: number, b: Int32Array, count: nu
   return true;
 }
 
+/** Returns `words` if it has the position `at`, else a longer copy. */
+export function withRoomFor(words: Int32Array, at: number): Int32Array {
+  if (at < words.length) return words;
+  const larger = new Int32Array(2 ** Math.ceil(Math.log2(at + 2)));
+  larger.set(words);
+  return larger;
+}
+
 /** Sorts pairs of words by their first, in place; they are few and nearly sorted. */
 export function sortPairs(words: number[]): number[] {
   for (let n = 2; n < words.length; n += 2) {

@@ -2,7 +2,7 @@
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { BEYOND, type DecisionTree, NotDeterministicError } from "../evaluation/decision-tree.ts";
+import { BEYOND, type DecisionTree } from "../evaluation/decision-tree.ts";
 import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
@@ -282,17 +282,8 @@ export class Checks {
       );
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);
-    try {
-      const said = this.#tree.memoize(this.#rootOf(check, instance, before, after), path, found, end);
-      if (said !== 0 && said !== end) this.#refuse(check);
-    } catch (error) {
-      if (error instanceof NotDeterministicError) this.#refuse(check);
-      throw error;
-    }
-    return answer;
-  }
-
-  #refuse(check: Check): never {
+    if (this.#tree.memoizeAnswer(this.#rootOf(check, instance, before, after), path, found, end))
+      return answer;
     throw new RuleError(
       `${check.name} reads different parts of equal states, or answers differently; a property must depend on the state alone`,
       check.name,

@@ -243,70 +243,27 @@ export class Findings {
   violations(): Finding[] {
     const { tables } = this.#memory;
     const found: Finding[] = [];
+    // The trace ends in a successor of a state of the level if a check fails, else in that state.
+    const add = (at: number, kind: Finding["kind"], name: string, check: Check | null, action = -1): void => {
+      const levelDepth = tables[at] - 2;
+      const length = check === null ? levelDepth : levelDepth + 1;
+      if (tables[at] !== 0) found.push({ kind, name, check, action, levelDepth, length });
+    };
     for (const check of this.#checks.all) {
-      const decided = tables[this.#decidedAt + check.ordinal];
-      const failed = tables[this.#errorAt + check.ordinal];
-      if ((check.kind === "invariant" || check.kind === "step") && decided !== 0)
-        found.push({
-          kind: check.kind,
-          name: check.name,
-          check,
-          action: -1,
-          levelDepth: decided - 2,
-          length: decided - 1,
-        });
+      const { kind, name, ordinal } = check;
+      if (kind === "invariant" || kind === "step") add(this.#decidedAt + ordinal, kind, name, check);
       if (this.decisionOf(check)?.verdict === "violated")
-        found.push({
-          kind: "temporal",
-          name: check.name,
-          check: null,
-          action: -1,
-          levelDepth: 0,
-          length: Number.POSITIVE_INFINITY,
-        });
-      if (failed !== 0)
-        found.push({
-          kind: "property-error",
-          name: check.name,
-          check,
-          action: -1,
-          levelDepth: failed - 2,
-          length: failed - 1,
-        });
+        found.push({ kind: "temporal", name, check: null, action: -1, levelDepth: 0, length: Infinity });
+      add(this.#errorAt + ordinal, "property-error", name, check);
     }
-    const deadlock = tables[this.#deadlockAt];
-    if (deadlock !== 0)
-      found.push({
-        kind: "deadlock",
-        name: "deadlock",
-        check: null,
-        action: -1,
-        levelDepth: deadlock - 2,
-        length: deadlock - 2,
-      });
-    for (const action of this.#model.actions) {
-      const failed = tables[this.#actionErrorAt + action.ordinal];
-      if (failed !== 0)
-        found.push({
-          kind: "action-error",
-          name: action.name,
-          check: null,
-          action: action.ordinal,
-          levelDepth: failed - 2,
-          length: failed - 2,
-        });
-    }
-    return found.sort(
-      (a, b) => compareLengths(a.length, b.length) || order(a.kind, b.kind) || order(a.name, b.name),
-    );
+    add(this.#deadlockAt, "deadlock", "deadlock", null);
+    for (const { name, ordinal } of this.#model.actions)
+      add(this.#actionErrorAt + ordinal, "action-error", name, null, ordinal);
+    return found.sort((a, b) => order(a.length, b.length) || order(a.kind, b.kind) || order(a.name, b.name));
   }
 }
 
-function compareLengths(a: number, b: number): number {
-  return a === b ? 0 : a - b;
-}
-
-function order(a: string, b: string): number {
+function order<T extends number | string>(a: T, b: T): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 

@@ -15,14 +15,11 @@
 import { rangesNotClosed } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { PartViews } from "../parts/part-views.ts";
+import { fieldBit, PartViews, WHOLE } from "../parts/part-views.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
-
-/** The bit of a field mask that stands for the whole part. */
-const WHOLE = 31;
 
 /** The low bits of the stamp count the workers that are noting a read; the others count the reads that were noted. */
 const NOTING_MAX = 2 ** 11 - 1;
@@ -52,8 +49,6 @@ export class ReadSets {
   #masksStamp = -1;
   /** They generate all renamings. */
   readonly #swaps: readonly Renaming[];
-  /** By kind and by what is read of it. */
-  readonly #views = new Map<string, PartViews>();
 
   /** `checkCount`: the number of checks for which the tables have room. */
   constructor(
@@ -169,10 +164,7 @@ export class ReadSets {
     const kind = this.#parts.kindAt[slot];
     let read = 0;
     for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind];
-    const key = `${kind}:${Math.max(-1, read)}`;
-    const views = this.#views.get(key) ?? PartViews.seenBy(this.#parts, kind, read);
-    this.#views.set(key, views);
-    return views;
+    return PartViews.seenBy(this.#parts, kind, read);
   }
 
   /** Notes that a step property fails, or throws, where nothing that it reads changes: it concerns every step. */
@@ -194,11 +186,11 @@ export class ReadSets {
   note(check: Check, instance: CheckInstance, reads: readonly NodeRead[]): void {
     const { tables, control } = this.#memory;
     for (const { slot, kind, position } of reads) {
-      const bit = position < 0 ? WHOLE : Math.min(position, WHOLE);
+      const bit = fieldBit(position);
       const at = this.#fieldsAt + check.ordinal * this.#kindCount + kind;
-      if ((tables[at] & (1 << bit)) === 0) {
+      if ((tables[at] & bit) === 0) {
         control[CONTROL.readsGrew] = 1;
-        this.#noting(() => Atomics.or(tables, at, 1 << bit));
+        this.#noting(() => Atomics.or(tables, at, bit));
       }
       if ((tables[instance.slotsAt + (slot >>> 5)] & (1 << (slot & 31))) === 0)
         this.#noting(() => this.#noteSlot(check, instance, slot));
@@ -219,10 +211,7 @@ export class ReadSets {
       if ((tables[at] & bit) !== 0) continue;
       Atomics.or(tables, at, bit);
       for (const swap of this.#swaps)
-        left.push({
-          instance: renamedInstance(check, instance, swap),
-          slot: swap.slots[slot],
-        });
+        left.push({ instance: renamedInstance(check, instance, swap), slot: swap.slots[slot] });
     }
   }
 

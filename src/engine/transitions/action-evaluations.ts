@@ -5,7 +5,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/state.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import type { RunOutcome } from "../evaluation/error-places.ts";
-import { runAction, storing } from "../evaluation/evaluate-spec.ts";
+import { type ActionRun, runAction, storing } from "../evaluation/evaluate-spec.ts";
 import type { EvaluationTree } from "../evaluation/evaluation-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import {
@@ -44,18 +44,10 @@ export interface CompiledOutcome {
   readonly argument: unknown;
 }
 
-export interface Run {
-  readonly outcomes: readonly CompiledOutcome[];
+export interface Run extends Omit<ActionRun<CompiledOutcome>, "boundsHit"> {
+  /** The bounds that the evaluation hit, as bits. */
   readonly boundsHit: number;
-  /** See ActionRun. */
-  readonly bounded: readonly unknown[];
-  readonly isRangeBounded: boolean;
-  readonly error: Error | null;
-  readonly argument: unknown;
   readonly reads: readonly Read[];
-  /** See run-spec.ts. */
-  readonly readsOrder: boolean;
-  readonly missesMessage: boolean;
 }
 
 /**

@@ -14,7 +14,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { PartViews } from "../parts/part-views.ts";
+import { fieldBit, PartViews } from "../parts/part-views.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
@@ -34,9 +34,6 @@ const MISS_RATE_MAX = 0.05;
  * others do not, and the key of all has every combination of it.
  */
 const MISS_RATE_TOGETHER_MAX = 0.2;
-
-/** The bit of a field mask that stands for the whole part. */
-const WHOLE = 31;
 
 /**
  * As what an instance is bound to the owner of a part that it reads: its first parameter, its second, a later one, or none
@@ -90,8 +87,6 @@ export class ActionGroups {
   readonly #readsAt: number;
   /** The notes as of the last regrouping. */
   readonly #publishedAt: number;
-  /** By kind and the fields that are seen. */
-  readonly #views = new Map<string, PartViews>();
 
   /** Words of the shared tables: what is noted of each instance, and a copy of it. */
   static tableWords(model: Model): number {
@@ -176,7 +171,7 @@ export class ActionGroups {
       const fields = Array.from(key, (at) => this.#fieldsReadBy(instances, at, this.#publishedAt));
       const views = Array.from(key, (at, n) =>
         isByFields && at < this.#slotCount && fields[n] >= 0
-          ? this.#viewOf(this.#parts.kindAt[at], fields[n])
+          ? PartViews.seenBy(this.#parts, this.#parts.kindAt[at], fields[n])
           : null,
       );
       const whole = new Set<number>();
@@ -295,8 +290,7 @@ export class ActionGroups {
 
   /** The field that is read, as a bit; the last for the whole part, which also stands for fields that have none. */
   #fieldBit(read: number): number {
-    const position = Math.floor((read & (BEYOND - 1)) / this.#slotCount) - 2;
-    return 1 << (position < 0 ? WHOLE : Math.min(position, WHOLE));
+    return fieldBit(Math.floor((read & (BEYOND - 1)) / this.#slotCount) - 2);
   }
 
   /** Whether what is read is in the key of a group, or follows from it. */
@@ -364,21 +358,6 @@ export class ActionGroups {
     const bound = this.#boundTo[instance.ordinal].indexOf(owner);
     const place = bound < 0 ? PLACES - 1 : Math.min(bound, PLACES - 2);
     return (instance.ordinal + 1) * this.#noteWords - 1 - PLACES * (kind + 1) + place;
-  }
-
-  #viewOf(kind: number, fields: number): PartViews {
-    const key = `${kind}:${fields}`;
-    let views = this.#views.get(key);
-    if (views === undefined) {
-      const positions = Array.from({ length: WHOLE }, (_, position) => position);
-      views = new PartViews(
-        this.#parts,
-        kind,
-        positions.filter((position) => (fields & (1 << position)) !== 0),
-      );
-      this.#views.set(key, views);
-    }
-    return views;
   }
 }
 

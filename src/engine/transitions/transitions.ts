@@ -447,16 +447,9 @@ export class Transitions extends ActionEvaluations {
 
   /** Computes and remembers what an operation makes of a part; the values as in the memo's entry. */
   operate(operation: number, slot: number, part: number): Int32Array {
-    const values = this.#operationValues;
-    const kind = this.parts.kindAt[slot];
     const result = this.#applied(operation, slot, part);
-    values.fill(0);
-    values[OPERATION_RESULT] = result;
-    if (result >= 0) {
-      this.onChange?.(slot, part, result, this.#lastIds, null);
-      values[OPERATION_CHECKS] = this.#checks.reads.maskOfChange(kind, part, result);
-      if (this.#nameCount > 0) this.#addDelta(slot, part, result, values, OPERATION_DELTAS);
-    }
+    if (result >= 0) this.onChange?.(slot, part, result, this.#lastIds, null);
+    const values = this.#valuesOf(slot, part, result, result >= 0);
     this.operations.put(operation, part, values);
     return values;
   }
@@ -471,16 +464,18 @@ export class Transitions extends ActionEvaluations {
 
   /** As `operate`: what is left of a link when its receiver, whose variable has this part, ignores messages. */
   dropIgnored(link: number, part: number, receiver: number): Int32Array {
-    const values = this.#operationValues;
-    const kind = this.parts.kindAt[link];
     const result = this.#ignored.without(link, part, receiver);
-    values.fill(0);
-    values[OPERATION_RESULT] = result;
-    if (result !== part) {
-      values[OPERATION_CHECKS] = this.#checks.reads.maskOfChange(kind, part, result);
-      if (this.#nameCount > 0) this.#addDelta(link, part, result, values, OPERATION_DELTAS);
-    }
+    const values = this.#valuesOf(link, part, result, result !== part);
     this.operations.put(this.#ignored.operationFor(link, receiver), part, values);
+    return values;
+  }
+
+  #valuesOf(slot: number, part: number, result: number, isChange: boolean): Int32Array {
+    const values = this.#operationValues.fill(0);
+    values[OPERATION_RESULT] = result;
+    if (!isChange) return values;
+    values[OPERATION_CHECKS] = this.#checks.reads.maskOfChange(this.parts.kindAt[slot], part, result);
+    if (this.#nameCount > 0) this.#addDelta(slot, part, result, values, OPERATION_DELTAS);
     return values;
   }
 }
