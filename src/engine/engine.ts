@@ -107,7 +107,7 @@ export class Engine {
     const names = [...model.actions, ...checks.all].map(({ name }) => name);
     const reads = new WholeReads(model, this.parts, names, this.memory.tables.subarray(tablesAt));
     if (!this.values.isSplit) return reads;
-    this.transitions.onReads = (action, run) => reads.note(action, run.reads);
+    this.transitions.onReads = (action, evaluation) => reads.note(action, evaluation.reads);
     checks.onReads = ({ ordinal }, read) => reads.note(model.actions.length + ordinal, read);
     return reads;
   }

@@ -259,7 +259,7 @@ export class StateSpace implements Batch {
       pass.mustPause() ||
       roots.wantsGrowth ||
       inner.wantsGrowth ||
-      this.#parts.crowded ||
+      this.#parts.needsResizing ||
       this.#transitions.needsResizing
     )
       Atomics.store(control, CONTROL.pause, 1);

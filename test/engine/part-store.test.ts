@@ -56,7 +56,7 @@ test("what is seen of a part has a number of its own for each kind, and for each
           const fields =
             positions === null ? `all ${a} ${b}` : positions.map((at) => [at, [a, b][at - 1]]).join();
           const is = `${kind} ${positions === null ? "" : positions.length} ${fields}`;
-          const number = String(parts.internView(kind, part, positions));
+          const number = String(parts.internProjection(kind, part, positions));
           expect(seen.get(number) ?? is).toBe(is);
           seen.set(number, is);
         }

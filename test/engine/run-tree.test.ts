@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEYOND, DecisionTree, NotDeterministicError } from "../../src/engine/evaluation/decision-tree.ts";
-import { EvaluationTree, RUN } from "../../src/engine/evaluation/evaluation-tree.ts";
+import { EVALUATION, EvaluationTree } from "../../src/engine/evaluation/evaluation-tree.ts";
 import { CONTROL_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
 
 const LOCATIONS = 4;
@@ -52,7 +52,7 @@ function run(instance: number, message: number, ids: Int32Array): number[] {
 }
 
 const readsOf = (record: Int32Array, at: number): number[] => [
-  ...record.subarray(at + RUN.reads, at + RUN.reads + record[at + RUN.readCount]!),
+  ...record.subarray(at + EVALUATION.reads, at + EVALUATION.reads + record[at + EVALUATION.readCount]!),
 ];
 
 describe("remembered runs", () => {
@@ -72,7 +72,7 @@ describe("remembered runs", () => {
           const message = instance === INSTANCES - 1 ? received : -1;
           const ids = Int32Array.from(given);
           const expected = run(instance, message, ids);
-          const reads = expected.slice(RUN.reads);
+          const reads = expected.slice(EVALUATION.reads);
           const key = [instance, message, ...reads.map((at) => `${at}=${idAt(at, ids)}`)].join();
           const { runs } = workers[worker]!;
           let at = runs.find(instance, message, ids, idAt);
@@ -81,8 +81,8 @@ describe("remembered runs", () => {
             at = runs.add(instance, message, (read) => idAt(read, ids), expected);
             kept.add(key);
           }
-          expect(readsOf(runs.record, at)).toEqual(reads);
-          expect(runs.record[at + RUN.boundsHit]).toBe(expected[RUN.boundsHit]);
+          expect(readsOf(runs.rows, at)).toEqual(reads);
+          expect(runs.rows[at + EVALUATION.boundsHit]).toBe(expected[EVALUATION.boundsHit]);
         }
       }),
     );
@@ -105,7 +105,7 @@ describe("remembered runs", () => {
     const idOf = (at: number, ids: Int32Array): number => idAt(at % BEYOND, ids);
     const found = (...ids: number[]): number => {
       const at = other.find(0, -1, Int32Array.from(ids), idOf);
-      return at === 0 ? 0 : other.record[at + RUN.boundsHit]!;
+      return at === 0 ? 0 : other.rows[at + EVALUATION.boundsHit]!;
     };
     const add = (ids: readonly number[], reads: readonly number[], bounds: number): number =>
       runs.add(0, -1, (at) => idOf(at, Int32Array.from(ids)), [0, bounds, 0, 0, reads.length, ...reads]);
@@ -129,7 +129,7 @@ describe("remembered runs", () => {
     let n = 0;
     for (; runs.add(1, -1, () => n, long) !== 0; n++) expect(runs.find(1, -1, ids(n), idAt)).not.toBe(0);
     expect(n).toBeGreaterThan(0);
-    expect([...runs.record.subarray(0, long.length)]).toEqual(long);
+    expect([...runs.rows.subarray(0, long.length)]).toEqual(long);
     expect(runs.find(1, -1, ids(n), idAt)).toBe(0);
     tree.makeRoom();
     tree.refresh();

@@ -55,10 +55,10 @@ export function readsOrder(): boolean {
 let callCount = 0;
 let traversingCallCount = 0;
 
-/** Calls `run`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
-export function watchingOrder<T>(run: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
+/** Calls `body`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
+export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
   const [calls, traversingCalls] = [callCount, traversingCallCount];
-  const made = run();
+  const made = body();
   return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
 }
 
@@ -74,7 +74,7 @@ export function call<T>(
   kind: FunctionKind,
   name: string,
   sources: readonly ObservedSource[],
-  run: () => T,
+  body: () => T,
 ): T | Thrown {
   takeSpecError();
   takeOrderRead();
@@ -83,7 +83,7 @@ export function call<T>(
   const traversalsBefore = traversals();
   watcher?.begins(kind, name);
   try {
-    made = run();
+    made = body();
   } catch (thrown) {
     made = new Thrown(thrown);
   }
@@ -95,9 +95,10 @@ export function call<T>(
   // A false assertion counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
   for (const source of sources) source.close();
-  const broken = takeSpecError();
+  const specError = takeSpecError();
   if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
-  if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
+  if (specError !== null)
+    throw new RuleError(`${nameOf(kind, name)} ${specError.message}`, name, callSite(specError));
   return made;
 }
 

@@ -48,8 +48,8 @@ export type Question =
 const dropMade = ({ source }: Made): void => source.drop();
 
 /** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
-export function plainly<T>(kind: FunctionKind, name: string, run: () => T): T | null {
-  const made = call(kind, name, [], run);
+export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
+  const made = call(kind, name, [], body);
   return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
 }
 
@@ -87,7 +87,7 @@ export function specErrorWhileLoading(): RuleError | null {
 
 // --- actions -------------------------------------------------------------------------------------------------
 
-export interface ActionRun<Stored = RunOutcome> {
+export interface ActionResult<Stored = RunOutcome> {
   /** In the order in which the action returns them; none if it threw. */
   readonly outcomes: readonly Stored[];
   readonly boundsHit: readonly Bound[];
@@ -114,7 +114,7 @@ export function runAction(
   message: unknown,
   parts: PartSource,
   recorder?: Recorder | null,
-): ActionRun;
+): ActionResult;
 /**
  * The same, with `store` called on each outcome while the state can still be read. Callers that observe an action by
  * fields need it: a record that was given to the action may be part of another value now, and is read when that is
@@ -126,19 +126,19 @@ export function runAction<Stored>(
   parts: PartSource,
   recorder: Recorder | null,
   store: Store<Stored>,
-): ActionRun<Stored>;
+): ActionResult<Stored>;
 export function runAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null = null,
   store: Store<unknown> = (outcome) => outcome,
-): ActionRun<unknown> {
-  const run = (calls: Calls | null) =>
+): ActionResult<unknown> {
+  const attemptWith = (calls: Calls | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
-  const made = run(null);
+  const made = attemptWith(null);
   const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
-  const outcomes = error === null ? checked("action", instance.action.name, made, store, run) : [];
+  const outcomes = error === null ? checked("action", instance.action.name, made, store, attemptWith) : [];
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
   const { boundsHit } = source;
@@ -174,7 +174,7 @@ function areSame(some: readonly Operation[], others: readonly Operation[]): bool
 }
 
 /** The result of one run of an action. */
-interface Performed extends Made, Pick<ActionRun, "bounded" | "isRangeBounded" | "readsOrder"> {
+interface Performed extends Made, Pick<ActionResult, "bounded" | "isRangeBounded" | "readsOrder"> {
   readonly source: ObservedSource;
   readonly error: Error | null;
   readonly argument: unknown;
@@ -271,9 +271,9 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
  * Runs functions of a spec on a state that need not be reachable. If they throw or break a rule there, that says
  * nothing about the spec, and the result is null.
  */
-export function supposing<T>(run: () => T): T | null {
+export function supposing<T>(body: () => T): T | null {
   try {
-    return run();
+    return body();
   } catch {
     return null;
   } finally {
@@ -315,14 +315,14 @@ export function runInitializer<Stored>(
       outcomes: operations.map((each) => ({ operations: each, fault: null, argument: null })),
     };
   };
-  const run = (calls: Calls | null): Made =>
+  const attemptWith = (calls: Calls | null): Made =>
     evaluate("initial", "m.initial", [partAt], {
       attempt: (copies) => attempt(calls, copies),
       agree: haveSameOutcomes,
       drop: dropMade,
     });
-  const made = run(null);
-  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), run);
+  const made = attemptWith(null);
+  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), attemptWith);
   made.source.close();
   return stored;
 }

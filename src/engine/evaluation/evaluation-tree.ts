@@ -12,14 +12,21 @@ import type { DecisionTree } from "./decision-tree.ts";
  * under which its reads were found to be in its group's key, and the number of reads. Then follow the reads, as numbers
  * of Transitions.idAt, and for each outcome 1 if it is a fault, the number of steps, and pairs of location and code.
  */
-export const RUN = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
+export const EVALUATION = {
+  outcomes: 0,
+  boundsHit: 1,
+  error: 2,
+  knownAt: 3,
+  readCount: 4,
+  reads: 5,
+} as const;
 
 export class EvaluationTree {
   /**
-   * The array to which the last position from `find`, `add` or `keepApart` belongs: shared memory, or a record that is
+   * The array to which the last position from `find`, `add` or `addUnmemoized` belongs: shared memory, or a record that is
    * not remembered.
    */
-  record: Int32Array;
+  rows: Int32Array;
   readonly #tree: DecisionTree;
   readonly #firstRoot: number;
   #unmemoized = new Int32Array(1024);
@@ -28,7 +35,7 @@ export class EvaluationTree {
   constructor(tree: DecisionTree, firstRoot: number) {
     this.#tree = tree;
     this.#firstRoot = firstRoot;
-    this.record = tree.words;
+    this.rows = tree.words;
   }
 
   /** See DecisionTree. */
@@ -56,7 +63,7 @@ export class EvaluationTree {
     while (node !== 0) {
       const what = tree.at(node);
       if (what <= 0) {
-        this.record = tree.words;
+        this.rows = tree.words;
         return 0 - what;
       }
       node = tree.next(node, what <= ids.length ? ids[what - 1] : idAt(what - 1, ids));
@@ -65,27 +72,30 @@ export class EvaluationTree {
   }
 
   /**
-   * Remembers the record of a run under what it read, and returns its position in `record`. Throws a
+   * Remembers the record of a run under what it read, and returns its position in `rows`. Throws a
    * NotDeterministicError if the function read something else in an equal state.
    */
-  add(instance: number, message: number, idAt: (at: number) => number, record: readonly number[]): number {
+  add(instance: number, message: number, idAt: (at: number) => number, rows: readonly number[]): number {
     const tree = this.#tree;
-    const run = tree.allocate(record.length);
-    if (run === 0) return this.keepApart(record);
-    tree.words.set(record, run);
+    const position = tree.allocate(rows.length);
+    if (position === 0) return this.addUnmemoized(rows);
+    tree.words.set(rows, position);
     let root = this.#firstRoot + instance;
     if (message >= 0) root = tree.grow(root, message);
-    const reads = mapped(record.slice(RUN.reads, RUN.reads + record[RUN.readCount]), (at) => at + 1);
-    tree.memoize(root, reads, (read) => idAt(read - 1), -run);
-    this.record = tree.words;
-    return run;
+    const reads = mapped(
+      rows.slice(EVALUATION.reads, EVALUATION.reads + rows[EVALUATION.readCount]),
+      (at) => at + 1,
+    );
+    tree.memoize(root, reads, (read) => idAt(read - 1), -position);
+    this.rows = tree.words;
+    return position;
   }
 
   /** Keeps a record that is not remembered until the next call, and returns its position. */
-  keepApart(record: readonly number[]): number {
-    if (record.length > this.#unmemoized.length) this.#unmemoized = new Int32Array(2 * record.length);
-    this.#unmemoized.set(record);
-    this.record = this.#unmemoized;
+  addUnmemoized(rows: readonly number[]): number {
+    if (rows.length > this.#unmemoized.length) this.#unmemoized = new Int32Array(2 * rows.length);
+    this.#unmemoized.set(rows);
+    this.rows = this.#unmemoized;
     return 0;
   }
 }

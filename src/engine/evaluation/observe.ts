@@ -13,7 +13,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Bound } from "../../spec/state/variables.ts";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import { type FieldReader, RecordView, viewOf } from "./record-view.ts";
+import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
 /**
  * The field that stands for the kind of a part's value: a record type, a set of fields, or neither. A function that
@@ -64,10 +64,10 @@ export interface ObservedParts {
   /** A field of such a part, without looking at the others. */
   readonly field?: (slot: number, field: string) => unknown;
   /** Called with each view of a part that the function is given. */
-  readonly noteView?: (view: object, slot: number) => void;
-  /** Set where variables are split: their parts begin at `firstPart`. `view` returns undefined for other variables. */
+  readonly noteProxy?: (proxy: object, slot: number) => void;
+  /** Set where variables are split: their parts begin at `firstPart`. `proxy` returns undefined for other variables. */
   readonly split?: {
-    readonly view: (slot: number, source: ObservedSource) => unknown;
+    readonly proxy: (slot: number, source: ObservedSource) => unknown;
     readonly firstPart: number;
   };
 }
@@ -99,7 +99,7 @@ export class ObservedSource implements Source, FieldReader {
   readonly #parts: ObservedParts;
   readonly #recorder: Recorder | null;
   readonly #side: 0 | 1;
-  readonly #views = new Map<number, unknown>();
+  readonly #proxies = new Map<number, unknown>();
   /** Locations whose view was handed out, and of which nothing was read yet. */
   readonly #unread = new Set<number>();
   #open = true;
@@ -122,13 +122,13 @@ export class ObservedSource implements Source, FieldReader {
   read(slot: number): unknown {
     this.assertOpen();
     const parts = this.#parts;
-    if (this.#recorder === null) return parts.split?.view(slot, this) ?? parts.value(slot);
+    if (this.#recorder === null) return parts.split?.proxy(slot, this) ?? parts.value(slot);
     if (parts.recordType === undefined) {
       this.#recorder.note(this.#side, slot, null);
       return parts.value(slot);
     }
-    if (!this.#views.has(slot)) this.#views.set(slot, this.#viewAt(slot));
-    return this.#views.get(slot);
+    if (!this.#proxies.has(slot)) this.#proxies.set(slot, this.#proxyAt(slot));
+    return this.#proxies.get(slot);
   }
 
   /** Whether the function is given views of split variables. */
@@ -142,15 +142,15 @@ export class ObservedSource implements Source, FieldReader {
     this.#recorder?.note(this.#side, slot, field);
   }
 
-  #viewAt(slot: number): unknown {
-    const view = this.#parts.split?.view(slot, this);
-    if (view !== undefined) return view;
+  #proxyAt(slot: number): unknown {
+    const proxy = this.#parts.split?.proxy(slot, this);
+    if (proxy !== undefined) return proxy;
     const recorder = this.#recorder!;
     recorder.note(this.#side, slot, SHAPE);
     const type = this.#parts.recordType!(slot);
     if (type !== null) {
       this.#unread.add(slot);
-      return this.#handedOut(new RecordView(this, slot, type).record, slot);
+      return this.#handedOut(new RecordProxy(this, slot, type).record, slot);
     }
     const part = this.#parts.value(slot);
     if (isValueObject(part)) return this.#handedOut(this.#fieldsOf(part, slot), slot);
@@ -162,9 +162,9 @@ export class ObservedSource implements Source, FieldReader {
     if (this.#recorder?.listed.includes(network) === false) this.#recorder.listed.push(network);
   }
 
-  #handedOut(view: object, slot: number): object {
-    this.#parts.noteView?.(view, slot);
-    return view;
+  #handedOut(proxy: object, slot: number): object {
+    this.#parts.noteProxy?.(proxy, slot);
+    return proxy;
   }
 
   hitBound(bound: Bound): void {
@@ -211,10 +211,10 @@ export class ObservedSource implements Source, FieldReader {
    * The other fields need not have been read, so they must be taken from the state at hand.
    */
   changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
-    const view = viewOf(value);
-    if (view === undefined || view.reader !== this || view.slot !== slot) return null;
+    const proxy = proxyOf(value);
+    if (proxy === undefined || proxy.reader !== this || proxy.slot !== slot) return null;
     this.#unread.delete(slot);
-    return view.changed;
+    return proxy.changed;
   }
 
   /** Returns a value object that notes which of its fields are read. */

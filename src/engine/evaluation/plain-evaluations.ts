@@ -13,7 +13,7 @@ import type { Instance } from "./instances.ts";
 import type { Read } from "./observe.ts";
 
 /** Ids of numbers and texts that a worker keeps, in characters and 32 more for each. */
-const KEPT_SIZE_MAX = 2 ** 24;
+const CACHED_SIZE_MAX = 2 ** 24;
 
 /** The parts of one state. Reads are noted each once, as the location times `step`, plus `first`. */
 class PlainSource implements Source {
@@ -73,7 +73,7 @@ export class PlainEvaluations {
   readonly #after: PlainSource;
   /** By kind. */
   #ids: Map<unknown, number>[] = [];
-  #keptSize = 0;
+  #cachedSize = 0;
 
   static of(model: Model, parts: PartStore): PlainEvaluations | null {
     return model.frontEnd === null ? null : new PlainEvaluations(parts);
@@ -140,8 +140,8 @@ export class PlainEvaluations {
     const known = this.#ids[kind]?.get(value);
     if (known !== undefined) return known;
     const id = this.#parts.intern(kind, value);
-    this.#keptSize += 32 + (typeof value === "string" ? value.length : typeof value === "object" ? 256 : 0);
-    if (this.#keptSize > KEPT_SIZE_MAX) [this.#ids, this.#keptSize] = [[], 0];
+    this.#cachedSize += 32 + (typeof value === "string" ? value.length : typeof value === "object" ? 256 : 0);
+    if (this.#cachedSize > CACHED_SIZE_MAX) [this.#ids, this.#cachedSize] = [[], 0];
     this.#ids[kind] ??= new Map();
     this.#ids[kind].set(value, id);
     return id;

@@ -101,7 +101,7 @@ function missedFields(
 interface Shape {
   readonly fields: readonly string[];
   /** By field: the strings and truth values that it had. If these tell two shapes apart, both shapes are meant. */
-  readonly told: ReadonlyMap<string, Set<unknown>>;
+  readonly tags: ReadonlyMap<string, Set<unknown>>;
 }
 
 function fieldSlips(variable: StateVariable, values: readonly unknown[]): SpecWarning[] {
@@ -133,11 +133,11 @@ function noteShapes(place: string, value: unknown, shapesAt: Map<string, Map<str
     const shapes = shapesAt.get(of)!;
     const key = fields.join();
     if (!shapes.has(key))
-      shapes.set(key, { fields, told: new Map(fields.map((field) => [field, new Set()])) });
-    const { told } = shapes.get(key)!;
+      shapes.set(key, { fields, tags: new Map(fields.map((field) => [field, new Set()])) });
+    const { tags } = shapes.get(key)!;
     for (const field of fields) {
       const item = value[field];
-      if (typeof item === "string" || typeof item === "boolean") told.get(field)!.add(item);
+      if (typeof item === "string" || typeof item === "boolean") tags.get(field)!.add(item);
       noteShapes(`${place}.${field}`, item, shapesAt);
     }
   } else if (isRecord(value))
@@ -153,7 +153,7 @@ function noteShapes(place: string, value: unknown, shapesAt: Map<string, Map<str
 function slipBetween(one: Shape, other: Shape): { readonly message: string; readonly word: string } | null {
   const common = one.fields.filter((field) => other.fields.includes(field));
   const areTwo = common.some((field) => {
-    const [ours, theirs] = [one.told.get(field)!, other.told.get(field)!];
+    const [ours, theirs] = [one.tags.get(field)!, other.tags.get(field)!];
     return ours.size > 0 && theirs.size > 0 && [...ours].every((value) => !theirs.has(value));
   });
   if (areTwo) return null;

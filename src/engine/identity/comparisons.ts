@@ -13,7 +13,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List, OrderedMap
 import { callSite } from "../../spec/call-site.ts";
 import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { viewOf } from "../evaluation/record-view.ts";
+import { proxyOf } from "../evaluation/record-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
@@ -85,7 +85,7 @@ watchEqualDefaults(requireCopies);
 /** Whether an object has no identity in an evaluation. A collection inside `withMutations` changes, so it has one. */
 export function isValue(value: unknown): value is object {
   if (!isCompound(value)) return false;
-  if (viewOf(value) !== undefined || !isImmutable(value)) return true;
+  if (proxyOf(value) !== undefined || !isImmutable(value)) return true;
   // A prototype has the marks of its instances.
   return (
     (value as { readonly __ownerID?: object }).__ownerID === undefined && !Object.hasOwn(value, "constructor")
@@ -97,7 +97,7 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   const attempt = current;
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
-  if (isUpdatedView(a, b) || isUpdatedView(b, a)) return true;
+  if (isUpdatedProxy(a, b) || isUpdatedProxy(b, a)) return true;
   attempt.hasCompared = true;
   attempt.hasComparedCopies ||= a !== b;
   if (attempt.copies !== null)
@@ -107,9 +107,9 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
 }
 
 /** A view belongs to one place, so this needs no copies. */
-function isUpdatedView(value: object, original: object): boolean {
-  for (let view = viewOf(value); view !== undefined; view = viewOf(view.parent))
-    if (view.record === original) return true;
+function isUpdatedProxy(value: object, original: object): boolean {
+  for (let proxy = proxyOf(value); proxy !== undefined; proxy = proxyOf(proxy.parent))
+    if (proxy.record === original) return true;
   return false;
 }
 
@@ -128,7 +128,7 @@ export interface Evaluation<T> {
 
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
 export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
-  const run = (one: Attempt): T => {
+  const perform = (one: Attempt): T => {
     const outer = current;
     current = one;
     try {
@@ -138,13 +138,13 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     }
   };
   const first = new Attempt(null, []);
-  const shared = run(first);
+  const shared = perform(first);
   if (first.cause === null) return shared;
   drop(shared);
   if (!canCopy) throw refusal("depends on the identity of two equal values; use same(a, b)", first.cause);
   watchUpdates();
   let last = new Attempt(new Copies(), []);
-  const result = run(last);
+  const result = perform(last);
   if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
   for (let count = 1; ; count++) {
     const at = last.choices.findLastIndex(({ answer }) => answer);
@@ -152,7 +152,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     const { stack } = last.choices[at];
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
     last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
-    const other = run(last);
+    const other = perform(last);
     if (!last.hasUsedAll || !agree(result, other)) throw refusal(AMBIGUOUS, stack);
     drop(other);
   }

@@ -21,7 +21,7 @@ import {
 import { isUncertain } from "../../spec/state/uncertain-link.ts";
 import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
 import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../evaluation/observe.ts";
-import { viewOf } from "../evaluation/record-view.ts";
+import { proxyOf } from "../evaluation/record-proxy.ts";
 import { allowingMistakenKeys } from "./mistaken-keys.ts";
 import { haveSameContent, isCompound, storedKeys } from "./same.ts";
 
@@ -88,7 +88,7 @@ export class Copies {
   parts(given: PartAt | ObservedParts, byFields: boolean): ObservedParts {
     const parts = typeof given !== "function" ? given : byFields ? partsOf(given) : { value: given };
     const copies = new Map<number, unknown>();
-    const noteView = (view: unknown, slot: number): void => void this.#locations.set(view, slot);
+    const noteProxy = (proxy: unknown, slot: number): void => void this.#locations.set(proxy, slot);
     const value = (slot: number): unknown => {
       if (copies.has(slot)) return copies.get(slot);
       const part = parts.value(slot);
@@ -98,13 +98,13 @@ export class Copies {
       if (isCompound(copy) && !isUncertain(copy)) {
         this.#earlier.set(slot, () => copy);
         // The library has one empty Set and one empty Map for all places.
-        if (!isCollection(copy) || copy.count() > 0) noteView(copy, slot);
+        if (!isCollection(copy) || copy.count() > 0) noteProxy(copy, slot);
       }
       return copy;
     };
     const { recordType } = parts;
     if (recordType === undefined) return { value };
-    return { value, recordType, noteView, field: (slot, field) => fieldOf(value(slot), field) };
+    return { value, recordType, noteProxy, field: (slot, field) => fieldOf(value(slot), field) };
   }
 
   /** Whether two values are known to be one: they come from one place, or one is an update of the other. */
@@ -117,7 +117,7 @@ export class Copies {
     for (
       let at: object | undefined = value;
       at !== undefined;
-      at = viewOf(at)?.parent ?? this.#updated.get(at)
+      at = proxyOf(at)?.parent ?? this.#updated.get(at)
     )
       if (at === original || (slot !== undefined && this.#locations.get(at) === slot)) return true;
     return false;

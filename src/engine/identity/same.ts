@@ -19,8 +19,8 @@ import { RuleError } from "../../spec/errors.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import { viewOf } from "../evaluation/record-view.ts";
-import { sameByChanges } from "../split/collection-view.ts";
+import { proxyOf } from "../evaluation/record-proxy.ts";
+import { sameByChanges } from "../split/collection-proxy.ts";
 import { allowingMistakenKeys } from "./mistaken-keys.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
@@ -68,7 +68,7 @@ function compare(a: object, b: object, areSame: Equality): boolean {
 
 /** Of two views of one stored record, only the fields that they have changed are read. */
 function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean {
-  const [ofA, ofB] = [viewOf(a), viewOf(b)];
+  const [ofA, ofB] = [proxyOf(a), proxyOf(b)];
   const type = ofA?.type ?? recordTypeOf(a as never);
   if (type !== (ofB?.type ?? recordTypeOf(b as never))) return false;
   const haveOneBase = ofA !== undefined && ofA.reader === ofB?.reader && ofA.slot === ofB.slot;

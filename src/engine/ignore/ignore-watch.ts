@@ -47,9 +47,9 @@ export class IgnoreWatch {
     this.#want(offForTemporal(model, selected), PLACE - 1);
     checks.onReads = ({ question }, reads, listed) =>
       this.#want(offForQuestion(model, question, reads, listed));
-    transitions.onReads = (action, run) => {
-      this.#want(offForAction(model, model.actions[action], run.reads));
-      this.#noteLinks(action, run);
+    transitions.onReads = (action, evaluation) => {
+      this.#want(offForAction(model, model.actions[action], evaluation.reads));
+      this.#noteLinks(action, evaluation);
     };
   }
 

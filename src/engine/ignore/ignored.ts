@@ -20,7 +20,7 @@ import { type PartAt, type Read, Recorder } from "../evaluation/observe.ts";
 import { IGNORE } from "../parts/operations.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { EMPTY_LINK } from "../parts/part-values.ts";
-import { fieldBit, positionsIn } from "../parts/part-views.ts";
+import { fieldBit, positionsIn } from "../parts/projection.ts";
 import { withRoomFor } from "../parts/words.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
@@ -132,8 +132,8 @@ export class IgnoredMessages {
     rule.operations = withRoomFor(rule.operations, receiver);
     const { stamp, by, network } = rule;
     // This is always the number of a view: the id of a part could equal that of another receiver's view.
-    const view = this.#parts.internView(by.ordinal, receiver, positionsIn(stamp));
-    const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, view);
+    const projection = this.#parts.internProjection(by.ordinal, receiver, positionsIn(stamp));
+    const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, projection);
     rule.operations[receiver] = operation + 1;
     return operation;
   }

@@ -107,7 +107,7 @@ export function createBlock(
       const at = byWord[n];
       const part = (bits >> shiftOf[at]) & maskOf[at];
       if (part <= namelessUpTo[at]) continue;
-      const row = canonicalizer.rowsOf(at, part);
+      const row = canonicalizer.signaturesAt(at, part);
       for (let name = 0; name < nameCount; name++) signed[slot + SLOT_SUMS + name] += arena[row + name];
     }
     signed[slot] = word + 1;

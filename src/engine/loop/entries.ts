@@ -132,18 +132,18 @@ export function createEntries(
     return left;
   }
 
-  function makeKeys({ ordinal, key, views }: ActionGroup, count: number): void {
+  function makeKeys({ ordinal, key, projections }: ActionGroup, count: number): void {
     const { chosen, keys, hashes } = own;
     const { ids } = block;
     for (let c = 0; c < count; c++) hashes[c] = ordinal + 1;
     for (let position = 0; position < key.length; position++) {
       const at = key[position];
-      const view = views[position]!;
+      const projection = projections[position]!;
       const row = position * BLOCK_SIZE;
       for (let c = 0; c < count; c++) {
         const n = chosen[c];
         const part = at < slotCount ? ids[n * slotCount + at] : transitions.idAt(at, idsOf[n]);
-        const seen = view === null ? part : view.of(part);
+        const seen = projection === null ? part : projection.of(part);
         keys[row + c] = seen;
         hashes[c] = mix(hashes[c], seen);
       }

@@ -151,17 +151,17 @@ export function createRepresentatives(
     const { valueCount } = table;
     const { places } = own;
     findSlots(values, valueCount, count);
-    let kept = 0;
+    let remaining = 0;
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
-      fresh[kept] = k;
+      fresh[remaining] = k;
       // A successor that is its own representative has entered it just now.
-      kept +=
+      remaining +=
         ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
           ? 1
           : enter(values, Math.imul(k, valueCount), places[f]);
     }
-    return kept;
+    return remaining;
   }
 
   function isRenamed(k: number): boolean {

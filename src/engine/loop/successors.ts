@@ -129,7 +129,7 @@ export function createSuccessors(
           }
           const base = Math.imul(k, wordCount);
           let concerned = effects[effect + EFFECT_CHECKS];
-          // A fault stays in the batch even if it changes nothing, because `tellEnd` asks for faults.
+          // A fault stays in the batch even if it changes nothing, because `reportEnd` asks for faults.
           let isLeftOut = skipsStuttering && flags === action && operations === flips;
           if (!isLeftOut || operations !== deltas) {
             for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
@@ -158,7 +158,7 @@ export function createSuccessors(
       short |= own.short;
       batch.count = k;
       batch.boundsHit |= short;
-      if (met === 0) tellEnd(slot, n, first, short, events);
+      if (met === 0) reportEnd(slot, n, first, short, events);
       else if (met === MET_STUTTERING) reportStuttering(slot, n, first, short, events);
     }
   }
@@ -264,7 +264,7 @@ export function createSuccessors(
   }
 
   /** Tells the pass of a state from which nothing leads on, faults alone do, or all steps lead to the state itself. */
-  function tellEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
+  function reportEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     const { flags: flagsOf } = batch;
     if (batch.count === first) events.onEnd(slot, idsOf[n], short);
     else if ((flagsOf[first] & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
@@ -274,7 +274,7 @@ export function createSuccessors(
 
   /** Tells the pass of a state whose steps all lead to the state itself, unless a bound or a budget refused another. */
   function reportStuttering(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
-    if (short === 0 && events.onStuttering !== undefined && isIdle(first, slot * table.valueCount))
+    if (short === 0 && events.onStuttering !== undefined && isStuttering(first, slot * table.valueCount))
       events.onStuttering(idsOf[n]);
   }
 
@@ -286,7 +286,7 @@ export function createSuccessors(
   }
 
   /** Whether all successors from `first` on are the state whose values begin at `from`; mostly the first is not. */
-  function isIdle(first: number, from: number): boolean {
+  function isStuttering(first: number, from: number): boolean {
     for (let k = first; k < batch.count; k++) if (!isParent(k * table.wordCount, from)) return false;
     return true;
   }

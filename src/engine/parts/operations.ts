@@ -7,7 +7,7 @@ import { KEY_OF_ENTRY, KEY_POSITION } from "../split/key-reads.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
 import { PartCache } from "./part-cache.ts";
 import type { StoredKind } from "./part-kinds.ts";
-import { RECORD } from "./part-table.ts";
+import { ROW } from "./part-table.ts";
 import type { PartValues } from "./part-values.ts";
 import { sortPairs } from "./words.ts";
 
@@ -83,7 +83,7 @@ export class Operations {
     readonly operand: number;
   } {
     const { arena } = this.#parts.memory;
-    const start = this.#parts.record(this.#parts.operationKind, operation) + RECORD.rows;
+    const start = this.#parts.rowOf(this.#parts.operationKind, operation) + ROW.signatures;
     return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };
   }
 

@@ -5,7 +5,7 @@ import { CapacityError } from "./capacity-error.ts";
 import { compareBytes } from "./codec.ts";
 import { SEND_ONCE } from "./operations.ts";
 import type { Form, StoredKind } from "./part-kinds.ts";
-import { type PartTable, RECORD, UNUSED } from "./part-table.ts";
+import { type PartTable, ROW, UNUSED } from "./part-table.ts";
 
 /** A part kind as a file has it. `contentAt`: words of a record before its content. */
 export interface PersistedKind {
@@ -63,9 +63,9 @@ export function* contentsIn(
   for (const { kind, form, contentAt } of kinds)
     for (let id = 0; id < partCounts[kind]; id++) {
       const chunk = partChunks[kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK)];
-      const record = arena[chunk + (id % PART_CHUNK)];
-      const isUsed = arena[record + RECORD.kind] === kind && arena[record + RECORD.id] === id;
-      const length = isUsed ? arena[record + RECORD.length] : UNUSED;
+      const row = arena[chunk + (id % PART_CHUNK)];
+      const isUsed = arena[row + ROW.kind] === kind && arena[row + ROW.id] === id;
+      const length = isUsed ? arena[row + ROW.length] : UNUSED;
       const count = wordsOf(form, length);
       if (end + 1 + count > words.length) {
         yield words.subarray(0, end);
@@ -73,7 +73,7 @@ export function* contentsIn(
         if (1 + count > words.length) words = new Int32Array(1 + count);
       }
       words[end++] = length;
-      for (let n = 0; n < count; n++) words[end++] = arena[record + contentAt + n];
+      for (let n = 0; n < count; n++) words[end++] = arena[row + contentAt + n];
     }
   yield words.subarray(0, end);
 }
@@ -84,12 +84,12 @@ export function* contentsIn(
  */
 export function restoreParts(
   parts: PartTable,
-  kept: CheckpointParts,
+  saved: CheckpointParts,
   next: (count: number) => Int32Array,
 ): void {
   parts.beginEmpty();
-  const sendOnce = kept.operations.indexOf("sendOnce");
-  for (const { kind, form, count } of kept.kinds) {
+  const sendOnce = saved.operations.indexOf("sendOnce");
+  for (const { kind, form, count } of saved.kinds) {
     const stored = parts.kinds[kind];
     const unused: number[] = [];
     let used = -1;
@@ -118,7 +118,7 @@ export function restoreParts(
     if (form === "operation") continue;
     parts.memory.partCounts[kind] = count;
     // A loop over all ids finds a value once more.
-    for (const id of unused) parts.enter(kind, id, parts.record(kind, used));
+    for (const id of unused) parts.enter(kind, id, parts.rowOf(kind, used));
   }
   if (parts.isIndexFull) throw new CapacityError("values");
 }

@@ -31,7 +31,7 @@ interface KindForm {
    * How many rows of signatures a part has: one for each location at which it may stand. What can stand at one
    * location only, as messages name their link, has one.
    */
-  readonly rowCount: number;
+  readonly signatureLists: number;
 }
 
 export interface StoredKind extends KindForm {
@@ -59,30 +59,36 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
     const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();
     const known = valueKinds.get(key);
     if (known !== undefined) return known;
-    const made = add({ form: "value", members: -1, declared: null, rowCount: slotCount });
+    const made = add({ form: "value", members: -1, declared: null, signatureLists: slotCount });
     valueKinds.set(key, made);
     return made;
   };
   const declared = model.variables.map((variable): KindForm => {
     const { role, rules, slotCount, ordinal } = variable;
-    if (role === "budget") return { form: "value", members: -1, declared: variable, rowCount: slotCount };
+    if (role === "budget")
+      return { form: "value", members: -1, declared: variable, signatureLists: slotCount };
     if (rules !== null) {
       const form = rules.order === "fifo" ? "ordered" : "unordered";
-      const members = add({ form: "fields", members: valuesFor(variable), declared: null, rowCount: 1 });
-      return { form, members, declared: variable, rowCount: 1 };
+      const members = add({
+        form: "fields",
+        members: valuesFor(variable),
+        declared: null,
+        signatureLists: 1,
+      });
+      return { form, members, declared: variable, signatureLists: 1 };
     }
     if (variable.takesEvents)
-      eventKind[ordinal] = add({ form: "value", members: -1, declared: null, rowCount: 0 });
-    return { form: "fields", members: valuesFor(variable), declared: variable, rowCount: slotCount };
+      eventKind[ordinal] = add({ form: "value", members: -1, declared: null, signatureLists: 0 });
+    return { form: "fields", members: valuesFor(variable), declared: variable, signatureLists: slotCount };
   });
-  const operationKind = add({ form: "operation", members: -1, declared: null, rowCount: 0 });
-  const changesKind = add({ form: "changes", members: -1, declared: null, rowCount: 0 });
-  const notesKind = add({ form: "changes", members: -1, declared: null, rowCount: 0 });
+  const operationKind = add({ form: "operation", members: -1, declared: null, signatureLists: 0 });
+  const changesKind = add({ form: "changes", members: -1, declared: null, signatureLists: 0 });
+  const notesKind = add({ form: "changes", members: -1, declared: null, signatureLists: 0 });
   const kinds = [...declared, ...others].map(
     (kind, ordinal): StoredKind => ({
       ...kind,
       ordinal,
-      rowCount: hasSymmetry ? kind.rowCount : 0,
+      signatureLists: hasSymmetry ? kind.signatureLists : 0,
       objects: new WeakMap(),
       primitives: new Map(),
       starts: new Int32Array(1024),

@@ -8,7 +8,7 @@ import { LINK_MASK, Ranking, VARIABLE_MASK } from "../symmetry/ranking.ts";
 import type { Naming } from "./codec.ts";
 import { CODES, isOfMessage, Operations } from "./operations.ts";
 import type { StoredKind } from "./part-kinds.ts";
-import { RECORD } from "./part-table.ts";
+import { ROW } from "./part-table.ts";
 import { PartValues } from "./part-values.ts";
 import { avalanche, sortPairs } from "./words.ts";
 
@@ -26,17 +26,17 @@ export class PartStore extends PartValues {
 
   /** Names that occur in a part, as bits. */
   namesOf(kind: number, id: number): number {
-    return this.memory.arena[this.record(kind, id) + RECORD.names];
+    return this.memory.arena[this.rowOf(kind, id) + ROW.names];
   }
 
   /** The part with its model values renamed. */
   rename(kind: number, id: number, permutation: Permutation): number {
     const stored = this.kinds[kind];
     const { arena } = this.memory;
-    const record = this.record(kind, id);
-    if (arena[record + RECORD.names] === 0) return id;
-    if (this.denseOrder > 0 && stored.rowCount > 0) {
-      const at = record + RECORD.rows + stored.rowCount * (1 + this.rowWords) + permutation.rank;
+    const row = this.rowOf(kind, id);
+    if (arena[row + ROW.names] === 0) return id;
+    if (this.denseOrder > 0 && stored.signatureLists > 0) {
+      const at = row + ROW.signatures + stored.signatureLists * (1 + this.listWords) + permutation.rank;
       // Pairs with the store below: the renamed part's record has been written.
       const known = Atomics.load(arena, at);
       if (known !== 0) return known - 1;
@@ -45,7 +45,7 @@ export class PartStore extends PartValues {
       Atomics.store(arena, at, renamed + 1);
       return renamed;
     }
-    const key = record;
+    const key = row;
     const found = this.renames.find(key, permutation.rank);
     if (found >= 0) return this.renames.words[found];
     const renamed = this.#renamed(stored, id, permutation);
@@ -130,28 +130,28 @@ export class PartStore extends PartValues {
    * Where the signatures of all names in a part stand in the arena. `slot` is where the part stands: the
    * names that own it are told apart from others. A signature does not change when all names are renamed.
    */
-  rowsOf(kind: number, id: number, slot: number): number {
+  signaturesAt(kind: number, id: number, slot: number): number {
     const stored = this.kinds[kind];
     const { arena } = this.memory;
-    const record = this.record(kind, id);
-    const row = stored.rowCount === 1 ? 0 : this.#offsetAt[slot];
-    const ready = record + RECORD.rows + row;
-    const rows = record + RECORD.rows + stored.rowCount + row * this.rowWords;
+    const row = this.rowOf(kind, id);
+    const list = stored.signatureLists === 1 ? 0 : this.#offsetAt[slot];
+    const ready = row + ROW.signatures + list;
+    const signatures = row + ROW.signatures + stored.signatureLists + list * this.listWords;
     // Pairs with the store below.
     if (Atomics.load(arena, ready) === 0) {
-      this.#fillRow(stored, id, slot, rows);
+      this.#fillSignatures(stored, id, slot, signatures);
       Atomics.store(arena, ready, 1);
     }
-    return rows;
+    return signatures;
   }
 
-  #fillRow(stored: StoredKind, id: number, slot: number, rows: number): void {
+  #fillSignatures(stored: StoredKind, id: number, slot: number, signatures: number): void {
     const { arena } = this.memory;
     // A budget says the same of all names: nothing, so that the canonicalizer may leave it out.
     if (stored.declared?.role === "budget") return;
     if (stored.form === "value") {
       this.signValue(stored.ordinal, id, slot, null, (name, signature) => {
-        arena[rows + name] = signature;
+        arena[signatures + name] = signature;
       });
       return;
     }
@@ -163,7 +163,7 @@ export class PartStore extends PartValues {
     const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(slot)) : null;
     const step = stored.form === "unordered" ? 2 : 1;
     for (let at = 0; at < words.length; at += step) {
-      const from = this.rowsOf(stored.members, words[at], slot);
+      const from = this.signaturesAt(stored.members, words[at], slot);
       const weight = weightOf(stored, words, at);
       for (let name = 0; name < nameCount; name++)
         sums[name] = (sums[name] + avalanche(arena[from + name] ^ weight)) | 0;
@@ -171,7 +171,7 @@ export class PartStore extends PartValues {
     }
     const mask = rules === undefined ? -1 : rules === null ? VARIABLE_MASK : LINK_MASK;
     for (let name = 0; name < nameCount; name++)
-      arena[rows + name] = (sums[name] & mask) + (ranking?.of(name) ?? 0);
+      arena[signatures + name] = (sums[name] & mask) + (ranking?.of(name) ?? 0);
   }
 
   /** The names that own a location, in role order; -1 for owners that are not permuted. */
@@ -253,11 +253,11 @@ export class PartStore extends PartValues {
     const { arena } = this.memory;
     const kind = this.kindAt[slot];
     const { nameCount } = this.names;
-    if (nameCount === 0 || this.kinds[kind].rowCount === 0)
-      return arena[this.record(kind, id) + RECORD.hashHigh];
-    const rows = this.rowsOf(kind, id, slot);
+    if (nameCount === 0 || this.kinds[kind].signatureLists === 0)
+      return arena[this.rowOf(kind, id) + ROW.hashHigh];
+    const signatures = this.signaturesAt(kind, id, slot);
     let hash = 0;
-    for (let name = 0; name < nameCount; name++) hash = (hash + arena[rows + name]) | 0;
+    for (let name = 0; name < nameCount; name++) hash = (hash + arena[signatures + name]) | 0;
     return avalanche(hash);
   }
 
@@ -268,11 +268,11 @@ export class PartStore extends PartValues {
   addPattern(kind: number, id: number, slot: number, salt: number, sums: Int32Array): number {
     const { arena } = this.memory;
     const stored = this.kinds[kind];
-    if (sums.length === 0 || stored.rowCount === 0 || stored.declared?.role === "budget")
-      return avalanche(salt ^ arena[this.record(kind, id) + RECORD.hashHigh]);
-    const rows = this.rowsOf(kind, id, slot);
+    if (sums.length === 0 || stored.signatureLists === 0 || stored.declared?.role === "budget")
+      return avalanche(salt ^ arena[this.rowOf(kind, id) + ROW.hashHigh]);
+    const signatures = this.signaturesAt(kind, id, slot);
     for (let name = 0; name < sums.length; name++)
-      sums[name] = (sums[name] + avalanche(salt ^ arena[rows + name])) | 0;
+      sums[name] = (sums[name] + avalanche(salt ^ arena[signatures + name])) | 0;
     return 0;
   }
 }

@@ -32,7 +32,7 @@ import { avalanche, equalWords, hashWords, withRoomFor } from "./words.ts";
 const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
 
 /** Words of a part's record before its rows. */
-export const RECORD = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, rows: 6 } as const;
+export const ROW = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, signatures: 6 } as const;
 
 /**
  * In place of a kind: a record that was made in vain, as another worker stored the same content. In place of a length in a
@@ -61,7 +61,7 @@ export class PartTable {
   protected readonly denseOrder: number;
   protected readonly renames: Memo;
   readonly #header: Int32Array;
-  protected readonly rowWords: number;
+  protected readonly listWords: number;
   #indexMask = 0;
   #arenaNext = 0;
   #arenaEnd = 0;
@@ -74,7 +74,7 @@ export class PartTable {
     this.names = names;
     this.memory = memory;
     this.#header = headerOf(memory, "parts");
-    this.rowWords = names.nameCount;
+    this.listWords = names.nameCount;
     this.denseOrder = names.nameCount > 0 && names.order <= DENSE_ORDER_MAX ? names.order : 0;
     this.kindAt = new Int32Array(model.slotCount);
     for (const { ordinal, firstSlot, slotCount } of model.variables)
@@ -133,23 +133,23 @@ export class PartTable {
     let slots = before;
     while (this.#header[HEADER.entries] >= slots * 0.4 && slots * 4 <= partIndex.length) slots *= 4;
     if (slots === before) return;
-    const kept = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
-    partIndex.fill(0, 0, kept.length);
+    const old = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
+    partIndex.fill(0, 0, old.length);
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.spilled] = 0;
     const probe = this.#probe;
-    for (const record of kept) {
-      if (record === 0) continue;
-      probe.begin(this.#indexHash(arena, record), slots, partIndex.length);
+    for (const row of old) {
+      if (row === 0) continue;
+      probe.begin(this.#indexHash(arena, row), slots, partIndex.length);
       while (partIndex[probe.at] !== 0) probe.next();
-      partIndex[probe.at] = record;
+      partIndex[probe.at] = row;
       this.#noteSpill(probe);
     }
   }
 
   /** Serial, as above, where no worker waits at a barrier: between the initial states. */
   resizeIfNeeded(): void {
-    if (!this.crowded) return;
+    if (!this.needsResizing) return;
     this.makeRoom();
     this.refresh();
   }
@@ -164,7 +164,7 @@ export class PartTable {
   }
 
   /** Whether the index or the arena is so full that the workers should meet. */
-  get crowded(): boolean {
+  get needsResizing(): boolean {
     return this.renames.needsResizing || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
   }
 
@@ -201,7 +201,7 @@ export class PartTable {
   /** Returns the size of a bucket; or the id, plus 1, of the entry of a key, 0 if it has none. See split/key-reads.ts. */
   #inBucket(stored: StoredKind, start: number, position: number): number {
     const { arena } = this.memory;
-    const length = arena[start - this.contentOffset(stored) + RECORD.length];
+    const length = arena[start - this.contentOffset(stored) + ROW.length];
     if (position === SIZE_POSITION) return length >> 1;
     for (let at = start; at < start + length; at += 2)
       if (this.member(stored.members, arena[at], KEY_OF_ENTRY) === position - KEY_POSITION)
@@ -212,15 +212,15 @@ export class PartTable {
   /** Where the content of a part begins in the arena. */
   #startOf(stored: StoredKind, id: number): number {
     stored.starts = withRoomFor(stored.starts, id);
-    const start = this.record(stored.ordinal, id) + this.contentOffset(stored);
+    const start = this.rowOf(stored.ordinal, id) + this.contentOffset(stored);
     stored.starts[id] = start;
     return start;
   }
 
   content(stored: StoredKind, id: number): number[] {
-    const record = this.record(stored.ordinal, id);
-    const start = record + this.contentOffset(stored);
-    const length = this.memory.arena[record + RECORD.length];
+    const row = this.rowOf(stored.ordinal, id);
+    const start = row + this.contentOffset(stored);
+    const length = this.memory.arena[row + ROW.length];
     const { arena } = this.memory;
     const words: number[] = [];
     for (let at = 0; at < length; at++) words.push(arena[start + at]);
@@ -235,7 +235,7 @@ export class PartTable {
    * A number for some members of a part, or (`positions` null) for all of it. Equal for parts of one kind that have the
    * same there, and for nothing else: neither for parts of another kind, nor for what is seen of a part at other positions.
    */
-  internView(kind: number, id: number, positions: readonly number[] | null): number {
+  internProjection(kind: number, id: number, positions: readonly number[] | null): number {
     const count = positions === null ? 1 : positions.length;
     this.#reserveContent(2 * count + 2);
     const words = this.#contentWords;
@@ -312,13 +312,13 @@ export class PartTable {
    */
   #peek(stored: StoredKind, hash: number, length: number): number {
     const { arena, partIndex } = this.memory;
-    const record = partIndex[hash & this.#indexMask];
+    const row = partIndex[hash & this.#indexMask];
     const isFound =
-      record !== 0 &&
-      arena[record + RECORD.kind] === stored.ordinal &&
-      arena[record + RECORD.length] === length &&
-      equalWords(arena, record + this.contentOffset(stored), this.#contentWords, length);
-    return isFound ? arena[record + RECORD.id] : -1;
+      row !== 0 &&
+      arena[row + ROW.kind] === stored.ordinal &&
+      arena[row + ROW.length] === length &&
+      equalWords(arena, row + this.contentOffset(stored), this.#contentWords, length);
+    return isFound ? arena[row + ROW.id] : -1;
   }
 
   #storeCollection(stored: StoredKind, hash: number, words: readonly number[]): number {
@@ -328,15 +328,15 @@ export class PartTable {
     let high = 0x2127599b;
     let names = 0;
     for (let at = 0; at < words.length; at += paired ? 2 : 1) {
-      const record = this.record(members, words[at]);
+      const row = this.rowOf(members, words[at]);
       const { arena } = this.memory;
-      names |= arena[record + RECORD.names];
+      names |= arena[row + ROW.names];
       if (!paired) {
-        low = avalanche(Math.imul(low, 31) ^ arena[record + RECORD.hashLow]);
-        high = avalanche(Math.imul(high, 37) ^ arena[record + RECORD.hashHigh]);
+        low = avalanche(Math.imul(low, 31) ^ arena[row + ROW.hashLow]);
+        high = avalanche(Math.imul(high, 37) ^ arena[row + ROW.hashHigh]);
       } else {
-        low = (low + avalanche(arena[record + RECORD.hashLow] ^ Math.imul(words[at + 1], 0x9e3779b1))) | 0;
-        high = (high + avalanche(arena[record + RECORD.hashHigh] ^ Math.imul(words[at + 1], 0x85ebca6b))) | 0;
+        low = (low + avalanche(arena[row + ROW.hashLow] ^ Math.imul(words[at + 1], 0x9e3779b1))) | 0;
+        high = (high + avalanche(arena[row + ROW.hashHigh] ^ Math.imul(words[at + 1], 0x85ebca6b))) | 0;
       }
     }
     return this.#store(stored, hash, words.length, words.length, avalanche(low), avalanche(high), names);
@@ -348,17 +348,21 @@ export class PartTable {
     this.#contentWords = new Int32Array(this.#bytes.buffer);
   }
 
-  #indexHash(arena: Int32Array, record: number): number {
-    const stored = this.kinds[arena[record + RECORD.kind]];
-    if (stored.form === "value") return arena[record + RECORD.hashLow] ^ stored.ordinal;
-    const length = arena[record + RECORD.length];
-    const start = record + this.contentOffset(stored);
+  #indexHash(arena: Int32Array, row: number): number {
+    const stored = this.kinds[arena[row + ROW.kind]];
+    if (stored.form === "value") return arena[row + ROW.hashLow] ^ stored.ordinal;
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
     const hash = hashWords(arena.subarray(start, start + length), length);
     return stored.form === "operation" || stored.form === "changes" ? hash : hash ^ stored.ordinal;
   }
 
   contentOffset(stored: StoredKind): number {
-    return RECORD.rows + stored.rowCount * (1 + this.rowWords) + (stored.rowCount > 0 ? this.denseOrder : 0);
+    return (
+      ROW.signatures +
+      stored.signatureLists * (1 + this.listWords) +
+      (stored.signatureLists > 0 ? this.denseOrder : 0)
+    );
   }
 
   /** Finds or makes the record of the content in #contentWords; the id of the part. `names` -2: compute. */
@@ -380,42 +384,42 @@ export class PartTable {
     for (probe.begin(hash, this.#indexMask + 1, partIndex.length); ; probe.next()) {
       const { at } = probe;
       // Pairs with the compareExchange below: the record at a nonzero offset has been written.
-      let record = Atomics.load(partIndex, at);
-      if (record === 0) {
+      let row = Atomics.load(partIndex, at);
+      if (row === 0) {
         if (ours === 0) {
           const made = content.slice(0, wordCount);
           const mask = names === -2 ? this.#namesIn(made, length) : names;
           ours = this.#allocate(offset + wordCount);
           id = stored.freeIds.pop() ?? Atomics.add(this.memory.partCounts, stored.ordinal, 1);
           if (id >= PART_CHUNK * PART_CHUNKS_MAX) throw new CapacityError("values of one variable");
-          arena[ours + RECORD.kind] = stored.ordinal;
-          arena[ours + RECORD.id] = id;
-          arena[ours + RECORD.hashLow] = low;
-          arena[ours + RECORD.hashHigh] = high;
-          arena[ours + RECORD.length] = length;
-          arena[ours + RECORD.names] = mask;
+          arena[ours + ROW.kind] = stored.ordinal;
+          arena[ours + ROW.id] = id;
+          arena[ours + ROW.hashLow] = low;
+          arena[ours + ROW.hashHigh] = high;
+          arena[ours + ROW.length] = length;
+          arena[ours + ROW.names] = mask;
           arena.set(made, ours + offset);
           this.enter(stored.ordinal, id, ours);
           // Finding the names may have used the content buffer.
           content.set(made);
         }
-        record = Atomics.compareExchange(partIndex, at, 0, ours);
-        if (record === 0) {
+        row = Atomics.compareExchange(partIndex, at, 0, ours);
+        if (row === 0) {
           Atomics.add(this.#header, HEADER.entries, 1);
           this.#noteSpill(probe);
           return id;
         }
       }
       if (
-        arena[record + RECORD.kind] === stored.ordinal &&
-        arena[record + RECORD.length] === length &&
-        equalWords(arena, record + offset, content, wordCount)
+        arena[row + ROW.kind] === stored.ordinal &&
+        arena[row + ROW.length] === length &&
+        equalWords(arena, row + offset, content, wordCount)
       ) {
         if (id >= 0) {
-          arena[ours + RECORD.kind] = UNUSED;
+          arena[ours + ROW.kind] = UNUSED;
           stored.freeIds.push(id);
         }
-        return arena[record + RECORD.id];
+        return arena[row + ROW.id];
       }
     }
   }
@@ -451,7 +455,7 @@ export class PartTable {
     return at;
   }
 
-  enter(kind: number, id: number, record: number): void {
+  enter(kind: number, id: number, row: number): void {
     const { partChunks, arena } = this.memory;
     const slot = kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK);
     let chunk = Atomics.load(partChunks, slot);
@@ -460,10 +464,10 @@ export class PartTable {
       chunk = Atomics.compareExchange(partChunks, slot, 0, made);
       if (chunk === 0) chunk = made;
     }
-    arena[chunk + (id % PART_CHUNK)] = record;
+    arena[chunk + (id % PART_CHUNK)] = row;
   }
 
-  record(kind: number, id: number): number {
+  rowOf(kind: number, id: number): number {
     const chunk = this.memory.partChunks[kind * PART_CHUNKS_MAX + (id >>> 10)];
     return this.memory.arena[chunk + (id & (PART_CHUNK - 1))];
   }

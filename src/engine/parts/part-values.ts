@@ -8,7 +8,7 @@ import { KEY_POSITION, keyOfField, SIZE, SIZE_POSITION } from "../split/key-read
 import { atPath, compareBytes, STRING_LENGTH_MAX } from "./codec.ts";
 import { PartCache } from "./part-cache.ts";
 import type { Shape, StoredKind } from "./part-kinds.ts";
-import { PartTable, RECORD } from "./part-table.ts";
+import { PartTable, ROW } from "./part-table.ts";
 import { sortPairs } from "./words.ts";
 
 /** Bytes of content whose values a worker keeps, twice; as objects they take some four times as much. */
@@ -106,12 +106,12 @@ export class PartValues extends PartTable {
   #shapeOf(stored: StoredKind, id: number): Shape {
     const known = stored.shapes[id];
     if (known !== undefined) return known;
-    const told = this.value(stored.members, id) as string | List<string | null>;
-    const [name = null, ...fields] = told === WHOLE ? [] : told;
+    const described = this.value(stored.members, id) as string | List<string | null>;
+    const [name = null, ...fields] = described === WHOLE ? [] : described;
     const names = fields as string[];
     const shape: Shape = {
       type: name === null ? null : findRecordType(name, names)!,
-      fields: told === WHOLE ? null : names,
+      fields: described === WHOLE ? null : names,
       positions: new Map(names.map((field, at) => [field, at + 1])),
     };
     stored.shapes[id] = shape;
@@ -178,7 +178,7 @@ export class PartValues extends PartTable {
   }
 
   #bytesTaken({ form, ordinal }: StoredKind, id: number): number {
-    const length = this.memory.arena[this.record(ordinal, id) + RECORD.length];
+    const length = this.memory.arena[this.rowOf(ordinal, id) + ROW.length];
     return VALUE_BYTES + (form === "value" ? length : 4 * length);
   }
 
@@ -201,10 +201,10 @@ export class PartValues extends PartTable {
   }
 
   #decode(stored: StoredKind, id: number, reversed: boolean): unknown {
-    const record = this.record(stored.ordinal, id);
+    const row = this.rowOf(stored.ordinal, id);
     const { arena } = this.memory;
-    const length = arena[record + RECORD.length];
-    const start = record + this.contentOffset(stored);
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
     if (stored.form === "value") return this.codec.decode(this.bytesAt(start, length), reversed);
     const { members } = stored;
     const memberAt = (at: number): unknown => {
@@ -234,9 +234,9 @@ export class PartValues extends PartTable {
   bytesOf(kind: number, id: number): Uint8Array {
     const stored = this.kinds[kind];
     if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
-    const record = this.record(kind, id);
-    const length = this.memory.arena[record + RECORD.length];
-    return this.bytesAt(record + this.contentOffset(stored), length);
+    const row = this.rowOf(kind, id);
+    const length = this.memory.arena[row + ROW.length];
+    return this.bytesAt(row + this.contentOffset(stored), length);
   }
 
   /** All values of a variable, or all messages of a network, in no certain order; null if there are more than `max`. */
@@ -250,10 +250,10 @@ export class PartValues extends PartTable {
   /** Ids of the messages in a mailbox (with a count above 0 unless `delivered`) or of a channel's head. */
   messagesIn(kind: number, id: number, delivered: boolean): number[] {
     const stored = this.kinds[kind];
-    const record = this.record(kind, id);
+    const row = this.rowOf(kind, id);
     const { arena } = this.memory;
-    const length = arena[record + RECORD.length];
-    const start = record + this.contentOffset(stored);
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
     if (stored.form === "ordered") return length === 0 ? [] : [arena[start]];
     const ids: number[] = [];
     for (let at = 0; at < length; at += 2)
@@ -263,7 +263,7 @@ export class PartValues extends PartTable {
 
   /** The head of a channel as an id + 1; 0 when it is empty. */
   head(kind: number, id: number): number {
-    const isEmpty = this.memory.arena[this.record(kind, id) + RECORD.length] === 0;
+    const isEmpty = this.memory.arena[this.rowOf(kind, id) + ROW.length] === 0;
     return isEmpty ? 0 : this.member(kind, id, 0) + 1;
   }
 
@@ -271,11 +271,11 @@ export class PartValues extends PartTable {
   compare(kind: number, a: number, b: number): number {
     if (a === b) return 0;
     const { arena } = this.memory;
-    const ra = this.record(kind, a);
-    const rb = this.record(kind, b);
-    const low = arena[ra + RECORD.hashLow] - arena[rb + RECORD.hashLow];
+    const ra = this.rowOf(kind, a);
+    const rb = this.rowOf(kind, b);
+    const low = arena[ra + ROW.hashLow] - arena[rb + ROW.hashLow];
     if (low !== 0) return low;
-    const high = arena[ra + RECORD.hashHigh] - arena[rb + RECORD.hashHigh];
+    const high = arena[ra + ROW.hashHigh] - arena[rb + ROW.hashHigh];
     if (high !== 0) return high;
     return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
   }
@@ -285,10 +285,10 @@ export class PartValues extends PartTable {
     const stored = this.kinds[kind];
     const words = this.content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
-    const kept: number[] = [];
+    const remaining: number[] = [];
     for (let at = 0; at < words.length; at += step)
-      if (!isIgnored(words[at])) for (let n = 0; n < step; n++) kept.push(words[at + n]);
-    return kept.length === words.length ? id : this.internCollection(stored, kept);
+      if (!isIgnored(words[at])) for (let n = 0; n < step; n++) remaining.push(words[at + n]);
+    return remaining.length === words.length ? id : this.internCollection(stored, remaining);
   }
 
   /** The id of the part at a location, or of the value of a field of it. */

@@ -40,14 +40,14 @@ export class StateValues {
   observed(ids: Int32Array, isReversed = false): ObservedParts {
     const parts = this.#parts.observed(ids, isReversed);
     if (!this.isSplit) return parts;
-    const view = (slot: number, source: ObservedSource): unknown => {
+    const proxy = (slot: number, source: ObservedSource): unknown => {
       const split = this.#splits.get(slot);
       if (split === undefined) return undefined;
       if (!this.#readers.has(source))
         this.#readers.set(source, new StateReader(this.#parts, ids, isReversed, source));
-      return split.view(this.#readers.get(source)!);
+      return split.proxy(this.#readers.get(source)!);
     };
-    return { ...parts, split: { view, firstPart: this.declared.slotCount } };
+    return { ...parts, split: { proxy, firstPart: this.declared.slotCount } };
   }
 
   /** Returns a state as whole values, by the locations of the declared model. */
@@ -117,7 +117,7 @@ export class StateValues {
   }
 
   /** Returns the argument of a run without views, which cannot be read when the run is over. */
-  persisted({ computed, members }: ActionDefinition, argument: unknown): unknown {
+  withoutProxies({ computed, members }: ActionDefinition, argument: unknown): unknown {
     if (!this.isSplit || computed.length === 0 || members !== undefined) return argument;
     const { codec } = this.#parts;
     const copy = (value: unknown): unknown => {

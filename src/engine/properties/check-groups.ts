@@ -10,7 +10,7 @@
  */
 
 import { KeySet } from "../key-set.ts";
-import type { PartViews } from "../parts/part-views.ts";
+import type { PartViews } from "../parts/projection.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
@@ -141,7 +141,7 @@ export class CheckGroups {
   #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, Memoized>): Memoized {
     const slots = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
     const checks = [...new Set(members.map(({ check }) => check))];
-    const views = Array.from(slots, (slot) => this.#checks.reads.viewOf(checks, slot));
+    const views = Array.from(slots, (slot) => this.#checks.reads.projectionOf(checks, slot));
     const names = members.map(({ check, instance }) => `${check.ordinal}.${instance.ordinal}`).join();
     const key = `${views.map(({ positions }, n) => `${slots[n]}:${positions}`).join(";")} ${names}`;
     const memoized = old.get(key) ?? {

@@ -46,7 +46,7 @@ export class Checks {
   /**
    * Given every run, for the audit; see Transitions.onEvaluation. The states are the caller's: copy them to keep them.
    */
-  onEvaluation: ((run: CheckRun) => readonly Read[]) | null = null;
+  onEvaluation: ((evaluation: CheckRun) => readonly Read[]) | null = null;
   /** Given the reads of every observed run, and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
   /** Given what a check did that no spec may do; see Transitions.onSpecError. */
@@ -148,7 +148,7 @@ export class Checks {
   get irreflexiveBits(): number {
     if (this.plain === null) return this.reads.irreflexiveBits;
     // Also of those that are decided: marking asks for them.
-    return this.all.reduce((bits, check) => (this.#isToldChanges(check) ? bits | check.bit : bits), 0);
+    return this.all.reduce((bits, check) => (this.#knowsChanges(check) ? bits | check.bit : bits), 0);
   }
 
   /** Whether an instance ever read one of the changed locations. */
@@ -209,20 +209,20 @@ export class Checks {
       if (what < 0) return what === ANSWER.error ? THREW : what === ANSWER.true;
       node = tree.next(node, this.#found(this.#readOf(what), before, after));
     }
-    return this.#run(check, instance, before, after);
+    return this.#evaluateOrReport(check, instance, before, after);
   }
 
   /**
    * Whether a check is told which parts a step changes, so that it need not read the others to find them equal. Its reads then do
    * not show what concerns it: it is asked on every step, and is in no group.
    */
-  #isToldChanges({ kind }: Check): boolean {
+  #knowsChanges({ kind }: Check): boolean {
     return kind === "step" && this.plain !== null;
   }
 
   /** Such a check has a tree for each set of changed locations. Returns 0 if there is no room. */
   #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
-    if (!this.#isToldChanges(check)) return root;
+    if (!this.#knowsChanges(check)) return root;
     let node = root;
     for (let first = 0; first < before.length && node !== 0; first += 30) {
       let changed = 0;
@@ -239,9 +239,14 @@ export class Checks {
     return position < 0 ? part : this.#parts.member(kind, part, position);
   }
 
-  #run(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
+  #evaluateOrReport(
+    check: Check,
+    instance: CheckInstance,
+    before: Int32Array,
+    after: Int32Array,
+  ): CheckAnswer {
     try {
-      return this.#runAnew(check, instance, before, after);
+      return this.#evaluateAnew(check, instance, before, after);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onSpecError(check, error);
@@ -270,11 +275,11 @@ export class Checks {
     ];
   }
 
-  #runAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
+  #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const [answer, path] = this.#observedPath(check, instance, before, after);
     // Other workers may find the answer as soon as it is remembered; what was read must be noted by then. Final tests are
     // not skipped.
-    if (check.kind !== "final" && !this.#isToldChanges(check))
+    if (check.kind !== "final" && !this.#knowsChanges(check))
       this.reads.note(
         check,
         instance,

@@ -15,7 +15,7 @@
 import { rangesNotClosed } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { fieldBit, PartViews, WHOLE } from "../parts/part-views.ts";
+import { fieldBit, PartViews, WHOLE } from "../parts/projection.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
@@ -159,7 +159,7 @@ export class ReadSets {
   }
 
   /** Returns what checks see of the part at a location: the fields that any of them has ever read in a part of that kind. */
-  viewOf(checks: readonly Check[], slot: number): PartViews {
+  projectionOf(checks: readonly Check[], slot: number): PartViews {
     const { tables } = this.#memory;
     const kind = this.#parts.kindAt[slot];
     let read = 0;

@@ -3,7 +3,7 @@ import { isRecord } from "immutable";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject, value as valueObject } from "../../spec/values/value.ts";
 import { fieldOf } from "../evaluation/observe.ts";
-import { type FieldReader, RecordView, viewOf } from "../evaluation/record-view.ts";
+import { type FieldReader, proxyOf, RecordProxy } from "../evaluation/record-proxy.ts";
 import { type PartReader, PlanMismatch, type Split, type Write } from "./split.ts";
 
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
@@ -29,27 +29,27 @@ export class ByField implements Split {
     return this.#type === null ? valueObject(fields) : this.#type.make(fields);
   }
 
-  view(reader: PartReader): unknown {
+  proxy(reader: PartReader): unknown {
     const type = this.#type;
     if (type === null) {
-      const fields = this.#byField((split) => ({ enumerable: true, get: () => split.view(reader) }));
+      const fields = this.#byField((split) => ({ enumerable: true, get: () => split.proxy(reader) }));
       return Object.freeze(Object.create(VALUE_OBJECT, fields));
     }
     const readRecord: FieldReader["readRecord"] = () =>
-      type.make(this.#byField((split) => split.view(reader)));
+      type.make(this.#byField((split) => split.proxy(reader)));
     const fields: FieldReader = {
-      readField: (_, field) => this.#fields.get(field)!.view(reader),
+      readField: (_, field) => this.#fields.get(field)!.proxy(reader),
       readRecord,
       peekRecord: readRecord,
     };
     this.#readers.set(fields, reader);
-    return new RecordView(fields, -1, type).record;
+    return new RecordProxy(fields, -1, type).record;
   }
 
   write(value: unknown, reader: PartReader | null, writes: Write[]): void {
-    const view = viewOf(value);
-    if (view !== undefined && this.#readers.get(view.reader) === reader)
-      for (const [field, made] of view.changed) this.#fields.get(field)!.write(made, reader, writes);
+    const proxy = proxyOf(value);
+    if (proxy !== undefined && this.#readers.get(proxy.reader) === reader)
+      for (const [field, made] of proxy.changed) this.#fields.get(field)!.write(made, reader, writes);
     else if (this.#fits(value))
       for (const [field, split] of this.#fields) split.write(fieldOf(value, field), reader, writes);
     else throw new PlanMismatch();

@@ -1,7 +1,7 @@
 /** A Map with few possible keys, such as the ids of servers, in a part for each key. */
 import { Map as ImmutableMap, is } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
+import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
 import { type Entry, isPlainMap, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
 /** The part of a key that the Map does not have. */
@@ -45,8 +45,8 @@ export class ByKey implements SplitCollection {
     return ImmutableMap(reader.isReversed ? entries.reverse() : entries);
   }
 
-  view(reader: PartReader): unknown {
-    return collectionView(this, reader);
+  proxy(reader: PartReader): unknown {
+    return collectionProxy(this, reader);
   }
 
   write(map: unknown, reader: PartReader | null, writes: Write[]): void {

@@ -3,7 +3,7 @@ import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { value as valueObject } from "../../spec/values/value.ts";
 import { type Buckets, bucketOf } from "./buckets.ts";
-import { changesOf, collectionView, type SplitCollection } from "./collection-view.ts";
+import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
 import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
 export class ByMember implements SplitCollection {
@@ -43,8 +43,8 @@ export class ByMember implements SplitCollection {
       : ImmutableSet(entries.map(({ key }) => key));
   }
 
-  view(reader: PartReader): unknown {
-    return collectionView(this, reader);
+  proxy(reader: PartReader): unknown {
+    return collectionProxy(this, reader);
   }
 
   write(collection: unknown, reader: PartReader | null, writes: Write[]): void {

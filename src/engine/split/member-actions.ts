@@ -10,7 +10,7 @@ import { Unordered } from "../../spec/values/unordered.ts";
 import { supposedRange } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { ByMember } from "./by-member.ts";
-import { unchanged } from "./collection-view.ts";
+import { unchanged } from "./collection-proxy.ts";
 import { keysOwner, selecting } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
@@ -71,6 +71,6 @@ function collectionOf(
     entries: refuse,
     assertOpen: refuse,
   };
-  const partAt = (at: number): unknown => splits.get(at)?.view(reader) ?? refuse();
+  const partAt = (at: number): unknown => splits.get(at)?.proxy(reader) ?? refuse();
   return supposedRange(action, partAt, (state) => keysIn(range(state)));
 }

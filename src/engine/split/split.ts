@@ -36,7 +36,7 @@ export interface Split {
   /** Returns the value as the spec declared it. */
   joined(reader: PartReader): unknown;
   /** Returns an object that behaves as that value does, and reads only the parts that it is asked about. */
-  view(reader: PartReader): unknown;
+  proxy(reader: PartReader): unknown;
   /** Adds the writes that store a value. Of a view that `reader` gave, these are its changes alone. */
   write(value: unknown, reader: PartReader | null, writes: Write[]): void;
 }
@@ -47,7 +47,7 @@ export function inOnePart(kind: StateVariable): Split {
   const read = (reader: PartReader): unknown => reader.part(slot);
   return {
     joined: read,
-    view: read,
+    proxy: read,
     write: (operand, _, writes) => void writes.push({ slot, kind, code: "assign", operand }),
   };
 }

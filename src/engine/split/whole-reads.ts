@@ -43,10 +43,10 @@ export class WholeReads {
   }
 
   /** Returns the functions with at least so many of these runs. A property and its premise have one name. */
-  readers(runsMin: number): WholeReader[] {
+  readers(evaluationsMin: number): WholeReader[] {
     const found = new Map<string, WholeReader>();
     this.#names.forEach((name, of) => {
-      if (this.#words[WORDS * of] >= runsMin)
+      if (this.#words[WORDS * of] >= evaluationsMin)
         found.set(name, { name, variable: this.#model.variables[this.#words[WORDS * of + 1]].name });
     });
     return [...found.values()];

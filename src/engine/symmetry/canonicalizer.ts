@@ -80,15 +80,15 @@ export class Canonicalizer {
       const id = ids[slot];
       // A part that holds no name, and belongs to none, says the same of all.
       if (id <= this.namelessUpTo[slot]) continue;
-      const rows = this.rowsOf(slot, id);
+      const signatures = this.signaturesAt(slot, id);
       for (let name = 0; name < nameCount; name++)
-        sums[at + name] = (sums[at + name] + arena[rows + name]) | 0;
+        sums[at + name] = (sums[at + name] + arena[signatures + name]) | 0;
     }
   }
 
   /** Where the signatures of the names in a part stand in the arena. */
-  rowsOf(slot: number, id: number): number {
-    return this.#parts.rowsOf(this.#parts.kindAt[slot], id, slot);
+  signaturesAt(slot: number, id: number): number {
+    return this.#parts.signaturesAt(this.#parts.kindAt[slot], id, slot);
   }
 
   /**

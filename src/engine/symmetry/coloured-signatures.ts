@@ -2,13 +2,13 @@
 import type { PartStore } from "../parts/part-store.ts";
 
 /** Everything is forgotten when so many numbers are kept. */
-const KEPT_MAX = 2 ** 21;
+const CACHED_MAX = 2 ** 21;
 
 export class ColouredSignatures {
   readonly #parts: PartStore;
-  /** By the colours, and by part and location: where its numbers begin in `#kept`. */
+  /** By the colours, and by part and location: where its numbers begin in `#cached`. */
   readonly #starts = new Map<string, Map<number, number>>();
-  readonly #kept: number[] = [];
+  readonly #cached: number[] = [];
 
   constructor(parts: PartStore) {
     this.#parts = parts;
@@ -16,10 +16,10 @@ export class ColouredSignatures {
 
   /** Adds to `sums` how each name occurs in a state. */
   add(ids: Int32Array, colours: Int32Array, sums: Int32Array): void {
-    const kept = this.#kept;
-    if (kept.length > KEPT_MAX) {
+    const cached = this.#cached;
+    if (cached.length > CACHED_MAX) {
       this.#starts.clear();
-      kept.length = 0;
+      cached.length = 0;
     }
     const colouring = colours.join();
     const starts = this.#starts.get(colouring) ?? new Map<number, number>();
@@ -30,10 +30,10 @@ export class ColouredSignatures {
       if (start === undefined) {
         const own = new Int32Array(sums.length);
         this.#parts.signColoured(this.#parts.kindAt[slot], ids[slot], slot, colours, own);
-        start = kept.push(...own) - own.length;
+        start = cached.push(...own) - own.length;
         starts.set(key, start);
       }
-      for (let name = 0; name < sums.length; name++) sums[name] = (sums[name] + kept[start + name]) | 0;
+      for (let name = 0; name < sums.length; name++) sums[name] = (sums[name] + cached[start + name]) | 0;
     }
   }
 }

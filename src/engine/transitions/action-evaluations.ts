@@ -5,7 +5,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/state.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import type { RunOutcome } from "../evaluation/error-places.ts";
-import { type ActionRun, runAction, storing } from "../evaluation/evaluate-spec.ts";
+import { type ActionResult, runAction, storing } from "../evaluation/evaluate-spec.ts";
 import type { EvaluationTree } from "../evaluation/evaluation-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import {
@@ -44,7 +44,7 @@ export interface CompiledOutcome {
   readonly argument: unknown;
 }
 
-export interface Run extends Omit<ActionRun<CompiledOutcome>, "boundsHit"> {
+export interface Run extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
   /** The bounds that the evaluation hit, as bits. */
   readonly boundsHit: number;
   readonly reads: readonly Read[];
@@ -75,15 +75,16 @@ export class ActionEvaluations {
    * Given every run that is made, for the audit. It says what else the run is to be remembered under: reads of the same
    * function under other names, as reads of this state.
    */
-  onEvaluation: ((instance: Instance, message: number, ids: Int32Array, run: Run) => readonly Read[]) | null =
-    null;
+  onEvaluation:
+    | ((instance: Instance, message: number, ids: Int32Array, evaluation: Run) => readonly Read[])
+    | null = null;
   /** Given the ordinal of the action and the reads of every run that is made. */
-  onReads: ((action: number, run: Run) => void) | null = null;
+  onReads: ((action: number, evaluation: Run) => void) | null = null;
   /** Given what an action did that no spec may do; the search then goes on to the end of the level. */
   onSpecError: (action: number, error: RuleError) => void = (_, error) => {
     throw error;
   };
-  readonly runs: EvaluationTree;
+  readonly trees: EvaluationTree;
   protected readonly memory: SharedMemory;
   readonly #slotCount: number;
   readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
@@ -98,7 +99,7 @@ export class ActionEvaluations {
   };
 
   /** `groupsAt`: the position in `memory.tables` of the words of ActionGroups; those of RefusedActions follow. */
-  constructor(model: Model, parts: PartStore, runs: EvaluationTree, memory: SharedMemory, groupsAt: number) {
+  constructor(model: Model, parts: PartStore, trees: EvaluationTree, memory: SharedMemory, groupsAt: number) {
     this.model = model;
     this.parts = parts;
     this.plain = PlainEvaluations.of(model, parts);
@@ -107,7 +108,7 @@ export class ActionEvaluations {
     this.instances = instancesOf(model.actions);
     this.#slotCount = model.slotCount;
     this.groups = new ActionGroups(model, parts, this.instances, memory, groupsAt);
-    this.runs = runs;
+    this.trees = trees;
     const budgets = model.variables.filter((variable) => variable.role === "budget");
     this.boundNames = [...model.bounds.map((b) => b.name), ...budgets.map((b) => b.name)];
     this.boundBit = (name) => 1 << this.boundNames.indexOf(name);
@@ -182,50 +183,52 @@ export class ActionEvaluations {
   }
 
   /** The position of a run in the record of #runs. */
-  run(instance: Instance, message: number, ids: Int32Array): number {
-    const known = this.runs.find(instance.ordinal, message, ids, this.#idAt);
+  evaluate(instance: Instance, message: number, ids: Int32Array): number {
+    const known = this.trees.find(instance.ordinal, message, ids, this.#idAt);
     if (known !== 0) return known;
     try {
-      return this.#runPlainly(instance, ids) ?? this.#runAnew(instance, message, ids);
+      return this.#evaluatePlainly(instance, ids) ?? this.#evaluateObserved(instance, message, ids);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onSpecError(instance.action.ordinal, error);
-      return this.runs.keepApart(recordOf({ outcomes: [], boundsHit: 0, error }, []));
+      return this.trees.addUnmemoized(rowOf({ outcomes: [], boundsHit: 0, error }, []));
     }
   }
 
-  #runPlainly(instance: Instance, ids: Int32Array): number | null {
+  #evaluatePlainly(instance: Instance, ids: Int32Array): number | null {
     const reads: number[] = [];
     const outcomes = this.plain?.action(instance, ids, reads) ?? null;
     if (outcomes === null) return null;
     this.refused.note(instance.action.ordinal, outcomes, 0, false);
     this.groups.noteReads(instance, reads);
-    const record = [outcomes.length, 0, 0, 0, reads.length];
-    for (const read of reads) record.push(read);
+    const rows = [outcomes.length, 0, 0, 0, reads.length];
+    for (const read of reads) rows.push(read);
     for (const steps of outcomes) {
       // Read when the search is over.
       if (steps.length === 0) Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
-      record.push(0, steps.length / 2);
-      for (const word of steps) record.push(word);
+      rows.push(0, steps.length / 2);
+      for (const word of steps) rows.push(word);
     }
-    return this.runs.add(instance.ordinal, -1, (at) => ids[at], record);
+    return this.trees.add(instance.ordinal, -1, (at) => ids[at], rows);
   }
 
-  #runAnew(instance: Instance, message: number, ids: Int32Array): number {
-    const run = this.observe(instance, message, ids);
-    const steps = mapped(run.outcomes, (outcome) => outcome.steps);
-    const limits = run.boundsHit | this.#spentBy(run);
-    this.refused.note(instance.action.ordinal, steps, limits, run.missesMessage);
-    this.onReads?.(instance.action.ordinal, run);
-    const beyond = this.onEvaluation?.(instance, message, ids, run) ?? [];
+  #evaluateObserved(instance: Instance, message: number, ids: Int32Array): number {
+    const evaluation = this.observe(instance, message, ids);
+    const steps = mapped(evaluation.outcomes, (outcome) => outcome.steps);
+    const limits = evaluation.boundsHit | this.#spentBy(evaluation);
+    this.refused.note(instance.action.ordinal, steps, limits, evaluation.missesMessage);
+    this.onReads?.(instance.action.ordinal, evaluation);
+    const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
     const reads = [
-      ...mapped(this.plain === null ? run.reads : wholeReads(run.reads), (read) => this.#numberOf(read, ids)),
+      ...mapped(this.plain === null ? evaluation.reads : wholeReads(evaluation.reads), (read) =>
+        this.#numberOf(read, ids),
+      ),
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
     if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]);
     try {
-      return this.runs.add(instance.ordinal, message, (at) => this.idAt(at, ids), recordOf(run, reads));
+      return this.trees.add(instance.ordinal, message, (at) => this.idAt(at, ids), rowOf(evaluation, reads));
     } catch (error) {
       if (error instanceof NotDeterministicError)
         throw new RuleError(
@@ -275,17 +278,17 @@ export class ActionEvaluations {
         : isReversed
           ? parts.messageReversed(network, message)
           : parts.message(network, message);
-    const run = runAction(instance, received, observed, recorder, (outcome, source) =>
+    const evaluation = runAction(instance, received, observed, recorder, (outcome, source) =>
       this.#compile(instance, outcome, source, ids),
     );
     let boundsHit = 0;
-    for (const bound of run.boundsHit) boundsHit |= this.boundBit(bound.name);
+    for (const bound of evaluation.boundsHit) boundsHit |= this.boundBit(bound.name);
     // The result of several events may depend on their order, and on the variable's value before them.
-    if (run.readsOrder)
-      for (const { steps } of run.outcomes)
+    if (evaluation.readsOrder)
+      for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
-    // Spreading `run` would take a tenth of the time of the whole call.
-    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = run;
+    // Spreading `evaluation` would take a tenth of the time of the whole call.
+    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = evaluation;
     const { reads } = recorder;
     return {
       outcomes,
@@ -355,7 +358,7 @@ export class ActionEvaluations {
         },
       );
     });
-    return { steps, fault, argument: this.values.persisted(action, argument) };
+    return { steps, fault, argument: this.values.withoutProxies(action, argument) };
   }
 }
 
@@ -365,23 +368,23 @@ export class ActionEvaluations {
  */
 function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
   const assigned = new Set<number>();
-  const kept: Operation[] = [];
+  const remaining: Operation[] = [];
   for (const operation of [...operations].reverse()) {
     if (assigned.has(operation.slot)) continue;
     if (operation.code === "assign") assigned.add(operation.slot);
-    kept.push(operation);
+    remaining.push(operation);
   }
-  return kept.reverse();
+  return remaining.reverse();
 }
 
-function recordOf(
+function rowOf(
   { outcomes, boundsHit, error }: Pick<Run, "outcomes" | "boundsHit" | "error">,
   reads: readonly number[],
 ): number[] {
-  const record = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];
+  const rows = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];
   for (const { steps, fault } of outcomes) {
-    record.push(fault === null ? 0 : 1, steps.length / 2);
-    for (const word of steps) record.push(word);
+    rows.push(fault === null ? 0 : 1, steps.length / 2);
+    for (const word of steps) rows.push(word);
   }
-  return record;
+  return rows;
 }

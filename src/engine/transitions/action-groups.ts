@@ -14,7 +14,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { fieldBit, PartViews } from "../parts/part-views.ts";
+import { fieldBit, PartViews } from "../parts/projection.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
@@ -55,7 +55,7 @@ export interface ActionGroup {
   /** The key consists of these locations; location + slotCount for the head of a channel. */
   readonly key: Int32Array;
   /** By position in the key: what it holds of a part, or null for all. */
-  readonly views: readonly (PartViews | null)[];
+  readonly projections: readonly (PartViews | null)[];
   // Sets, as there may be as many groups as locations, and each reads of few.
   /** By location: the fields that are in the key, as bits; all bits for a whole part. Beyond them 1 for a head. */
   readonly known: ReadonlyMap<number, number>;
@@ -131,10 +131,12 @@ export class ActionGroups {
   /** Returns for each earlier group the present one with the same instances and the same key, or null. */
   sameAs(earlier: readonly ActionGroup[]): (ActionGroup | null)[] {
     const byFirst = new Map(this.all.map((group) => [group.instances[0], group]));
-    return earlier.map(({ instances, key, views }) => {
+    return earlier.map(({ instances, key, projections }) => {
       const group = byFirst.get(instances[0]);
       if (group === undefined) return null;
-      return areSame(group.instances, instances) && areSame(group.key, key) && areSame(group.views, views)
+      return areSame(group.instances, instances) &&
+        areSame(group.key, key) &&
+        areSame(group.projections, projections)
         ? group
         : null;
     });
@@ -169,7 +171,7 @@ export class ActionGroups {
         (instance) => this.#keyingOf(instance, this.#publishedAt) !== KEYED.byParts,
       );
       const fields = Array.from(key, (at) => this.#fieldsReadBy(instances, at, this.#publishedAt));
-      const views = Array.from(key, (at, n) =>
+      const projections = Array.from(key, (at, n) =>
         isByFields && at < this.#slotCount && fields[n] >= 0
           ? PartViews.seenBy(this.#parts, this.#parts.kindAt[at], fields[n])
           : null,
@@ -177,20 +179,21 @@ export class ActionGroups {
       const whole = new Set<number>();
       const known = new Map<number, number>();
       key.forEach((at, n) => {
-        known.set(at, views[n] === null ? -1 : fields[n]);
-        if (at >= this.#slotCount || views[n] !== null) return;
+        known.set(at, projections[n] === null ? -1 : fields[n]);
+        if (at >= this.#slotCount || projections[n] !== null) return;
         whole.add(at);
         known.set(at + this.#slotCount, 1);
       });
       const before = old[ordinal];
-      const same = before !== undefined && areSame(before.key, key) && areSame(before.views, views);
+      const same =
+        before !== undefined && areSame(before.key, key) && areSame(before.projections, projections);
       const link = instances[0].slot;
       return {
         ordinal,
         instances,
         link: instances.every(({ slot }) => slot === link) ? link : -1,
         key,
-        views,
+        projections,
         known,
         whole,
         lookups: same ? before.lookups : 0,

@@ -64,12 +64,12 @@ export class EntryTable {
   /** Makes the index anew. `groups`: by the ordinal that an entry has, its group from now on; null to forget it. */
   reindex(groups: readonly (ActionGroup | null)[], slots = this.slots): void {
     const { effectIndex, effects } = this.#memory;
-    const kept = effectIndex.slice(0, this.#header[HEADER.slots]);
+    const old = effectIndex.slice(0, this.#header[HEADER.slots]);
     effectIndex.fill(0, 0, slots);
     const mask = slots - 1;
     let count = 0;
-    for (let slot = 0; slot < kept.length; slot++) {
-      const entry = kept[slot];
+    for (let slot = 0; slot < old.length; slot++) {
+      const entry = old[slot];
       const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]]!;
       if (group === null) continue;
       effects[entry + ENTRY_GROUP] = group.ordinal;

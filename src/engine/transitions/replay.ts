@@ -1,5 +1,5 @@
 /** Computes the successors of single states without cached transitions: for traces, liveness and terminal states. */
-import { RUN } from "../evaluation/evaluation-tree.ts";
+import { EVALUATION } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
@@ -38,11 +38,11 @@ export class Replay {
 
   /** The same, observed once where they are remembered: by one worker, for long. */
   knownRunsOf(instance: Instance, ids: Int32Array): Run[] {
-    const version = this.#actions.runs.version;
+    const version = this.#actions.trees.version;
     if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
     this.#observedVersion = version;
     return this.#actions.messagesFor(instance, ids).map((message) => {
-      const at = this.#actions.run(instance, message, ids);
+      const at = this.#actions.evaluate(instance, message, ids);
       const known = this.#observed.get(at) ?? this.#actions.observe(instance, message, ids);
       if (at !== 0) this.#observed.set(at, known);
       return known;
@@ -51,14 +51,14 @@ export class Replay {
 
   /** The successors by an instance that receives nothing, from its remembered run; null if it throws. */
   knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
-    const run = this.#actions.run(instance, -1, ids);
-    const { record } = this.#actions.runs;
-    if (record[run + RUN.error] !== 0) return null;
+    const evaluation = this.#actions.evaluate(instance, -1, ids);
+    const { rows } = this.#actions.trees;
+    if (rows[evaluation + EVALUATION.error] !== 0) return null;
     const found: Int32Array[] = [];
-    let at = run + RUN.reads + record[run + RUN.readCount];
-    for (let left = record[run + RUN.outcomes]; left > 0; left--) {
-      const end = at + 2 + 2 * record[at + 1];
-      const to = this.applyTo(record.subarray(at + 2, end), ids);
+    let at = evaluation + EVALUATION.reads + rows[evaluation + EVALUATION.readCount];
+    for (let left = rows[evaluation + EVALUATION.outcomes]; left > 0; left--) {
+      const end = at + 2 + 2 * rows[at + 1];
+      const to = this.applyTo(rows.subarray(at + 2, end), ids);
       if (to !== null) found.push(to);
       at = end;
     }
@@ -69,8 +69,8 @@ export class Replay {
   successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
     const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
     for (const instance of this.#actions.instances)
-      for (const run of this.#actions.runsOf(instance, ids))
-        for (const outcome of run.outcomes) {
+      for (const evaluation of this.#actions.runsOf(instance, ids))
+        for (const outcome of evaluation.outcomes) {
           const to = this.applyTo(outcome.steps, ids);
           if (to !== null) found.push({ instance, outcome, to });
         }
@@ -108,13 +108,13 @@ export class Replay {
       this.#lastCut = at;
       const instance = this.#actions.instances[at];
       for (const message of this.#actions.messagesFor(instance, ids)) {
-        const run = this.#actions.run(instance, message, ids);
-        const { record } = this.#actions.runs;
-        if (record[run + RUN.boundsHit] !== 0) return "bounds";
-        let next = run + RUN.reads + record[run + RUN.readCount];
-        for (let n = record[run + RUN.outcomes]; n > 0; n--) {
-          const stepsEnd = next + 2 + 2 * record[next + 1];
-          const short = this.#budgetsShort(record, next + 2, stepsEnd, ids);
+        const evaluation = this.#actions.evaluate(instance, message, ids);
+        const { rows } = this.#actions.trees;
+        if (rows[evaluation + EVALUATION.boundsHit] !== 0) return "bounds";
+        let next = evaluation + EVALUATION.reads + rows[evaluation + EVALUATION.readCount];
+        for (let n = rows[evaluation + EVALUATION.outcomes]; n > 0; n--) {
+          const stepsEnd = next + 2 + 2 * rows[next + 1];
+          const short = this.#budgetsShort(rows, next + 2, stepsEnd, ids);
           if (short === "bounds") return short;
           byFaults ||= short === "faults";
           if (byFaults && isByFaultsAtMost) return "faults";
@@ -140,14 +140,14 @@ export class Replay {
   }
 
   /** Which budgets an outcome needs more of, if it is possible but for them; faults, if any of them is one of faults. */
-  #budgetsShort(record: Int32Array, start: number, end: number, ids: Int32Array): Limit {
+  #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
     const to = this.#after;
     let short: Limit = "nothing";
     let mayRefuse = false;
-    for (let n = start; n < end; n += 2) to[record[n]] = ids[record[n]];
+    for (let n = start; n < end; n += 2) to[rows[n]] = ids[rows[n]];
     for (let n = start; n < end; n += 2) {
-      const slot = record[n];
-      const code = record[n + 1];
+      const slot = rows[n];
+      const code = rows[n + 1];
       if (this.#actions.isBudget[slot] === 0) {
         mayRefuse ||= code >= 0 && this.#actions.parts.operations.mayRefuse(code);
         continue;
@@ -159,9 +159,9 @@ export class Replay {
     }
     if (short === "nothing" || !mayRefuse) return short;
     for (let n = start; n < end; n += 2) {
-      const slot = record[n];
+      const slot = rows[n];
       if (this.#actions.isBudget[slot] === 1) continue;
-      const result = this.#applyStep(record[n + 1], to[slot]);
+      const result = this.#applyStep(rows[n + 1], to[slot]);
       if (result === NOT_POSSIBLE) return "nothing";
       to[slot] = result;
     }

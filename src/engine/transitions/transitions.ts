@@ -17,7 +17,7 @@
 
 import type { Model } from "../../spec/model/model.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
-import { type EvaluationTree, RUN } from "../evaluation/evaluation-tree.ts";
+import { EVALUATION, type EvaluationTree } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
@@ -110,14 +110,14 @@ export class Transitions extends ActionEvaluations {
     parts: PartStore,
     checks: Checks,
     ignored: IgnoredMessages,
-    runs: EvaluationTree,
+    trees: EvaluationTree,
     memory: SharedMemory,
     tablesAt: number,
     worker: number,
     workers: number,
   ) {
     const count = bitsCount(model);
-    super(model, parts, runs, memory, tablesAt + 2 * count);
+    super(model, parts, trees, memory, tablesAt + 2 * count);
     this.entries = new EntryTable(memory, worker, workers);
     this.replay = new Replay(this, ignored);
     this.#checks = checks;
@@ -190,7 +190,7 @@ export class Transitions extends ActionEvaluations {
     return (
       this.entries.needsResizing ||
       this.operations.needsResizing ||
-      this.runs.needsResizing ||
+      this.trees.needsResizing ||
       control[CONTROL.groupsGrew] === 1 ||
       control[CONTROL.layoutOverflow] === 1
     );
@@ -219,11 +219,11 @@ export class Transitions extends ActionEvaluations {
   }
 
   /** Returns word `n` of a group's key for a state whose parts are `ids`. */
-  #keyAt({ key, views }: ActionGroup, n: number, ids: Int32Array): number {
+  #keyAt({ key, projections }: ActionGroup, n: number, ids: Int32Array): number {
     const at = key[n];
     if (at >= this.#slotCount) return this.idAt(at, ids);
-    const view = views[n]!;
-    return view === null ? ids[at] : view.of(ids[at]);
+    const projection = projections[n]!;
+    return projection === null ? ids[at] : projection.of(ids[at]);
   }
 
   /** The slots of the index of entries, less one. */
@@ -277,7 +277,7 @@ export class Transitions extends ActionEvaluations {
         this.#noteIncomplete();
       }
       for (const message of this.messagesFor(instance, ids))
-        this.#addRun(group, instance, this.run(instance, message, ids), ids);
+        this.#addEvaluation(group, instance, this.evaluate(instance, message, ids), ids);
     }
     if (words[ENTRY_EFFECTS] === 0 && words[ENTRY_BOUNDS_HIT] === 0)
       words[ENTRY_DISABLED_BY] = this.#onlyRead + 1;
@@ -296,30 +296,30 @@ export class Transitions extends ActionEvaluations {
   }
 
   /** Appends the effects of a run, whose record was found or made last, to the entry under construction. */
-  #addRun(group: ActionGroup, instance: Instance, run: number, ids: Int32Array): void {
+  #addEvaluation(group: ActionGroup, instance: Instance, evaluation: number, ids: Int32Array): void {
     const words = this.#words;
-    const { record } = this.runs;
-    let at = run + RUN.reads;
-    const readsEnd = at + record[run + RUN.readCount];
+    const { rows } = this.trees;
+    let at = evaluation + EVALUATION.reads;
+    const readsEnd = at + rows[evaluation + EVALUATION.readCount];
     // Whether an outcome is possible depends on what it changes, too.
-    if (record[run + RUN.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
+    if (rows[evaluation + EVALUATION.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
-      this.#noteOnlyRead((record[read] & (BEYOND - 1)) % this.#slotCount);
-    if (record[run + RUN.knownAt] !== this.#groupVersion + 1) {
-      while (at < readsEnd && this.groups.isKnown(group, record[at])) at++;
+      this.#noteOnlyRead((rows[read] & (BEYOND - 1)) % this.#slotCount);
+    if (rows[evaluation + EVALUATION.knownAt] !== this.#groupVersion + 1) {
+      while (at < readsEnd && this.groups.isKnown(group, rows[at])) at++;
       // Every worker writes the same word here.
-      if (at === readsEnd) record[run + RUN.knownAt] = this.#groupVersion + 1;
+      if (at === readsEnd) rows[evaluation + EVALUATION.knownAt] = this.#groupVersion + 1;
       else this.#noteIncomplete();
     }
-    words[ENTRY_BOUNDS_HIT] |= record[run + RUN.boundsHit];
-    if (record[run + RUN.error] === 1) {
+    words[ENTRY_BOUNDS_HIT] |= rows[evaluation + EVALUATION.boundsHit];
+    if (rows[evaluation + EVALUATION.error] === 1) {
       this.#writeWithoutSuccessor(instance.action.ordinal | ERROR_FLAG, []);
       return;
     }
     at = readsEnd;
-    for (let n = record[run + RUN.outcomes]; n > 0; n--) {
-      const stepsEnd = at + 2 + 2 * record[at + 1];
-      this.#addEffect(group, instance, record, at, stepsEnd, ids);
+    for (let n = rows[evaluation + EVALUATION.outcomes]; n > 0; n--) {
+      const stepsEnd = at + 2 + 2 * rows[at + 1];
+      this.#addEffect(group, instance, rows, at, stepsEnd, ids);
       at = stepsEnd;
     }
   }
@@ -331,11 +331,11 @@ export class Transitions extends ActionEvaluations {
     return receive.network.role === "channel" ? instance.slot + this.#slotCount : instance.slot;
   }
 
-  /** Appends the effect of the outcome that stands in `record` from `at` on to the entry under construction. */
+  /** Appends the effect of the outcome that stands in `rows` from `at` on to the entry under construction. */
   #addEffect(
     group: ActionGroup,
     instance: Instance,
-    record: Int32Array,
+    rows: Int32Array,
     at: number,
     end: number,
     ids: Int32Array,
@@ -348,8 +348,8 @@ export class Transitions extends ActionEvaluations {
     let refused = 0;
     let possible = true;
     for (let n = at + 2; n < end; n += 2) {
-      const slot = record[n];
-      const code = record[n + 1];
+      const slot = rows[n];
+      const code = rows[n + 1];
       if (!group.whole.has(slot)) {
         // The part is not in the key: leave the operation for the search to apply.
         const operation = code >= 0 ? code : this.parts.internOperationWords(slot, ASSIGN, -1 - code);
@@ -373,13 +373,13 @@ export class Transitions extends ActionEvaluations {
     }
     const flags =
       instance.action.ordinal |
-      (record[at] === 1 ? FAULT_FLAG : 0) |
+      (rows[at] === 1 ? FAULT_FLAG : 0) |
       (budgets.length === 2 ? ONE_BUDGET_FLAG : 0);
     for (const pair of others) budgets.push(pair);
     const { linksAt } = this.#ignored;
     for (let n = at + 2; n < end; n += 2)
-      if (linksAt[record[n]].length > 0 && (n === at + 2 || record[n] !== record[n - 2]))
-        budgets.push(record[n], DROP_IGNORED);
+      if (linksAt[rows[n]].length > 0 && (n === at + 2 || rows[n] !== rows[n - 2]))
+        budgets.push(rows[n], DROP_IGNORED);
     this.#writeEffect(instance, flags, ids, budgets);
   }
 
@@ -439,8 +439,8 @@ export class Transitions extends ActionEvaluations {
     const { parts } = this;
     const kind = parts.kindAt[slot];
     const arena = this.memory.arena;
-    const from = parts.rowsOf(kind, before, slot);
-    const to = parts.rowsOf(kind, after, slot);
+    const from = parts.signaturesAt(kind, before, slot);
+    const to = parts.signaturesAt(kind, after, slot);
     for (let name = 0; name < this.#nameCount; name++)
       sums[base + name] = (sums[base + name] + arena[to + name] - arena[from + name]) | 0;
   }

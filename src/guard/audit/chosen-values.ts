@@ -7,7 +7,7 @@
  */
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import { PartViews } from "../../engine/parts/part-views.ts";
+import { PartViews } from "../../engine/parts/projection.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { locateMessage } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";

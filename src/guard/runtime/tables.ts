@@ -3,7 +3,7 @@
  * compared as `===` compares it (engine/identity/comparisons.ts). All other keys work as they do natively.
  */
 import { hash } from "immutable";
-import { holdsView } from "../../engine/evaluation/record-view.ts";
+import { holdsView } from "../../engine/evaluation/record-proxy.ts";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";

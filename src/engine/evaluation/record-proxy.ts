@@ -31,25 +31,25 @@ export interface FieldReader {
 const NO_CHANGES: ReadonlyMap<string, unknown> = new Map();
 
 /** The object behind a proxy. It has the record's type, and knows the view. */
-type Target = new (view: RecordView) => { readonly view: RecordView };
+type Target = new (proxy: RecordProxy) => { readonly proxy: RecordProxy };
 
 const targets = new WeakMap<RecordType, Target>();
 
 /** Under this name a proxy gives its view. A WeakMap of all views would keep the garbage collector busy. */
-const VIEW = Symbol("the view behind a record");
+const PROXY = Symbol("the view behind a record");
 
 function targetOf(type: RecordType): Target {
   let target = targets.get(type);
   if (target === undefined) {
     target = class {
-      readonly view: RecordView;
-      constructor(view: RecordView) {
-        this.view = view;
+      readonly proxy: RecordProxy;
+      constructor(proxy: RecordProxy) {
+        this.proxy = proxy;
       }
     };
     // Node.js looks for this method when it prints a value, and calls it for the proxy.
     function inspect(this: object): AnyRecord {
-      return viewOf(this)!.peek();
+      return proxyOf(this)!.peek();
     }
     Object.defineProperty(target.prototype, INSPECT, { value: inspect });
     Object.setPrototypeOf(target.prototype, type.sample);
@@ -59,12 +59,12 @@ function targetOf(type: RecordType): Target {
 }
 
 /** Returns the view behind a record; undefined for other values. */
-export function viewOf(value: unknown): RecordView | undefined {
-  const view = value instanceof ImmutableRecord ? (value as { [VIEW]?: RecordView })[VIEW] : undefined;
-  return view?.record === value ? view : undefined;
+export function proxyOf(value: unknown): RecordProxy | undefined {
+  const proxy = value instanceof ImmutableRecord ? (value as { [PROXY]?: RecordProxy })[PROXY] : undefined;
+  return proxy?.record === value ? proxy : undefined;
 }
 
-export class RecordView implements ProxyHandler<object> {
+export class RecordProxy implements ProxyHandler<object> {
   readonly reader: FieldReader;
   readonly slot: number;
   readonly type: RecordType;
@@ -91,7 +91,7 @@ export class RecordView implements ProxyHandler<object> {
   }
 
   get(_target: object, key: string | symbol): unknown {
-    if (key === VIEW) return this;
+    if (key === PROXY) return this;
     const { sample, fieldSet } = this.type;
     if (typeof key === "string") {
       if (fieldSet.has(key)) return this.#field(key);
@@ -211,7 +211,7 @@ export class RecordView implements ProxyHandler<object> {
     // value.
     for (const [field, value] of fields)
       if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
-    return new RecordView(this.reader, this.slot, this.type, changed, this.record).record;
+    return new RecordProxy(this.reader, this.slot, this.type, changed, this.record).record;
   }
 
   #changedByPath(method: string, path: readonly unknown[], given: readonly unknown[]): unknown {
@@ -238,7 +238,7 @@ export class RecordView implements ProxyHandler<object> {
 
 /** Whether a value is a view of a record, or holds one. */
 export function holdsView(value: unknown): boolean {
-  if (viewOf(value) !== undefined) return true;
+  if (proxyOf(value) !== undefined) return true;
   if (isValueObject(value)) return Object.values(value).some(holdsView);
   if (isRecord(value)) return value.toSeq().some(holdsView);
   return (

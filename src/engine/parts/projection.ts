@@ -52,7 +52,7 @@ export class PartViews {
 
   #number(part: number): number {
     this.#numbers = withRoomFor(this.#numbers, part);
-    const number = this.#parts.internView(this.#kind, part, this.positions!);
+    const number = this.#parts.internProjection(this.#kind, part, this.positions!);
     this.#numbers[part] = number + 1;
     return number;
   }

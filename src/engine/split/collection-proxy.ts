@@ -39,7 +39,7 @@ type AnySet = ImmutableSet<unknown>;
 
 const CONTENT = Symbol("the content of a view");
 
-interface View {
+interface CollectionProxy {
   readonly [CONTENT]: Content;
 }
 
@@ -74,7 +74,7 @@ class Content {
   }
 
   with(changes: readonly KeyChange[]): unknown {
-    return collectionView(this.split, this.reader, [...this.changes, ...changes]);
+    return collectionProxy(this.split, this.reader, [...this.changes, ...changes]);
   }
 }
 
@@ -146,50 +146,50 @@ function prototypeFor(library: object, field: string, methods: Readonly<Record<s
       all.map(([name, method]) => [
         name,
         {
-          value(this: View, ...given: unknown[]): unknown {
+          value(this: CollectionProxy, ...given: unknown[]): unknown {
             return method(this[CONTENT], given) ?? Reflect.apply(Reflect.get(library, name), this, given);
           },
         },
       ]),
     ),
     size: {
-      get(this: View): number {
+      get(this: CollectionProxy): number {
         return this[CONTENT].size;
       },
     },
     [field]: {
-      get(this: View): unknown {
+      get(this: CollectionProxy): unknown {
         return Reflect.get(this[CONTENT].whole, field);
       },
     },
     [INSPECT]: {
-      value(this: View): unknown {
+      value(this: CollectionProxy): unknown {
         return this[CONTENT].whole;
       },
     },
   });
 }
 
-const SET_VIEW = prototypeFor(ImmutableSet.prototype, "_map", SET_METHODS);
-const MAP_VIEW = Object.defineProperty(prototypeFor(ImmutableMap.prototype, "_root", MAP_METHODS), "get", {
-  value(this: View, key: unknown, otherwise: unknown): unknown {
+const SET_PROXY = prototypeFor(ImmutableSet.prototype, "_map", SET_METHODS);
+const MAP_PROXY = Object.defineProperty(prototypeFor(ImmutableMap.prototype, "_root", MAP_METHODS), "get", {
+  value(this: CollectionProxy, key: unknown, otherwise: unknown): unknown {
     const entry = this[CONTENT].entry(key);
     return entry === null ? otherwise : entry.value;
   },
 });
 
-export function collectionView(
+export function collectionProxy(
   split: SplitCollection,
   reader: PartReader,
   changes: readonly KeyChange[] = [],
 ): unknown {
-  const view = Object.create(split.isMap ? MAP_VIEW : SET_VIEW);
-  view[CONTENT] = new Content(split, reader, changes);
-  return view;
+  const proxy = Object.create(split.isMap ? MAP_PROXY : SET_PROXY);
+  proxy[CONTENT] = new Content(split, reader, changes);
+  return proxy;
 }
 
 function contentOf(value: unknown): Content | undefined {
-  return value instanceof Collection ? (value as Partial<View>)[CONTENT] : undefined;
+  return value instanceof Collection ? (value as Partial<CollectionProxy>)[CONTENT] : undefined;
 }
 
 /** Returns the collection of which a value is a view without changes, or null. */
