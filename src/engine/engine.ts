@@ -1,7 +1,6 @@
 /**
- * A model as a search sees it: parts, remembered runs, checks, transitions and findings over one shared memory. Each
- * worker, or process of a cluster, has one. It decides nothing: which states are expanded, and when tables get more
- * room, is up to the search.
+ * Connects the parts, checks, transitions and findings of a model over one shared memory. Each worker or cluster
+ * process has one Engine. The search, not the Engine, decides which states to expand and when tables grow.
  */
 
 import type { Model } from "../spec/model/model.ts";
@@ -22,7 +21,6 @@ import { CONTROL, type SharedMemory } from "./store/memory.ts";
 import { ScalarsetMembers } from "./symmetry/permutation.ts";
 import { Transitions } from "./transitions/transitions.ts";
 
-/** Options of a search that concern its tables. */
 export interface EngineOptions {
   readonly symmetry: boolean;
   /** Names of the properties that are checked; null for all. */
@@ -43,8 +41,8 @@ export class Engine {
   readonly wholeReads: WholeReads;
   readonly space: StateSpace;
   /**
-   * Where the findings begin in `memory.tables`; and the first word there, and the first root of the decision tree,
-   * that the engine leaves to others.
+   * The offset of the findings in `memory.tables`; then the first word there, and the first decision tree root, that
+   * the engine leaves free for its callers.
    */
   readonly findingsAt: number;
   readonly spareTables: number;
@@ -52,7 +50,6 @@ export class Engine {
   readonly #selected: EngineOptions["properties"];
   #ignoreWatch: IgnoreWatch | null = null;
 
-  /** Words of `memory.tables` up to `spareTables`. */
   static tableWords(model: Model): number {
     return (
       Checks.tableWords(model) +
@@ -63,7 +60,7 @@ export class Engine {
     );
   }
 
-  /** Words of `memory.tree` up to and with `spareRoot`. */
+  /** Returns the words of `memory.tree` that the roots take, `spareRoot` included. */
   static rootWords(model: Model): number {
     return DecisionTree.rootWords(spareRootOf(model));
   }
@@ -112,7 +109,7 @@ export class Engine {
     return reads;
   }
 
-  /** Empties all tables for a search that begins. `slots`: initial size of each index of states. Serial. */
+  /** Empties all tables for a new search. `slots`: the initial size of each state index. Serial section only. */
   begin(slots: number): void {
     const { transitions, space, parts, memory } = this;
     memory.control[CONTROL.chunk] = 1;
@@ -125,16 +122,14 @@ export class Engine {
     this.forgetRuns();
   }
 
-  /** Forgets the effects of the spec's functions, so that they are called again. Serial. */
+  /** Clears all memoized results, so that the spec's functions are called again. Runs in the serial section. */
   forgetRuns(): void {
     this.transitions.entries.reset();
     this.transitions.resetOperations();
     this.tree.reset();
   }
 
-  /**
-   * If properties have read more since: forgets effects, as they know too few of the checks that they concern. Serial.
-   */
+  /** Clears cached effects if checks have made new reads, as their masks of checks are stale. Serial section only. */
   forgetOutdated(): void {
     const { control } = this.memory;
     if (control[CONTROL.readsGrew] === 0) return;
@@ -143,7 +138,7 @@ export class Engine {
     this.transitions.resetOperations();
   }
 
-  /** Updates what this worker keeps of the tables, after other workers or a serial section have changed them. */
+  /** Reloads this worker's copies of shared values after other workers or a serial section have changed them. */
   refresh(): void {
     this.parts.refresh();
     this.tree.refresh();
@@ -151,16 +146,16 @@ export class Engine {
     this.space.refresh();
   }
 
-  /** Has `specErrors` note each rule that a function of the spec breaks, and each reason to switch `m.ignore` off. */
+  /** Routes spec errors, and reasons to switch `m.ignore` off, to `specErrors`. */
   noteSpecErrors(specErrors: SpecErrors): void {
     const { length } = this.model.actions;
     this.transitions.onSpecError = (action, error) => specErrors.note(2 * action, error);
     this.checks.onSpecError = ({ ordinal }, error) => specErrors.note(2 * (length + ordinal), error);
-    // No variable of such a model is split, so nothing else listens to reads.
+    // A model with `m.ignore` has no split variables, so the `onReads` hooks are free.
     if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, specErrors, this.#selected);
   }
 
-  /** Serial, when states have been expanded; see IgnoreWatch.checkSteps. */
+  /** Runs in the serial section, after states have been expanded; see IgnoreWatch.checkSteps. */
   checkIgnoredSteps(): void {
     this.#ignoreWatch?.checkSteps();
   }

@@ -1,4 +1,4 @@
-/** Values in ITF's encoding (Apalache ADR-015), with plain numbers and model values by name. */
+/** Converts values to ITF (Apalache ADR-015), with plain numbers and with model values by name. */
 import { isCollection, isList, isMap, isRecord, isSet } from "immutable";
 import { isId, nameOfId } from "../spec/values/ids.ts";
 import { Unordered } from "../spec/values/unordered.ts";
@@ -7,7 +7,7 @@ type Itf = null | boolean | number | string | readonly Itf[] | { readonly [field
 
 export function toItf(value: unknown): Itf {
   if (value === null) return null;
-  // Not null: two states may differ in this alone.
+  // `undefined` must not become null, because two states may differ only in that.
   if (value === undefined) return { "#unserializable": "undefined" };
   if (typeof value === "boolean" || typeof value === "number" || typeof value === "string") return value;
   if (typeof value === "bigint") return { "#bigint": value.toString() };
@@ -31,7 +31,7 @@ function byText(a: unknown, b: unknown): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** A value in one line, for the arguments of an action: `n1`, `3`, `{n1, n2}`. */
+/** Formats the argument of an action on one line: `n1`, `3`, `{n1, n2}`. */
 export function toItfName(value: unknown): string {
   if (value === undefined) return "undefined";
   if (isId(value)) return nameOfId(value);

@@ -1,7 +1,4 @@
-/**
- * A set of keys for one thread. All keys have the same number of integers, none of them negative. A set that has
- * reached its largest size forgets all keys.
- */
+/** A single-threaded set of fixed-length keys of non-negative integers. At its largest size it drops all keys. */
 const WORDS_MIN = 2 ** 10;
 const WORDS_MAX = 2 ** 23;
 
@@ -13,12 +10,11 @@ export class KeySet {
 
   constructor(length: number) {
     this.#length = length;
-    // There is at least one place, however long the keys are.
+    // The table has room for at least one key, however long the keys are.
     this.#mask = 2 ** Math.max(0, Math.floor(Math.log2(WORDS_MIN / length))) - 1;
     this.#words = new Int32Array((this.#mask + 1) * length);
   }
 
-  /** Returns the hash of the key that begins at `keys[from]`. */
   hashOf(keys: Int32Array, from: number): number {
     let hash = 0;
     for (let n = 0; n < this.#length; n++)
@@ -27,15 +23,12 @@ export class KeySet {
     return hash ^ (hash >>> 13);
   }
 
-  /** Reads where a look-up will begin, so that the processor has it in its cache. */
+  /** Prefetches the word at which a look-up will start. */
   firstWordAt(hash: number): number {
     return this.#words[(hash & this.#mask) * this.#length];
   }
 
-  /**
-   * Returns the position of a key, or of the empty place where it belongs. The first word of a key is stored plus 1,
-   * because 0 marks an empty place.
-   */
+  /** Returns the position of a key, or of the free place for it. 0 marks a free place, so word 0 is stored plus 1. */
   #find(keys: Int32Array, from: number, hash: number): number {
     const words = this.#words;
     const length = this.#length;

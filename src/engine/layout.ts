@@ -1,66 +1,62 @@
 /**
- * The layout of a state: which bits of which word hold the id of the part at each location.
+ * The layout of a state vector: which bits of which 31-bit word hold the part id of each slot.
  *
- * A state is a vector of words of 31 bits. Every part kind has a number of bits for its ids; the parts of
- * one node stand next to each other, in one word if they fit, because states that differ in other nodes
- * then share pairs of words. Links of a network have none while no message has been on them; those from nodes to
- * themselves are told apart from the others, as most protocols never use them. When a kind outgrows its bits, a new
- * layout is made at a barrier and the stored states are encoded anew. The layout follows from the bits alone, so workers
- * compute it themselves.
+ * Each state variable has a bit width. The slots of one node are adjacent, in one word if they fit, so that states that
+ * differ in other nodes share pairs of words. A network's links have width 0 until they carry a message; links from a
+ * node to itself have their own width, as most protocols never use them. When ids outgrow a width, a barrier makes a
+ * new layout and re-encodes all states. The layout depends only on the widths, so each worker computes it.
  */
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 
 const WORD_BITS = 31;
 
-/** Bits that a part kind begins with. */
+/** The initial bit width of a state variable. */
 const FIRST_BITS = 6;
 
 export interface Layout {
   readonly wordCount: number;
-  /** By location. */
+  /** These three are indexed by slot. */
   readonly wordOf: Int32Array;
   readonly shiftOf: Int32Array;
   readonly maskOf: Int32Array;
 }
 
-/** Where the bits of a kind stand: those of a network's links between different nodes, and of all else. */
+/** Returns the index of a slot's bit width. A network's links between different nodes have a width of their own. */
 export function bitsAt(variable: StateVariable, slot: number): number {
   if (variable.rules === null) return 2 * variable.ordinal;
   const [from, to] = variable.ownersAt(slot);
   return 2 * variable.ordinal + (from === to ? 0 : 1);
 }
 
-/** How many numbers of bits there are: two for each kind. */
+/** Returns the number of bit widths: two for each state variable. */
 export function bitsCount(model: Model): number {
   return 2 * model.variables.length;
 }
 
-/** Bits to begin with. */
 export function initialBits(model: Model): number[] {
   return model.variables.flatMap((variable) => {
     if (variable.rules !== null) return [0, 0];
-    // A model of TLA+ has many parts, most of them with few values.
+    // A TLA+ model has many slots, most of them with few values.
     if (model.frontEnd !== null) return [2, 0];
     return [isSmallBudget(variable) ? Math.ceil(Math.log2(Math.max(2, variable.limit + 1))) : FIRST_BITS, 0];
   });
 }
 
-/** Of a budget all values are known: a small one needs no more bits than it begins with. */
+/** All values of a budget are known in advance, so a small budget never outgrows its initial width. */
 function isSmallBudget({ role, limit }: StateVariable): boolean {
   return role === "budget" && limit < 2 ** FIRST_BITS;
 }
 
-/** A kind is too narrow when more than this share of its ids is in use. */
+/** A bit width is too narrow when more than this share of its ids is in use. */
 const FULL = 0.9;
 
-/** Spare bits that a kind is given when they do not cost a word. */
+/** The most spare bits that a width gets, as long as they add no word to the state. */
 const SPARE_MAX = 3;
 
 /**
- * Bits for the next layout, into `bits`: as few as each kind needs, at least as many as before, and then spare
- * ones for the kinds with most parts as long as the states do not get longer by it. `used` says which numbers of bits
- * are needed at all. False if nothing changed.
+ * Updates `bits` if a width is too narrow, and returns whether it did. Each variable gets the bits that it needs. Spare
+ * bits then go to the variables with the most parts, unless they add a word. `used` flags the widths in use.
  */
 export function growBits(
   model: Model,
@@ -74,7 +70,7 @@ export function growBits(
   const isNarrow = (at: number): boolean =>
     (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at] * FULL;
   if (!bits.some((_, at) => isNarrow(at) && before[at] < WORD_BITS)) return false;
-  // Spare bits given earlier may be in the way now: begin again from what is needed.
+  // Earlier spare bits may be needed elsewhere now, so start again from the minimum.
   for (let at = 0; at < bits.length; at++) {
     const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at)));
     bits[at] = isKnown(at)
@@ -114,7 +110,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   const place = (unit: readonly number[], firstWord = 0): void => {
     const size = unit.reduce((sum, slot) => sum + widths[slot], 0);
     if (size > WORD_BITS) {
-      // Words of its own, so that states that differ in other nodes share them.
+      // Give the unit words of its own, so that states that differ in other nodes share them.
       const own = used.length;
       for (const slot of unit) place([slot], own);
       return;
@@ -132,7 +128,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   return { wordCount: Math.max(2, used.length), wordOf, shiftOf, maskOf };
 }
 
-/** A layout as words: how many words a state has, and for each location its word, its first bit there, and its mask. */
+/** Serializes a layout: the word count of a state, then the word, shift and mask of each slot. */
 export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: Layout): number[] {
   return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at], maskOf[at]]).flat()];
 }
@@ -141,13 +137,13 @@ export function placesWords(slotCount: number): number {
   return 1 + 3 * slotCount;
 }
 
-/** The layout that `placesOf` gave. */
+/** The inverse of `placesOf`. */
 export function layoutIn([wordCount, ...places]: readonly number[]): Layout {
   const column = (at: number): Int32Array => Int32Array.from(places.filter((_, n) => n % 3 === at));
   return { wordCount: wordCount, wordOf: column(0), shiftOf: column(1), maskOf: column(2) };
 }
 
-/** Locations that belong together: what one node owns, then the global parts. */
+/** Returns the groups of slots to place together: the slots of each node, then the global slots. */
 function unitsOf(model: Model): number[][] {
   const byOwner = new Map<string, number[]>();
   const global: number[] = [];

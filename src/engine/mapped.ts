@@ -1,6 +1,6 @@
 /**
- * As `items.map`, for arrays that each run of a spec's function makes. That method returns another kind of array once V8 has
- * compiled its caller, and every function that was compiled for the first kind is then compiled again.
+ * Like `items.map`, for arrays that every evaluation creates. The built-in method returns another kind of array once V8
+ * has optimized its caller, which deoptimizes every function that was compiled for the first kind.
  */
 export function mapped<T, Made>(items: readonly T[], make: (item: T) => Made): Made[] {
   const made: Made[] = [];

@@ -1,13 +1,10 @@
 /**
- * Every search sees states with their successors, a batch at a time.
+ * Expands a range of stored states into batches of successors, and hands each batch to a pass. Each worker has one.
  *
- * One per worker. It takes states from a range, looks up their effects, and makes successors in a batch, which a pass then
- * works off: breadth-first search stores them, others look them up. A pass goes through the batch in stages, so that
- * the cache misses of many successors overlap. A batch is all or nothing: when a part's id does not fit the layout, or a
- * table has no room for what is new, the states of the batch are kept for after the barrier and nothing has happened.
- *
- * A search knows nothing of trees, words and parts. For each successor it has the state that it comes from, the action,
- * and its representative.
+ * Breadth-first search stores the successors, and other passes look them up. For each successor a pass sees the parent,
+ * the action and the representative; it need not know about trees, words or parts. A batch is processed in stages, so
+ * that cache misses overlap. A batch is atomic: if a part id does not fit the layout or a table is full, its states are
+ * deferred until after the next barrier, and nothing is stored or counted.
  */
 import type { Model } from "../spec/model/model.ts";
 import type { IgnoredMessages } from "./ignore/ignored.ts";
@@ -23,41 +20,41 @@ import { Canonicalizer } from "./symmetry/canonicalizer.ts";
 import { ACTION_MASK, FAULT_FLAG } from "./transitions/entry-layout.ts";
 import type { Transitions } from "./transitions/transitions.ts";
 
-/** No state, and no state that was wanted before. */
+/** Means "no state". It differs from every state id and from every ~id. */
 const NONE = -(2 ** 31);
 
-/** A pass works off the states of a range and their successors. */
+/** A pass consumes the states of a range and their successors. */
 export interface Pass extends LoopEvents {
-  /** Whether the pass stores successors and asks nothing of those that were stored before; it then gets no representative of some. */
+  /** Set if the pass only stores successors. Recently stored successors then get no representative. */
   readonly skipsKnown?: true;
   /**
-   * Whether a state is expanded. All are, if it is left out. `isKnown`: it was wanted before, in a batch that was put off,
-   * or is from `next`. Its slot, if it is wanted, will be `parentCount`.
+   * Whether to expand a state; the default is true. `isKnown`: the state was accepted before in a deferred batch, or
+   * comes from `next`. An accepted state gets the index `parentCount` in the batch.
    */
   readonly wants?: (state: number, isKnown: boolean) => boolean;
-  /** Another state to expand that is not in the range, or that was left out when its turn came; -1 for none. */
+  /** Returns a further state to expand, one that is outside the range or was skipped earlier; -1 for none. */
   readonly next?: () => number;
-  /** A constraint that excludes a successor, or throws: what was found, as bits. */
+  /** Called when a constraint excludes a successor or throws. `found`: the FOUND bits. */
   readonly onExcluded: (check: Check, found: number) => void;
-  /** Whether the workers must meet, for reasons of the pass. */
+  /** Whether the pass needs a barrier. */
   readonly mustPause: () => boolean;
-  /** Whether the pass is to end where it is. */
+  /** Whether the pass must stop now. */
   readonly isOver: () => boolean;
-  /** Whether there is room for all that the batch may add. */
+  /** Whether the tables have room for everything that the batch may add. */
   readonly hasRoom: () => boolean;
-  /** Works the batch off. From here on all of it counts. */
+  /** Processes the batch. From this call on, the batch can no longer be deferred. */
   readonly work: () => void;
-  /** Forgets what was noted of the batch. */
+  /** Discards the pass's data about the batch. */
   readonly clear: () => void;
 }
 
 export class StateSpace implements Batch {
   readonly table: StateTable;
   readonly canonicalizer: Canonicalizer;
-  /** States whose expansion was put off until after a barrier; as ~state, if they were wanted before. */
+  /** The states whose expansion is deferred until after a barrier; ~state if the pass has already accepted it. */
   readonly postponed: number[] = [];
 
-  // The step that was loaded last: parts before and after it, and which locations it changed.
+  // The step that `loadStep` loaded last: the part ids before and after it, and a bitmap of the changed slots.
   readonly from: Int32Array;
   readonly to: Int32Array;
   readonly changed: Int32Array;
@@ -70,7 +67,7 @@ export class StateSpace implements Batch {
   #loop: Loop;
   #batch: OpenBatch;
 
-  // The range: what this worker has taken of it.
+  // The chunk of the range that this worker has claimed.
   #at = 0;
   #end = 0;
 
@@ -162,7 +159,7 @@ export class StateSpace implements Batch {
     return this.#batch.generated;
   }
 
-  /** After a barrier: takes over the layout and the tables. */
+  /** Reloads the layout and the tables after a barrier. */
   refresh(): void {
     this.table.refresh();
     const { capacity, capacityWanted } = this.#batch;
@@ -173,25 +170,23 @@ export class StateSpace implements Batch {
     this.#loop.refresh();
   }
 
-  /** Before a barrier: no batch is under way and no ids are held. */
+  /** Gives up this worker's reserved ids. Call it before a barrier, with no batch in progress. */
   release(): void {
     this.table.release();
   }
 
-  /** The id of the stored representative of a state, or -1. */
+  /** Returns the id of a state's stored representative, or -1. */
   find(ids: Int32Array): number {
     return this.locate(ids).state;
   }
 
-  /** The same, and the rank of the renaming that gives the representative. */
+  /** Like `find`, but also returns the rank of the permutation that gives the representative. */
   locate(state: Int32Array): { readonly state: number; readonly rank: number } {
     const { ids, rank } = this.canonicalizer.represented(state, this.#memory.arena);
     return { state: this.table.find(ids), rank };
   }
 
-  // --- expansion -------------------------------------------------------------------------------------
-
-  /** Expands states of the range [levelNext, levelEnd) until it is used up or a worker asks for a pause. */
+  /** Expands the states in [levelNext, levelEnd) until none is left or a worker requests a pause. */
   run(pass: Pass): void {
     const { control } = this.#memory;
     const span = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
@@ -211,7 +206,7 @@ export class StateSpace implements Batch {
         if (other < 0) break;
         this.#prepare(~other, pass);
       }
-      // When the batch has been worked off, the pass may have other states to expand.
+      // Return only with an empty batch: processing a batch may give the pass further states to expand.
       if (taken === 0 && this.parentCount === 0) return;
       if (!this.#expandBlock(pass, first, taken < BLOCK_SIZE)) continue;
       for (const state of again) this.postponed.push(state);
@@ -222,7 +217,7 @@ export class StateSpace implements Batch {
     }
   }
 
-  /** The next state of the range, or NONE. */
+  /** Returns the next state of the range, or NONE. */
   #next(chunk: number): number {
     if (this.#at < this.#end) return this.#at++;
     const { control } = this.#memory;
@@ -235,14 +230,14 @@ export class StateSpace implements Batch {
     return NONE;
   }
 
-  /** Has the loop expand a state with the next ones, if the pass wants it. `given`: as in `postponed`. */
+  /** Adds a state to the batch if the pass wants it. `given` is ~state if the pass has already accepted it. */
   #prepare(given: number, pass: Pass): void {
     const state = given < 0 ? ~given : given;
     if (!this.table.has(state) || (pass.wants !== undefined && !pass.wants(state, given < 0))) return;
     this.#batch.parents[this.#batch.parentCount++] = state;
   }
 
-  /** Expands the states from the slot `first` on; true if the worker must pause. `isLast`: works the batch off, whatever it has. */
+  /** Expands the parents from index `first` on. Returns whether to pause. `isLast`: flush even a partial batch. */
   #expandBlock(pass: Pass, first: number, isLast: boolean): boolean {
     this.#loop.expandFrom(first, pass);
     const isFull =
@@ -266,9 +261,7 @@ export class StateSpace implements Batch {
     return Atomics.load(control, CONTROL.pause) !== 0;
   }
 
-  // --- the batch -------------------------------------------------------------------------------------
-
-  /** Works off the batch, or puts its states off when they need another layout or larger tables. */
+  /** Processes the batch, or defers its states if they need another layout or larger tables. */
   #flush(pass: Pass): void {
     if (this.parentCount > 0) {
       if (this.#isPossible(pass)) pass.work();
@@ -309,7 +302,7 @@ export class StateSpace implements Batch {
     }
   }
 
-  /** Loads the parts before and after a step of the batch, and which locations changed. */
+  /** Loads successor `k` of the batch into `from`, `to` and `changed`. */
   loadStep(k: number): void {
     const { from, to, table } = this;
     table.unpack(this.parentValues, this.parentOf[k] * table.valueCount, from);
@@ -319,7 +312,7 @@ export class StateSpace implements Batch {
       if (from[at] !== to[at]) this.changed[at >>> 5] |= 1 << (at & 31);
   }
 
-  /** Whether a step of the batch changes the state at all; then it may still lead to the same representative. */
+  /** Whether step `k` changes the state. A changed state may still have the same representative. */
   isChange(k: number): boolean {
     const { wordCount, valueCount } = this.table;
     const before = this.parentOf[k] * valueCount;
@@ -329,27 +322,25 @@ export class StateSpace implements Batch {
     return false;
   }
 
-  /** Promises room for all successors of the batch, until `store`; false when a table must grow first. */
+  /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   reserve(): boolean {
     return this.#loop.stored.reserve();
   }
 
-  /** Stores the representatives of all successors but those outside; returns how many are new. */
+  /** Stores the representatives of all successors within the constraints. Returns how many are new. */
   store(): number {
     return this.#loop.stored.store();
   }
 
-  /** Finds the representatives of all successors, for `targets`; what is outside is not stored. */
+  /** Fills `targets` with the ids of the successors' representatives; -1 for a successor outside the constraints. */
   lookUp(): void {
     this.#loop.stored.lookUp();
   }
 
-  /** Whether the action of a successor is a fault. */
   isFault(k: number): boolean {
     return (this.flags[k] & FAULT_FLAG) !== 0;
   }
 
-  /** The ordinal of the action that made a successor. */
   actionOf(k: number): number {
     return this.flags[k] & ACTION_MASK;
   }

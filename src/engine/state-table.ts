@@ -1,9 +1,7 @@
 /**
- * The states that a search has stored, exactly, in few bytes each.
- *
- * A state is a vector of part ids, packed into words as the layout says. Words are paired, and the pairs again, until two
- * are left: these are the root pair, whose position is the state's id. States that are alike share what is below
- * (recursive pairwise interning: Laarman, van de Pol, Weber, "Parallel recursive state compression for free", SPIN 2011).
+ * Stores the states of a search exactly, in a few bytes each. A state is a vector of part ids, packed into words. Words
+ * are interned in pairs, recursively, until one root pair is left, whose position is the state's id. Similar states
+ * share inner pairs (Laarman, van de Pol, Weber, "Parallel recursive state compression for free", SPIN 2011).
  */
 
 import type { Layout } from "./layout.ts";
@@ -15,16 +13,16 @@ export class StateTable {
   readonly roots: PairTable;
   readonly inner: PairTable;
 
-  // The layout, as of the last barrier. A state has its words first and then the ids of its inner pairs: its values.
+  // The layout as of the last barrier. A state's "values" are its words, followed by the ids of its inner pairs.
   wordCount = 0;
   valueCount = 0;
   wordOf: Int32Array = new Int32Array(0);
   shiftOf: Int32Array = new Int32Array(0);
   maskOf: Int32Array = new Int32Array(0);
-  /** All locations, word after word; and where those of each word begin. */
+  /** All slots sorted by word, and the index in `byWord` at which each word starts. */
   byWord: Int32Array = new Int32Array(0);
   wordStart: Int32Array = new Int32Array(0);
-  /** These give the positions of the two values that each inner pair joins, and the root pair. */
+  /** The positions of the two values that each inner pair joins, and of the two that the root pair joins. */
   left: Int32Array = new Int32Array(0);
   right: Int32Array = new Int32Array(0);
   rootLeft = 0;
@@ -41,7 +39,7 @@ export class StateTable {
     this.inner = new PairTable(memory.inner, memory.innerIndex, headerOf(memory, "inner"));
   }
 
-  /** After a barrier: takes over the layout and the tables. */
+  /** Reloads the layout and the tables after a barrier. */
   refresh(): void {
     const { layout } = this.#transitions;
     this.wordCount = layout.wordCount;
@@ -68,13 +66,13 @@ export class StateTable {
     this.inner.chunk = chunk;
   }
 
-  /** Before a barrier: no ids are held. */
+  /** Gives up this worker's reserved ids before a barrier. */
   release(): void {
     this.roots.release();
     this.inner.release();
   }
 
-  /** Whether an id stands for a state: some were handed out and not used. */
+  /** Whether an id belongs to a state. Some ids are reserved and never used. */
   has(state: number): boolean {
     return this.roots.pairs[2 * state] !== -1;
   }
@@ -92,17 +90,17 @@ export class StateTable {
     }
   }
 
-  /** The parts of which words consist that begin at `base`. */
+  /** Unpacks the words from `base` on into part ids. */
   unpack(words: Int32Array, base: number, ids: Int32Array): void {
     const { wordOf, shiftOf, maskOf } = this;
     for (let at = 0; at < ids.length; at++) ids[at] = (words[base + wordOf[at]] >>> shiftOf[at]) & maskOf[at];
   }
 
-  /** Packs parts into words from `base` on; false when an id does not fit the layout. */
+  /** Packs part ids into words from `base` on. Returns false if an id does not fit the layout. */
   pack(ids: Int32Array, words: Int32Array, base: number): boolean {
     const { shiftOf, maskOf, wordCount, byWord, wordStart } = this;
     let n = 0;
-    // Each word is put together before it is written: to add to it in memory, part by part, takes ten times as long.
+    // Build each word in a local variable: updating it in memory, part by part, takes ten times as long.
     for (let word = 0; word < wordCount; word++) {
       let packed = 0;
       for (const end = wordStart[word + 1]; n < end; n++) {
@@ -119,13 +117,13 @@ export class StateTable {
     return true;
   }
 
-  /** The parts of a stored state. */
+  /** Writes the part ids of a stored state to `ids`. */
   load(state: number, ids: Int32Array): void {
     this.decode(state, this.#scratch, 0);
     this.unpack(this.#scratch, 0, ids);
   }
 
-  /** Stores a representative; its id, or -1 if it does not fit the layout or a table is full. `roots.inserted` says if it is new. */
+  /** Stores a representative. Returns its id, or -1 if it does not fit. `roots.inserted` says whether it is new. */
   insert(ids: Int32Array): number {
     const values = this.#scratch;
     if (!this.pack(ids, values, 0)) return -1;
@@ -141,7 +139,7 @@ export class StateTable {
     return this.roots.insert(left, right, hashPair(left, right));
   }
 
-  /** The id of a stored representative, or -1. */
+  /** Returns the id of a stored representative, or -1. */
   find(ids: Int32Array): number {
     const values = this.#scratch;
     if (!this.pack(ids, values, 0)) return -1;
@@ -157,14 +155,14 @@ export class StateTable {
     return this.roots.find(left, right, hashPair(left, right));
   }
 
-  /** Reads states out of copies of the tables under the layout as it is now, for making another layout. */
+  /** Returns a reader for copies of the tables under the current layout. It is used while the layout changes. */
   reader(states: Int32Array, innerPairs: Int32Array): (state: number, ids: Int32Array) => void {
     return readerOf(this, states, innerPairs);
   }
 
   /**
-   * Serial, instead of inserting them: the first pairs are there, as another process had them under a layout of its own. False
-   * if there is no room.
+   * Indexes the pairs that a checkpoint has put into the tables, and re-encodes them if `layout` is not the current
+   * layout. Returns false if they do not fit. Runs in the serial section.
    */
   restore(
     layout: Layout,
@@ -186,7 +184,7 @@ export class StateTable {
     );
   }
 
-  /** Encodes states anew that have another layout. */
+  /** Re-encodes all states from `layout` to the current layout. */
   #rewriteAll(layout: Layout, innerPairs: number, rootPairs: number, slots: number): boolean {
     const { roots, inner } = this;
     const read = readerOf(layout, roots.pairs.slice(0, 2 * rootPairs), inner.pairs.slice(0, 2 * innerPairs));
@@ -208,7 +206,7 @@ export class StateTable {
     return true;
   }
 
-  /** Serial: encodes a stored state anew under the present layout; the index of roots is rebuilt afterwards. */
+  /** Re-encodes a stored state in the current layout, in the serial section. The caller rebuilds the root index. */
   rewrite(state: number, ids: Int32Array): void {
     const values = this.#scratch;
     this.pack(ids, values, 0);
@@ -222,7 +220,7 @@ export class StateTable {
   }
 }
 
-/** Reads states out of tables that were filled under a layout. */
+/** Returns a function that reads a state's part ids from tables that were filled under the given layout. */
 export function readerOf(
   { wordCount, wordOf, shiftOf, maskOf }: Layout,
   states: Int32Array,
@@ -242,7 +240,7 @@ export function readerOf(
   };
 }
 
-/** The tree of pairs over the words of a state: what each inner node pairs, and what the root pairs. */
+/** Builds the binary tree of pairs over the words of a state. */
 function pairing(wordCount: number): Pick<StateTable, "left" | "right" | "rootLeft" | "rootRight"> {
   const left: number[] = [];
   const right: number[] = [];

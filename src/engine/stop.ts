@@ -1,6 +1,4 @@
-/** Why a search ends before it is complete: what the threads tell each other of it. */
-
-/** Values of CONTROL.interrupt. */
+/** The reasons why a search is incomplete, as values of CONTROL.interrupt. */
 export const STOP = {
   none: 0,
   interrupt: 1,
@@ -9,14 +7,14 @@ export const STOP = {
   states: 4,
   capacity: 5,
   depth: 6,
-  /** Nothing ended it, but states were left out. */
+  /** The search finished, but it sampled only some of the states. */
   sample: 7,
-  /** Nothing ended it, but a temporal property holds only because bounds end every run. */
+  /** The search finished, but a temporal property holds only because bounds end every behaviour. */
   bounds: 8,
-  /** There is little room left where the states are. */
+  /** The disk that holds the states is nearly full. */
   disk: 9,
 } as const;
 
-/** Memory may have no more room for one of these: values of CONTROL.full are places in it. */
+/** The things for which memory can run out. CONTROL.full is an index into this list. */
 export const FULL = ["states", "values", "values of one variable", "levels"] as const;
 export type Full = (typeof FULL)[number];

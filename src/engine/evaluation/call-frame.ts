@@ -1,4 +1,4 @@
-/** The frame around each call that evaluate-spec.ts makes: watchers, caught errors, and order and identity of values. */
+/** The frame around each call in evaluate-spec.ts. It catches errors and tracks dependence on order and identity. */
 import { callSite } from "../../spec/call-site.ts";
 import {
   RuleError,
@@ -26,10 +26,7 @@ export type FunctionKind =
   | "constraint"
   | "final";
 
-/**
- * Called when a function of the spec begins to run, with its kind and the name that it was declared by, and when it
- * ends. So the search can name a function that does not return.
- */
+/** Observes the start and end of each spec function, so that the search can name a function that does not return. */
 export interface CallWatcher {
   readonly begins: (kind: FunctionKind, name: string) => void;
   readonly ends: () => void;
@@ -44,10 +41,7 @@ export function watchCalls(next: CallWatcher | null): void {
 
 let hasReadOrder = false;
 
-/**
- * Whether the spec's function that ended last in this thread went through an unordered collection in the order that it
- * happened to have (see spec/values/order-reads.ts).
- */
+/** Whether this thread's last evaluation depended on the order of an unordered collection; see order-reads.ts. */
 export function readsOrder(): boolean {
   return hasReadOrder;
 }
@@ -55,7 +49,7 @@ export function readsOrder(): boolean {
 let callCount = 0;
 let traversingCallCount = 0;
 
-/** Calls `body`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
+/** Calls `body`. `isFreeOfOrder`: `body` called spec functions, and none of them iterated over a Set or Map. */
 export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
   const [calls, traversingCalls] = [callCount, traversingCallCount];
   const made = body();
@@ -92,7 +86,7 @@ export function call<T>(
   if (traversals() !== traversalsBefore) traversingCallCount++;
   watcher?.ends();
   const failed = takeFailedAssertion();
-  // A false assertion counts even if a `try` in the spec caught it.
+  // A failed assertion counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
   for (const source of sources) source.close();
   const specError = takeSpecError();
@@ -113,7 +107,7 @@ export function evaluate<T>(
   const made = unambiguous({
     attempt(copies) {
       const one = attempt(copies);
-      // An attempt on shared objects is either the only one, or dropped. What it read counts in both cases.
+      // An order read counts even if its attempt is dropped, as the attempt on shared objects may be.
       readsOrder ||= hasReadOrder;
       return one;
     },
@@ -126,7 +120,7 @@ export function evaluate<T>(
   return made;
 }
 
-/** The same for a function that returns a value or an answer. */
+/** Like `evaluate`, for a function that returns a value or an answer. */
 export function evaluateValue<T>(
   kind: FunctionKind,
   name: string,

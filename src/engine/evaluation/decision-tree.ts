@@ -1,39 +1,32 @@
 /**
- * Decision trees over what spec functions read, shared by all workers: for the runs of actions (run-tree.ts) and the
- * answers of properties (checks.ts).
+ * Decision trees that memoize spec functions by their reads, for actions and for checks. All workers share them.
  *
- * Which part a function reads next depends on what it has read before, so there is no flat key. A node holds 0 if
- * nothing is known there yet, a positive number for what is read next, a negative one for the end of a path. The owner
- * of the tree knows what the numbers mean. An edge leads from a node and the number of what was found to the next node;
- * a node holds its first edge, which saves a cache miss, and a memo holds the rest. The trees are sound because a function
- * is deterministic in what it has observed (see observe.ts): the path to a node determines its content, whichever worker
- * writes it.
+ * A function's next read depends on its earlier reads, so there is no flat key. A node holds 0 if it is unknown, a
+ * positive number for the next read, or a negative number for a result; the caller defines their meaning. An edge is
+ * labelled with the id that the read found. A node holds its first edge, which saves a cache miss, and a memo holds the
+ * rest. The trees are sound because a function is deterministic in its reads (observe.ts).
  *
- * Threads: a worker writes what a word or an edge leads to before the word or the edge itself. Two workers may make
- * nodes for one path. Nodes that no edge leads to are lost, and what they hold is computed again. All of it may be
- * forgotten at a barrier.
+ * Threads: a worker writes the target of a word or an edge before the word or the edge. If two workers create a node
+ * for the same path, one node is lost and its result is computed again. A barrier may clear all trees.
  */
 import { Memo } from "../store/memo.ts";
 import { headerOf, type SharedMemory } from "../store/memory.ts";
 
 /**
- * Added to a read on which the result does not depend, but the proof that the function is symmetric does: if something
- * else is found there, the audit must look again (see guard/audit/audit.ts).
+ * Added to a read that the result does not depend on, but the audit's proof of symmetry does. If such a read finds a
+ * new id, the audit must run again; see guard/audit/audit.ts.
  */
 export const BEYOND = 2 ** 30;
 
-/**
- * Words that the trees keep about themselves: the number of words used, how often everything was forgotten, and whether
- * the trees need more room.
- */
+/** Header: words used, the number of resets, and 1 if the trees need resizing. */
 const HEADER = { top: 0, version: 1, needsResizing: 2 } as const;
 
-/** Words of a node: its content, the node behind its first edge, and the number on the edge that leads to it. */
+/** Words of a node: its content, its first child, and the label of the edge that leads to the node. */
 const NODE_WORDS = 3;
 const FIRST_CHILD = 1;
 const NUMBER = 2;
 
-/** Words that a worker takes from the region at once. */
+/** Words that a worker allocates from the shared region at once. */
 const CHUNK = 1024 * NODE_WORDS;
 
 export class DecisionTree {
@@ -57,18 +50,17 @@ export class DecisionTree {
     this.#edges = new Memo(memory.treeEdges, 3, headerOf(memory, "treeEdges"));
   }
 
-  /** Forgets everything. Serial. */
+  /** Clears all trees. Runs in the serial section. */
   reset(): void {
     this.words.fill(0, 0, DecisionTree.rootWords(this.#rootCount));
     this.#header[HEADER.top] = DecisionTree.rootWords(this.#rootCount);
     this.#header[HEADER.version]++;
     this.#edges.reset(2 ** 14);
-    // This worker may go on in the serial section, and the words that it had taken from the region are not its own any
-    // more.
+    // This worker may continue in the serial section, and its allocated chunk is no longer valid.
     this.refresh();
   }
 
-  /** Called after a barrier. */
+  /** Called after a barrier. If the trees were cleared, gives up this worker's chunk. */
   refresh(): void {
     this.#edges.refresh();
     const version = this.#header[HEADER.version];
@@ -77,7 +69,7 @@ export class DecisionTree {
     this.#next = this.#end = 0;
   }
 
-  /** Makes room for more edges, or forgets everything. Serial. */
+  /** Grows the memo of edges, and clears the trees if they are full. Runs in the serial section. */
   makeRoom(): void {
     if (!this.needsResizing) return;
     this.#header[HEADER.needsResizing] = 0;
@@ -85,12 +77,11 @@ export class DecisionTree {
     if (this.#isFull) this.reset();
   }
 
-  /** Whether the workers should meet to make room. */
   get needsResizing(): boolean {
     return this.#header[HEADER.needsResizing] === 1 || this.#edges.needsResizing;
   }
 
-  /** Changes when everything is forgotten. */
+  /** Changes whenever the trees are cleared. */
   get version(): number {
     return this.#header[HEADER.version];
   }
@@ -99,26 +90,25 @@ export class DecisionTree {
     return this.#header[HEADER.top] > this.words.length * 0.9;
   }
 
-  /** Returns what is at a node. */
   at(node: number): number {
-    // A plain load suffices: `put` and `#cut` write the word after what it leads to, and that is read through the word.
+    // A plain load suffices: `put` and `#cut` write the word after its target, which is read through the word.
     return this.words[node * NODE_WORDS];
   }
 
-  /** Sets what is at a node, if it is not set yet. Returns what was there before, or 0. */
+  /** Sets the content of a node if it is still 0. Returns the previous content. */
   put(node: number, what: number): number {
     return Atomics.compareExchange(this.words, node * NODE_WORDS, 0, what);
   }
 
-  /** Returns the node behind an edge, or 0. */
+  /** Returns the child of a node along the edge labelled `number`, or 0 if there is none. */
   next(node: number, number: number): number {
-    // Plain loads suffice here, too: `grow` writes a node before the edge to it.
+    // Plain loads suffice: `grow` writes a node before the edge to it.
     const first = this.words[node * NODE_WORDS + FIRST_CHILD];
     if (first === 0 || this.words[first * NODE_WORDS + NUMBER] === number) return first;
     return this.#edges.peek(node, number);
   }
 
-  /** Returns the node behind an edge, and makes it if there is none. Returns 0 if there is no room for it. */
+  /** Like `next`, but creates a missing child. Returns 0 if memory is full. */
   grow(node: number, number: number): number {
     const known = this.next(node, number);
     if (known !== 0) return known;
@@ -128,7 +118,7 @@ export class DecisionTree {
     const made = at / NODE_WORDS;
     words[at] = words[at + FIRST_CHILD] = 0;
     words[at + NUMBER] = number;
-    // Pairs with the same exchange in other workers: a node gets one first edge, and the memo has none with its number.
+    // Pairs with the same exchange in other workers: a node gets one first edge, which the memo never duplicates.
     const first = Atomics.compareExchange(words, node * NODE_WORDS + FIRST_CHILD, 0, made);
     if (first === 0) return made;
     if (words[first * NODE_WORDS + NUMBER] === number) return first;
@@ -138,9 +128,8 @@ export class DecisionTree {
   }
 
   /**
-   * Remembers the end of a path, a number below 0, under what was read on it, numbers above 0, and what was found
-   * there. Returns the end that the path has, which may be from another worker, or 0 if there is no room. Throws a
-   * NotDeterministicError if something else was read in a state that agrees on all earlier reads.
+   * Memoizes the result `end` (negative) under `reads` (positive) and the ids that they found. Returns the stored
+   * result, possibly another worker's, or 0 if memory is full. Throws a NotDeterministicError if the path conflicts.
    */
   memoize(root: number, reads: readonly number[], foundBy: (read: number) => number, end: number): number {
     let node = root;
@@ -176,14 +165,14 @@ export class DecisionTree {
     }
   }
 
-  /** Ends a path at a node where only the audit has read further: the end is the same, whatever is found there. */
+  /** Makes a node a leaf. Only the audit read beyond it, so the result does not depend on those reads. */
   #cut(node: number, end: number): number {
-    // Pairs with the load in `at`: what the word leads to was written before it.
+    // Pairs with the load in `at`: the row that `end` refers to is complete.
     Atomics.store(this.words, node * NODE_WORDS, end);
     return end;
   }
 
-  /** Returns the position of new words, for a node or for what a path ends with; 0 if there is no room. */
+  /** Returns the position of new words for a node or a result; 0 if memory is full. */
   allocate(wanted: number): number {
     const count = Math.ceil(wanted / NODE_WORDS) * NODE_WORDS;
     if (this.#next + count > this.#end) {
@@ -200,7 +189,7 @@ export class DecisionTree {
     return at;
   }
 
-  /** Marks the region as full, so that no worker gets room until everything is forgotten. Returns 0. */
+  /** Marks the region as full, so that all allocations fail until the trees are cleared. Returns 0. */
   #refuse(): number {
     this.#next = this.#end = 0;
     this.#header[HEADER.top] = this.words.length;
@@ -209,7 +198,7 @@ export class DecisionTree {
   }
 }
 
-/** Thrown if a spec function read other parts in a state that agrees with an earlier one on all earlier reads. */
+/** Thrown if a spec function made different reads in two states that agree on all its earlier reads. */
 export class NotDeterministicError extends Error {
   override readonly name = "NotDeterministicError";
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the lines of a spec that made wrong states. Stacks are slow, so a function runs without them, and once more
- * with the stack of each call if it did something wrong or suspicious.
+ * Finds the line of a spec that made a wrong state. Stack traces are slow, so a function first runs without them. If
+ * its result is wrong or suspicious, it is evaluated again with a stack trace for each change.
  */
 
 import { callSite, type SourceLocation } from "../../spec/call-site.ts";
@@ -14,7 +14,7 @@ import type { ObservedSource } from "./observe.ts";
 
 export type Calls = Map<Operation, Call>;
 
-/** One outcome of a function that makes states: the operations on the parts. */
+/** One successor that an action or initializer returned, as operations on parts. */
 export interface RunOutcome {
   readonly operations: readonly Operation[];
   readonly fault: FaultKind | null;
@@ -22,7 +22,7 @@ export interface RunOutcome {
   readonly argument: unknown;
 }
 
-/** The outcomes of a run, and the state that they were made from, which can still be read. */
+/** The outcomes of an evaluation and their source state, which can still be read. */
 export interface Made {
   readonly source: ObservedSource;
   readonly outcomes: readonly RunOutcome[];
@@ -30,10 +30,7 @@ export interface Made {
 
 export type Store<Stored> = (outcome: RunOutcome, source: ObservedSource) => Stored;
 
-/**
- * Stores the outcomes of a function that made states. Throws if it threw a state away, or set a variable to `undefined`
- * by accident.
- */
+/** Stores the outcomes. Throws if the function discarded a state, or set a variable to `undefined` by accident. */
 export function checked<Stored>(
   kind: FunctionKind,
   name: string,
@@ -58,15 +55,15 @@ export function checked<Stored>(
   return storeAll(made, store, again);
 }
 
-/** Returns the call whose state a function threw away, or null. */
+/** Returns the source location of a call whose resulting state was discarded, or null. */
 function placeThrownAway({ source }: Made): SourceLocation | null {
   const lost = source.discarded?.find(({ made }) => !State.isUsed(made));
   return lost === undefined ? null : callSite(lost.stack);
 }
 
 /**
- * Returns the call that sets a variable to `undefined` without writing it, as with the result of a function that has no
- * `return`. A variable that starts as `undefined` may be set to it. Null if there is no such call.
+ * Returns a call that sets a variable to an `undefined` that is not written in the source, such as the result of a
+ * function without `return`; or null. A variable whose initial value is `undefined` is exempt.
  */
 function placeUndefined(
   { outcomes }: Made,

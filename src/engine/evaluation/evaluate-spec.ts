@@ -1,13 +1,10 @@
 /**
- * Calls of a spec's functions: actions with their computed ranges, initial states, questions (properties, premises,
- * constraints, final tests) and functions that append to a history. They are called nowhere else, so a run means the
- * same to the search and to the stepper.
+ * The only place that calls a spec's functions: actions and their computed ranges, initializers, questions (properties,
+ * premises, constraints, final tests) and history appends. So the search and the stepper evaluate a spec alike.
  *
- * A call computes all that the function returns, closes the states that it was given, and refuses a result that is no
- * outcome or no answer. If the spec broke a rule (see errors.ts), that is thrown even if a `try` in the spec caught it.
- * An error that the function throws itself is part of the result.
- *
- * This file knows values and operations on them. It knows neither ids of parts nor remembered results.
+ * A call forces lazy results, closes the states that the function was given, and refuses a result of the wrong type. A
+ * spec error (errors.ts) is thrown even if a `try` in the spec caught it. Any other error is part of the result. This
+ * file works on values: it knows neither part ids nor memoization.
  */
 import { is } from "immutable";
 import type { SourceLocation } from "../../spec/call-site.ts";
@@ -40,27 +37,27 @@ import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
 import { asAnswer, forced, isSeveral } from "./returned.ts";
 
-/** A function of the spec that answers true or false. */
+/** A function of the spec that returns true or false. */
 export type Question =
   | { readonly kind: PropertyKind | "premise"; readonly of: PropertyDefinition }
   | { readonly kind: "constraint" | "final"; readonly of: PredicateDefinition };
 
 const dropMade = ({ source }: Made): void => source.drop();
 
-/** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
+/** Calls a function for plain-evaluations.ts. Returns null if it threw or may depend on the order of ids. */
 export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
   const made = call(kind, name, [], body);
   return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
 }
 
-/** Returns the state that a function is given within `plainly`. */
+/** Returns the state to pass to a function inside `plainly`. */
 export function stateOver(source: Source): State {
   return new State(source);
 }
 
 /**
- * Stores a value that the spec made, or makes it canonical. If it cannot be part of a state, the error begins with the
- * place that the value is from: `action Fill: box`.
+ * Calls `store`, which encodes a value that the spec made. If the value cannot be part of a state, the error message is
+ * prefixed with its origin, as in `action Fill: box`.
  */
 export function storing<T>(
   from: () => string,
@@ -77,38 +74,29 @@ export function storing<T>(
   }
 }
 
-/**
- * Returns the rule that a spec broke while it was loaded, or null. It is returned once, even if a `try` in the spec
- * caught it.
- */
+/** Returns and clears the spec error raised during loading, even if a `try` in the spec caught it; or null. */
 export function specErrorWhileLoading(): RuleError | null {
   return takeSpecError();
 }
 
-// --- actions -------------------------------------------------------------------------------------------------
-
 export interface ActionResult<Stored = RunOutcome> {
-  /** In the order in which the action returns them; none if it threw. */
+  /** In the order in which the action returned them. Empty if the action threw. */
   readonly outcomes: readonly Stored[];
   readonly boundsHit: readonly Bound[];
   /** The arguments for which a bound was hit. */
   readonly bounded: readonly unknown[];
   /** Whether a computed range hit a bound, so that arguments may be missing. */
   readonly isRangeBounded: boolean;
-  /** The error that the action threw, or null. */
   readonly error: Error | null;
   /** The argument of the last call of the action. */
   readonly argument: unknown;
-  /** See `readsOrder`. */
+  /** Whether the action depended on the order of an unordered collection. */
   readonly readsOrder: boolean;
-  /**
-   * Whether the action looks into the network for the message that it handles, and would do something else if the
-   * message were still there.
-   */
+  /** Whether the action looks for its own message in the network, and would act differently if it were there. */
   readonly missesMessage: boolean;
 }
 
-/** Runs an action for all values of its computed ranges, or for one message if it receives any (see `messagesFor`). */
+/** Evaluates an action for all values of its computed ranges or, if it is a delivery, for one message. */
 export function runAction(
   instance: Instance,
   message: unknown,
@@ -116,9 +104,8 @@ export function runAction(
   recorder?: Recorder | null,
 ): ActionResult;
 /**
- * The same, with `store` called on each outcome while the state can still be read. Callers that observe an action by
- * fields need it: a record that was given to the action may be part of another value now, and is read when that is
- * stored.
+ * Also calls `store` on each outcome while the state can still be read. Callers that observe fields need this: an
+ * outcome may contain the proxy of a record, and storing the outcome reads that proxy.
  */
 export function runAction<Stored>(
   instance: Instance,
@@ -145,7 +132,7 @@ export function runAction(
   return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder, missesMessage };
 }
 
-/** Whether a delivery does something else if the message stays in the network. */
+/** Whether a delivery acts differently if its message stays in the network. */
 function needsMessage(instance: Instance, message: unknown, parts: PartSource): boolean {
   const { action } = instance;
   const keeping = { ...instance, action: { ...action, receive: { ...action.receive!, keep: true } } };
@@ -157,7 +144,7 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
     }),
   );
   if (taken == null || kept == null) return false;
-  // The first operation of each takes the message out.
+  // The first operation of each outcome in `taken` removes the message.
   return (
     taken.length !== kept.length || taken.some((operations, at) => !areSame(operations.slice(1), kept[at]))
   );
@@ -173,7 +160,6 @@ function areSame(some: readonly Operation[], others: readonly Operation[]): bool
   );
 }
 
-/** The result of one run of an action. */
 interface Performed extends Made, Pick<ActionResult, "bounded" | "isRangeBounded" | "readsOrder"> {
   readonly source: ObservedSource;
   readonly error: Error | null;
@@ -236,8 +222,8 @@ function performOnce(
 }
 
 /**
- * Returns all bindings of an instance in a state: the static ones, with each combination of members of computed ranges.
- * An instance for a bucket ranges over one `entry` of it.
+ * Returns the static bindings of an instance, extended with each combination of members of its computed ranges. The
+ * instance of a bucket ranges over only one `entry` of that bucket.
  */
 function computedBindings(
   { action, bound }: Instance,
@@ -259,7 +245,7 @@ function computedBindings(
   return rows;
 }
 
-/** Returns the state that an action is given. A message that it receives has left the network. */
+/** Returns the state to pass to an action. A received message has already left the network in that state. */
 function stateFor({ action, slot }: Instance, message: unknown, source: ObservedSource): State {
   const { receive } = action;
   if (receive === null || receive.keep) return new State(source);
@@ -267,10 +253,7 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
   return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
 }
 
-/**
- * Runs functions of a spec on a state that need not be reachable. If they throw or break a rule there, that says
- * nothing about the spec, and the result is null.
- */
+/** Evaluates spec functions on a state that may be unreachable, where an error proves nothing. Null on error. */
 export function supposing<T>(body: () => T): T | null {
   try {
     return body();
@@ -281,16 +264,14 @@ export function supposing<T>(body: () => T): T | null {
   }
 }
 
-/** Runs a range of an action on parts that stand for any state. Null if it throws, breaks a rule or hits a bound. */
+/** Evaluates an action's range on placeholder parts. Returns null if it throws or hits a bound. */
 export function supposedRange<T>(action: string, partAt: PartAt, range: (state: State) => T): T | null {
   const source = new ObservedSource(partAt, null, false);
   const made = supposing(() => call("action", action, [source], () => range(new State(source))));
   return made instanceof Thrown || source.boundsHit.length > 0 ? null : made;
 }
 
-// --- initial states ------------------------------------------------------------------------------------------
-
-/** Returns the part at a location before `m.initial` changes it. */
+/** Returns the value of a slot before `m.initial` changes it. */
 export function initialPart(variable: StateVariable, slot: number): unknown {
   const made = evaluateValue("initial", variable.name, [], () =>
     call("initial", variable.name, [], () => variable.initial(variable.ownerIds(slot))),
@@ -298,7 +279,7 @@ export function initialPart(variable: StateVariable, slot: number): unknown {
   return made instanceof Thrown ? throwInitial(made.error) : made;
 }
 
-/** Runs a function given to `m.initial` on a state. Returns what `store` returns for each state that it makes. */
+/** Evaluates a function given to `m.initial`. Returns the result of `store` for each state that it returns. */
 export function runInitializer<Stored>(
   make: (state: State) => Outcome,
   partAt: PartAt,
@@ -332,20 +313,12 @@ function throwInitial(error: Error): never {
   throw new EvaluationError("action", `initial state: ${error.message}`, error);
 }
 
-/**
- * Returns the error for an operation that is refused in an initial state. In an action a refused operation is no error:
- * the successor does not exist.
- */
+/** Returns the error for a refused operation in an initial state. In an action, a refusal only disables the step. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
   return new RuleError(`initial state: ${kind.describe(slot)} refuses ${code}`);
 }
 
-// --- questions -----------------------------------------------------------------------------------------------
-
-/**
- * Returns the answer to a question about a state or, for a step property, about a step; or the error that the function
- * threw.
- */
+/** Evaluates a question on a state, or a step property on a step. Returns the answer or the thrown error. */
 export function ask(
   question: Question,
   bound: Record<string, unknown>,
@@ -382,22 +355,19 @@ function answerOf(
   }
 }
 
-/**
- * Answers a question that a user asks about a state, on the view of it that a property gets. Errors are thrown.
- * Functions of the spec are not called this way.
- */
+/** Evaluates a user's query, not a spec function, on the StateView that a property gets. Errors are thrown. */
 export function look<T>(parts: PartSource, question: (state: StateView) => T): T {
   const source = new ObservedSource(parts, null, true);
   try {
     return withNames(true, () => question(new State(source)));
   } finally {
     source.close();
-    // If the user's question breaks a rule, that says nothing about the spec.
+    // A spec error that the user's query caused must not be blamed on the spec.
     takeSpecError();
   }
 }
 
-/** Whether a node ignores a message from now on, by one of the rules. `slot`: of the node's variable. */
+/** Whether any of the rules makes a node ignore a message. `slot`: the slot of the node's variable. */
 export function ignores(
   rules: readonly IgnoreDefinition[],
   message: unknown,
@@ -418,7 +388,7 @@ export function ignores(
   throw new EvaluationError("action", `ignore(${name}) threw: ${answer.error.message}`, answer.error);
 }
 
-/** Whether a `final` test of the spec accepts a state without successors as an end. */
+/** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
 export function isFinal(model: Model, partAt: PartAt): boolean {
   return model.finals.some((of) => {
     const answer = ask({ kind: "final", of }, {}, partAt);
@@ -432,9 +402,7 @@ export function finalThrew(name: string, error: Error): EvaluationError {
   return new EvaluationError("property", `final ${name} threw: ${error.message}`, error);
 }
 
-// --- operations ----------------------------------------------------------------------------------------------
-
-/** Applies an operation to a part, both as values. Returns the new part, or Disabled. */
+/** Applies an operation to the value of a part. Returns the new value, or Disabled. */
 export function applied(
   variable: StateVariable,
   part: unknown,

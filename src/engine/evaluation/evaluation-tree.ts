@@ -1,16 +1,15 @@
 /**
- * Remembered runs of the spec's actions: a decision tree for each static instance, and for each message that a delivery
- * may receive. A node holds what is read next: a location, or a number beyond the locations for the head of a channel
- * or a field of a record (see Transitions.idAt). A path ends at the record of a run.
+ * Memoized evaluations of actions: a decision tree for each instance and each message that it receives. A node holds
+ * the number of the next read (see ActionEvaluations.idAt), plus 1. A leaf points to the row of an evaluation.
  */
 
 import { mapped } from "../mapped.ts";
 import type { DecisionTree } from "./decision-tree.ts";
 
 /**
- * Layout of a run's record: the number of outcomes, the bounds that it hit, whether it threw, the grouping (plus 1)
- * under which its reads were found to be in its group's key, and the number of reads. Then follow the reads, as numbers
- * of Transitions.idAt, and for each outcome 1 if it is a fault, the number of steps, and pairs of location and code.
+ * Word offsets in the row of an evaluation. `outcomes` is a count, and `error` is 1 if the action threw. `knownAt` is
+ * the group version, plus 1, whose key is known to cover the reads. The reads are followed by the outcomes: each has 1
+ * if it is a fault, the number of its steps, and pairs (slot, code).
  */
 export const EVALUATION = {
   outcomes: 0,
@@ -22,10 +21,7 @@ export const EVALUATION = {
 } as const;
 
 export class EvaluationTree {
-  /**
-   * The array to which the last position from `find`, `add` or `addUnmemoized` belongs: shared memory, or a record that is
-   * not remembered.
-   */
+  /** The array that the position last returned refers to: shared memory, or a buffer with one unmemoized row. */
   rows: Int32Array;
   readonly #tree: DecisionTree;
   readonly #firstRoot: number;
@@ -38,7 +34,6 @@ export class EvaluationTree {
     this.rows = tree.words;
   }
 
-  /** See DecisionTree. */
   get version(): number {
     return this.#tree.version;
   }
@@ -48,8 +43,8 @@ export class EvaluationTree {
   }
 
   /**
-   * Returns the position of the run that an instance had for a message (-1 for none) in a state that agrees with `ids`
-   * on all that the run read, or 0. `idAt` returns the id of what is read beyond the locations.
+   * Returns the position of an instance's memoized evaluation for a message (-1 for none) in the state `ids`, or 0 if
+   * there is none. `idAt` resolves the reads that are not whole slots.
    */
   find(
     instance: number,
@@ -72,8 +67,8 @@ export class EvaluationTree {
   }
 
   /**
-   * Remembers the record of a run under what it read, and returns its position in `rows`. Throws a
-   * NotDeterministicError if the function read something else in an equal state.
+   * Memoizes the row of an evaluation under its reads, and returns its position in `rows`. Throws a
+   * NotDeterministicError if the action made other reads in an equal state.
    */
   add(instance: number, message: number, idAt: (at: number) => number, rows: readonly number[]): number {
     const tree = this.#tree;
@@ -91,7 +86,7 @@ export class EvaluationTree {
     return position;
   }
 
-  /** Keeps a record that is not remembered until the next call, and returns its position. */
+  /** Holds a row until the next call, without memoizing it. Returns its position in `rows`. */
   addUnmemoized(rows: readonly number[]): number {
     if (rows.length > this.#unmemoized.length) this.#unmemoized = new Int32Array(2 * rows.length);
     this.#unmemoized.set(rows);

@@ -1,7 +1,4 @@
-/**
- * Static instances: an action with fixed bindings or, for a delivery, with a receiver; and the messages that an
- * instance is run for in a state. run-spec.ts runs them.
- */
+/** Action instances: an action with fixed values for its static parameters or, for a delivery, with a fixed link. */
 import { Set as ImmutableSet, List } from "immutable";
 import type { ActionDefinition, Binding } from "../../spec/model/definitions.ts";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
@@ -12,13 +9,13 @@ import type { PartAt } from "./observe.ts";
 export interface Instance {
   readonly action: ActionDefinition;
   readonly ordinal: number;
-  /** Values of the static bindings by name; for a delivery the owners of the mailbox or channel. */
+  /** The values of the static parameters by name. For a delivery, the owners of the mailbox or channel. */
   readonly bound: Readonly<Record<string, unknown>>;
-  /** Location of the mailbox or channel of a delivery, or of the bucket for whose members it runs; else -1. */
+  /** The slot of a delivery's mailbox or channel, or of the bucket that the instance ranges over; else -1. */
   readonly slot: number;
-  /** The kind and the owners of that bucket. */
+  /** The state variable and the owners of the bucket in `slot`. */
   readonly bucket?: List<unknown>;
-  /** Its ordinal in the model as it is declared, where an action has no instances for buckets. */
+  /** The instance's ordinal in the declared model, which has no instances for buckets. */
   readonly declared: number;
 }
 
@@ -29,7 +26,7 @@ export function productOf(bindings: readonly Binding[]): Record<string, unknown>
   return rows;
 }
 
-/** All static instances in a fixed order: actions as declared, bindings in the order of their values. */
+/** Returns all instances in a fixed order: actions as declared, bindings in the order of their values. */
 export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   const instances: Instance[] = [];
   let declared = 0;
@@ -49,10 +46,7 @@ export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   return instances;
 }
 
-/**
- * Returns the messages that an instance may receive in a state; it runs once for each. If its action receives none, the
- * result is one null, so that it runs once.
- */
+/** Returns the messages to evaluate an instance for. If its action receives none, returns [null]: one evaluation. */
 export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown[] {
   if (action.receive === null) return [null];
   const { network, type, delivered } = action.receive;
@@ -66,10 +60,7 @@ export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown
   return type === null ? messages : messages.filter((m) => (m as { type?: unknown }).type === type);
 }
 
-/**
- * Returns the value of a parameter in a form that can be encoded. Ranges and computed sets may have subsets of ids,
- * arrays and plain objects as members, which a state may not.
- */
+/** Makes a parameter encodable. A range may contain subsets of ids, arrays and plain objects, but a state may not. */
 export function boundValue(bound: unknown, ofArray: (items: unknown[]) => unknown = List): unknown {
   if (bound instanceof Unordered) {
     const items = Unordered.itemsOf(bound).map((item) => boundValue(item, ofArray));

@@ -1,10 +1,9 @@
 /**
- * Observed reads: what a spec function looked at while it ran.
+ * Records the reads that a spec function makes during an evaluation.
  *
- * Records are observed field by field (record-view.ts), everything else as a whole. A plain read of a field is a read
- * of that field; anything else (equals, toJS, iteration, passing the record on) is a read of the whole part. An
- * observation is complete: a function that is deterministic in what it observed gives the same answer for every state
- * that agrees on it. That is the ground on which results are remembered and properties are skipped.
+ * Records are observed by field (record-proxy.ts), other values as a whole. Any use of a record other than reading a
+ * field (equals, toJS, iteration) reads the whole part. The recorded reads are complete: a deterministic function gives
+ * the same result in every state that agrees on them. Memoization and the skipping of properties rely on this.
  */
 import { Record as ImmutableRecord, isRecord } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -15,27 +14,24 @@ import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts
 import { isValueObject } from "../../spec/values/value.ts";
 import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
-/**
- * The field that stands for the kind of a part's value: a record type, a set of fields, or neither. A function that
- * reads a part by fields reads this first, so that parts which are sometimes records and sometimes not are told apart.
- */
+/** A pseudo-field for a value's record type or field names. It is read before any field, since shapes can vary. */
 export const SHAPE = "\u0000shape";
 
-/** One read: a location, in the state before (0) or after (1) a step; a field, or null for the whole part. */
+/** A read of a slot in the state before (0) or after (1) a step. `field` is null for the whole part. */
 export interface Read {
   readonly side: 0 | 1;
   readonly slot: number;
   readonly field: string | null;
 }
 
-/** Collects the reads of one run, each once, in order. */
+/** Collects the reads of one evaluation in order, without duplicates. */
 export class Recorder {
   readonly reads: Read[] = [];
-  /** Fields that the function read of a value object that does not have them. */
+  /** The fields that the function tried to read from value objects that lack them. */
   readonly missed: { readonly slot: number; readonly field: string }[] = [];
-  /** Networks whose messages the function asked for, ignored ones included. */
+  /** The networks whose messages the function listed, ignored messages included. */
   readonly listed: StateVariable[] = [];
-  /** The fields that were read, by side and location. */
+  /** The fields that were read, by 2 * slot + side. */
   readonly #seen = new Map<number, (string | null)[]>();
 
   note(side: 0 | 1, slot: number, field: string | null): void {
@@ -53,29 +49,29 @@ export class Recorder {
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 
-/** A state as a function of the spec sees it: the value of the part at each location. */
+/** A state as a spec function sees it: the value in each slot. */
 export type PartAt = (slot: number) => unknown;
 
 /** The parts of a state, for a function whose reads are observed. */
 export interface ObservedParts {
   readonly value: (slot: number) => unknown;
-  /** The type of a part that is a record, or null; without it no record is observed by fields. */
+  /** Returns a part's record type, or null if it is no record. If this is omitted, only whole parts are observed. */
   readonly recordType?: (slot: number) => RecordType | null;
-  /** A field of such a part, without looking at the others. */
+  /** Returns one field of a part without decoding the others. */
   readonly field?: (slot: number, field: string) => unknown;
-  /** Called with each view of a part that the function is given. */
+  /** Called with each proxy that the function is given. */
   readonly noteProxy?: (proxy: object, slot: number) => void;
-  /** Set where variables are split: their parts begin at `firstPart`. `proxy` returns undefined for other variables. */
+  /** Set if variables are split. Their parts start at slot `firstPart`. `proxy` returns undefined if unsplit. */
   readonly split?: {
     readonly proxy: (slot: number, source: ObservedSource) => unknown;
     readonly firstPart: number;
   };
 }
 
-/** The parts of a state, as values; or so that one field can be read without the rest. */
+/** A state, as whole values or with access to single fields. */
 export type PartSource = PartAt | ObservedParts;
 
-/** Parts that exist as values. */
+/** Adds access to single fields to a state of whole values. */
 export function partsOf(value: (slot: number) => unknown): ObservedParts {
   return {
     value,
@@ -87,7 +83,7 @@ export function partsOf(value: (slot: number) => unknown): ObservedParts {
   };
 }
 
-/** The parts of one state for one run of a spec function. */
+/** The parts of one state for one evaluation of a spec function. */
 export class ObservedSource implements Source, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
@@ -100,11 +96,11 @@ export class ObservedSource implements Source, FieldReader {
   readonly #recorder: Recorder | null;
   readonly #side: 0 | 1;
   readonly #proxies = new Map<number, unknown>();
-  /** Locations whose view was handed out, and of which nothing was read yet. */
+  /** The slots whose proxy was handed out but has not been read yet. */
   readonly #unread = new Set<number>();
   #open = true;
 
-  /** Without a recorder the function is given the parts as they are. Properties may read histories. */
+  /** Without a recorder, the function gets the values instead of proxies. `isProperty` allows reading histories. */
   constructor(
     parts: PartSource,
     recorder: Recorder | null,
@@ -131,12 +127,11 @@ export class ObservedSource implements Source, FieldReader {
     return this.#proxies.get(slot);
   }
 
-  /** Whether the function is given views of split variables. */
   get isSplit(): boolean {
     return this.#parts.split !== undefined;
   }
 
-  /** Notes a read that such a view makes. */
+  /** Records a read by the proxy of a split variable. */
   note(slot: number, field: string | null): void {
     this.assertOpen();
     this.#recorder?.note(this.#side, slot, field);
@@ -176,8 +171,7 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   close(): void {
-    // A record that was handed out without a read of its fields may have been compared with another: that reads all of
-    // it.
+    // A record that was handed out but never read may have been compared by identity, so count it as read whole.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
     for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
     this.#open = false;
@@ -207,8 +201,8 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   /**
-   * Returns the fields that a value has changed of the record at a location; null if it was not made from that record.
-   * The other fields need not have been read, so they must be taken from the state at hand.
+   * Returns the changed fields if `value` is an update of the record in a slot; else null. The function need not have
+   * read the other fields, so the caller must take them from the current state.
    */
   changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
     const proxy = proxyOf(value);
@@ -217,7 +211,7 @@ export class ObservedSource implements Source, FieldReader {
     return proxy.changed;
   }
 
-  /** Returns a value object that notes which of its fields are read. */
+  /** Returns a proxy for a value object that records which fields are read. */
   #fieldsOf(part: object, slot: number): object {
     const recorder = this.#recorder!;
     const side = this.#side;
@@ -254,12 +248,11 @@ export class ObservedSource implements Source, FieldReader {
   }
 }
 
-/** Whether a part is read by fields: records and value objects are. */
 export function isFielded(part: unknown): boolean {
   return isRecord(part) || isValueObject(part);
 }
 
-/** The value of a field of a record or value object; for SHAPE a text that tells shapes apart. */
+/** Returns a field of a record or value object. For SHAPE, returns a string that identifies the shape. */
 export function fieldOf(part: unknown, field: string): unknown {
   if (field === SHAPE) return shapeOf(part);
   return isRecord(part) ? part.get(field as never) : (part as Record<string, unknown>)[field];

@@ -1,9 +1,9 @@
 /**
- * Runs the functions of a model that was compiled from TLA+, without the cost of observing fields and of the audit.
+ * A fast path for models compiled from TLA+: "plain" evaluations, without field proxies and without the audit.
  *
- * Such functions are pure, read and assign whole parts, and note every choice by the order of interchangeable ids. A run that
- * makes such a choice, or throws, is given up here and made in the usual way. So are all runs with `--audit full`, and the
- * second opinion never comes here.
+ * Compiled functions are pure, read and assign whole parts, and flag every choice that depends on the order of a
+ * scalarset. An evaluation that makes such a choice, or throws, is abandoned and repeated on the normal path. `--audit
+ * full` and the cross-check always take the normal path.
  */
 import type { Model } from "../../spec/model/model.ts";
 import { type Outcome, type Source, State } from "../../spec/state/state.ts";
@@ -12,10 +12,10 @@ import { plainly, type Question, stateOver } from "./evaluate-spec.ts";
 import type { Instance } from "./instances.ts";
 import type { Read } from "./observe.ts";
 
-/** Ids of numbers and texts that a worker keeps, in characters and 32 more for each. */
+/** Size limit of a worker's cache of value ids, counted as the characters of each value plus 32. */
 const CACHED_SIZE_MAX = 2 ** 24;
 
-/** The parts of one state. Reads are noted each once, as the location times `step`, plus `first`. */
+/** The parts of one state. Each slot that is read is recorded once, as `first + step * slot`. */
 class PlainSource implements Source {
   isProperty = false;
   discarded = null;
@@ -24,14 +24,14 @@ class PlainSource implements Source {
   received = null;
   looksForReceived = false;
   readonly #parts: PartStore;
-  /** By location: the list of reads that has it. */
+  /** By slot: the list of reads in which it was last recorded. */
   readonly #notedIn: (readonly number[] | null)[];
   readonly #first: number;
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
   /**
-   * Set for the second state of a step property: whether the step leaves a part as it is. This is no read, as the answers are
-   * remembered under the locations that change.
+   * Set for the second state of a step: whether the step leaves a slot unchanged. This does not count as a read,
+   * because answers are memoized under the set of changed slots.
    */
   isKept: ((slot: number) => boolean) | undefined;
   #reads: number[] = [];
@@ -43,7 +43,7 @@ class PlainSource implements Source {
     this.#notedIn = Array.from(parts.kindAt, () => null);
   }
 
-  /** `before`: the state from which a step leads to this one. */
+  /** `before`: the state before the step, if `ids` is the state after a step. */
   stateOf(ids: Int32Array, reads: number[], before?: Int32Array): State {
     this.isKept = before && ((slot) => ids[slot] === before[slot]);
     this.#ids = ids;
@@ -65,13 +65,13 @@ class PlainSource implements Source {
 }
 
 export class PlainEvaluations {
-  /** False if every run is to be audited. */
+  /** False if every evaluation must be audited. */
   isOn = true;
   readonly #parts: PartStore;
   readonly #ofAction: PlainSource;
   readonly #before: PlainSource;
   readonly #after: PlainSource;
-  /** By kind. */
+  /** By kind: a cache of the ids of values. */
   #ids: Map<unknown, number>[] = [];
   #cachedSize = 0;
 
@@ -86,7 +86,7 @@ export class PlainEvaluations {
     this.#after = new PlainSource(parts, 2, 2);
   }
 
-  /** Returns the steps of each outcome (see CompiledOutcome), or null. Adds the locations that were read to `reads`. */
+  /** Returns the steps of each outcome (see CompiledOutcome), or null if abandoned. Adds the slots read to `reads`. */
   action({ action, bound }: Instance, ids: Int32Array, reads: number[]): number[][] | null {
     if (!this.isOn) return null;
     const state = this.#ofAction.stateOf(ids, reads);
@@ -94,7 +94,7 @@ export class PlainEvaluations {
     return made?.map((next) => this.#stepsTo(next)) ?? null;
   }
 
-  /** Returns the answer, or null. Adds the reads, numbered as in the decision trees of checks. */
+  /** Returns the answer, or null if abandoned. Adds the reads, numbered as in the decision trees of checks. */
   answer(
     question: Question,
     bound: Record<string, unknown>,
@@ -111,7 +111,7 @@ export class PlainEvaluations {
     );
   }
 
-  /** Returns the states that an initializer makes of one, or null. It holds one of them at a time as values. */
+  /** Returns an initializer's states, or null if abandoned. Only one state at a time is held as values. */
   initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
     return plainly("initial", "m.initial", () =>
       Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {
@@ -152,7 +152,7 @@ function statesIn(outcome: Outcome): Iterable<State> {
   return outcome instanceof State ? [outcome] : ((outcome || []) as Iterable<State>);
 }
 
-/** Returns the reads of a usual run as a plain run has them: of whole parts, each once. */
+/** Converts observed reads to the form of a plain evaluation: whole parts, each once. */
 export function wholeReads(reads: readonly Read[]): Read[] {
   return [...new Map(reads.map((read) => [2 * read.slot + read.side, { ...read, field: null }])).values()];
 }

@@ -1,11 +1,8 @@
 /**
- * A record of a state as a spec is given it. The view tells its reader which fields the spec reads, and keeps those
- * that it changes.
+ * The proxy that a spec gets in place of a record. It reports field reads to its reader, and tracks changed fields.
  *
- * A plain read is of one field. `set`, `merge`, `update` and methods that take a path return another view, which knows
- * the fields that it changed; the others stay as they are, whatever they are. Anything else (equals, toJS, iteration,
- * withMutations, ...) is done to the record itself, and is a read of all of it. What follows from the record's type
- * alone is no read.
+ * `set`, `merge`, `update` and the path methods return a new proxy and do not read the other fields. Any other method
+ * (equals, toJS, iteration, withMutations) reads the whole record. Asking for the record's type is no read.
  */
 import { Record as ImmutableRecord, isCollection, isRecord, Seq } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
@@ -19,23 +16,22 @@ import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 
-/** The source of what a view is asked for. */
 export interface FieldReader {
   readField(slot: number, field: string): unknown;
-  /** Returns the whole record at a location, and notes a read of all of it. */
+  /** Returns the record in a slot, and records a read of the whole part. */
   readRecord(slot: number): AnyRecord;
-  /** Returns the same record for printing, which is no read. */
+  /** Returns the record in a slot for printing, without recording a read. */
   peekRecord(slot: number): AnyRecord;
 }
 
 const NO_CHANGES: ReadonlyMap<string, unknown> = new Map();
 
-/** The object behind a proxy. It has the record's type, and knows the view. */
+/** The target of a JavaScript Proxy. It inherits from the record's type, and points to the RecordProxy. */
 type Target = new (proxy: RecordProxy) => { readonly proxy: RecordProxy };
 
 const targets = new WeakMap<RecordType, Target>();
 
-/** Under this name a proxy gives its view. A WeakMap of all views would keep the garbage collector busy. */
+/** The key under which a record exposes its RecordProxy. A WeakMap of all proxies would slow garbage collection. */
 const PROXY = Symbol("the view behind a record");
 
 function targetOf(type: RecordType): Target {
@@ -47,7 +43,7 @@ function targetOf(type: RecordType): Target {
         this.proxy = proxy;
       }
     };
-    // Node.js looks for this method when it prints a value, and calls it for the proxy.
+    // Node.js finds this method on the target when it prints a value, and calls it on the proxy.
     function inspect(this: object): AnyRecord {
       return proxyOf(this)!.peek();
     }
@@ -58,7 +54,7 @@ function targetOf(type: RecordType): Target {
   return target;
 }
 
-/** Returns the view behind a record; undefined for other values. */
+/** Returns the RecordProxy behind a record; undefined for other values. */
 export function proxyOf(value: unknown): RecordProxy | undefined {
   const proxy = value instanceof ImmutableRecord ? (value as { [PROXY]?: RecordProxy })[PROXY] : undefined;
   return proxy?.record === value ? proxy : undefined;
@@ -68,11 +64,10 @@ export class RecordProxy implements ProxyHandler<object> {
   readonly reader: FieldReader;
   readonly slot: number;
   readonly type: RecordType;
-  /** Fields that were changed, with their values. */
   readonly changed: ReadonlyMap<string, unknown>;
-  /** The proxy that the spec is given. */
+  /** The object that the spec is given. */
   readonly record: object;
-  /** The proxy that this one is an update of. */
+  /** The `record` from which this proxy was derived by an update. */
   readonly parent: object | undefined;
 
   constructor(
@@ -95,7 +90,7 @@ export class RecordProxy implements ProxyHandler<object> {
     const { sample, fieldSet } = this.type;
     if (typeof key === "string") {
       if (fieldSet.has(key)) return this.#field(key);
-      // Immutable.js reads these to find out that it is a record, and of which type.
+      // Immutable.js reads these keys to recognize a record and its type.
       if (key === "constructor" || key.startsWith("@@__IMMUTABLE")) return Reflect.get(sample, key, sample);
       const method = this.#method(key);
       if (method !== undefined) return method;
@@ -119,12 +114,12 @@ export class RecordProxy implements ProxyHandler<object> {
     return own === undefined ? undefined : { ...own, configurable: true };
   }
 
-  /** Returns the record for printing, which is no read. */
+  /** Returns the record for printing, without recording a read. */
   peek(): AnyRecord {
     return this.#withChanges(this.reader.peekRecord(this.slot));
   }
 
-  /** Returns a method that need not read all of the record; undefined for other names. */
+  /** Returns the named method if it can avoid reading the whole record; else undefined. */
   #method(name: string): ((...given: never[]) => unknown) | undefined {
     const { sample } = this.type;
     switch (name) {
@@ -157,7 +152,7 @@ export class RecordProxy implements ProxyHandler<object> {
       case "mergeIn":
       case "mergeDeepIn":
         return (path: Iterable<unknown>, ...given: unknown[]) =>
-          // Immutable.js throws for a text in place of a path.
+          // Immutable.js throws if the path is a string.
           typeof path === "string"
             ? sample.getIn(path as never)
             : this.#changedByPath(name, [...path], given);
@@ -166,7 +161,7 @@ export class RecordProxy implements ProxyHandler<object> {
     }
   }
 
-  /** `update(change)`, `update(field, change)` or `update(field, otherwise, change)`. */
+  /** Implements `update(change)`, `update(field, change)` and `update(field, otherwise, change)`. */
   #updated(given: readonly unknown[]): unknown {
     const change = given.at(-1) as (value: unknown) => unknown;
     if (given.length === 1) return change(this.record);
@@ -177,9 +172,8 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 
   /**
-   * Immutable.js ignores a field that a record does not have, and replaces `undefined` by the default value. Where a
-   * spec names one field, neither can be meant, unless it writes `undefined`: a function that forgets `return` would
-   * empty a log.
+   * Throws for an unknown field, and for an `undefined` that is not written in the source. Immutable.js would ignore
+   * the first and use the default value for the second, so a function that forgets `return` would empty a log.
    */
   #known(field: string, value: unknown): string {
     const { sample, name, fields } = this.type;
@@ -192,7 +186,7 @@ export class RecordProxy implements ProxyHandler<object> {
     throw new RuleError(`sets the field ${field}, which a ${name} does not have${didYouMean(field, fields)}`);
   }
 
-  /** Refuses a name that no record has. It would be `undefined`, and every comparison with it false. */
+  /** Throws for a field that no record type has. It would read as `undefined` and make every comparison false. */
   #expectNoSlip(name: string): void {
     const { sample, name: type, fields } = this.type;
     // Immutable.js reads `size` and `length` to find out whether it is given a collection.
@@ -207,8 +201,7 @@ export class RecordProxy implements ProxyHandler<object> {
   #withFields(fields: readonly (readonly [string, unknown])[]): object {
     const { sample } = this.type;
     const changed = new Map(this.changed);
-    // As in Immutable.js, a field that the record does not have is ignored, and one set to undefined gets its default
-    // value.
+    // As in Immutable.js, an unknown field is ignored, and `undefined` sets a field to its default value.
     for (const [field, value] of fields)
       if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
     return new RecordProxy(this.reader, this.slot, this.type, changed, this.record).record;
@@ -218,7 +211,7 @@ export class RecordProxy implements ProxyHandler<object> {
     const [first] = path;
     const { sample } = this.type;
     const isField = typeof first === "string" && sample.has(first);
-    // This record has the value of one field, and default values for all others, so no other field is read.
+    // Use a record with default values in all other fields, so that only one field is read.
     const record = isField ? sample.set(first, this.#field(first)) : this.#whole();
     const made = (record as unknown as Record<string, (...all: unknown[]) => AnyRecord>)[method](
       path,
@@ -236,7 +229,7 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 }
 
-/** Whether a value is a view of a record, or holds one. */
+/** Whether a value is or contains the proxy of a record. */
 export function holdsView(value: unknown): boolean {
   if (proxyOf(value) !== undefined) return true;
   if (isValueObject(value)) return Object.values(value).some(holdsView);

@@ -1,7 +1,7 @@
 import type { Model } from "../../spec/model/model.ts";
 import { factsAt } from "../../spec/source-facts.ts";
 
-/** Whether functions of a spec may know in which order they were called, though nothing that they read shows it. */
+/** Whether spec functions may keep state between calls, and so depend on the call order in a way that reads hide. */
 export function memoizesCalls({ actions, variables }: Model, isSplit = true): boolean {
   const place = actions.find(({ location }) => location !== null)?.location ?? variables[0]?.place ?? null;
   const recordsCalls = factsAt(place)?.recordsCalls;

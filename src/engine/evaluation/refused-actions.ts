@@ -1,19 +1,17 @@
 /**
- * Notes why an action is enabled in no state: because of its guard, a bound or a budget, or because what it does is
- * refused. Each run of an action that is not remembered adds its bits to a table that all workers share. Bits are never
- * removed.
+ * Explains why an action is never enabled: its guard, a bound, a budget or a refused operation blocks it. Each new
+ * evaluation sets bits in a table that all workers share. Bits are never cleared.
  */
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 
 /**
- * Bits that are noted for an action. `ran`: its function was called. `hadOutcome`: a call returned a state, which a
- * budget or a rule may have refused. `wrote`: such a state was not the one that the function was given. `missed`: see
- * `missesMessage` in run-spec.ts.
+ * Flags per action. `ran`: it was called. `hadOutcome`: it returned a state, though that may have been refused.
+ * `wrote`: it returned a changed state. `missed`: see `missesMessage` in evaluate-spec.ts.
  */
 const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
-/** Words for each action: the bits above, and the bounds that its runs hit and the budgets that they spent. */
+/** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
 const WORDS = 2;
 
 export class RefusedActions {
@@ -26,7 +24,7 @@ export class RefusedActions {
     return WORDS * actions.length;
   }
 
-  /** `names`: of the bounds and budgets, in the order of their bits. */
+  /** `names`: the names of the bounds and budgets, in the order of their bits. */
   constructor(model: Model, names: readonly string[], tables: Int32Array, at: number) {
     const { bounds, variables } = model;
     this.#tables = tables;
@@ -39,14 +37,11 @@ export class RefusedActions {
     });
   }
 
-  /** Words that a process needs to resume the search, two for each action. */
   get persisted(): NamedWords[] {
     return [{ name: "action was refused by", at: this.#at, length: this.#length }];
   }
 
-  /**
-   * `steps`: the steps of each outcome. `limits`: the bounds that the run hit and the budgets that it spent, as bits.
-   */
+  /** `steps`: the steps of each outcome. `limits`: the bounds hit and the budgets spent, as bits. */
   note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
     const at = this.#at + WORDS * action;
     const known =
@@ -54,22 +49,22 @@ export class RefusedActions {
       (steps.length > 0 ? KNOWN.hadOutcome : 0) |
       (steps.some(({ length }) => length > 0) ? KNOWN.wrote : 0) |
       (missesMessage ? KNOWN.missed : 0);
-    // Other workers do not wait for these bits: they are read when the search is over, after a barrier.
+    // No worker waits for these bits: they are read after the search has ended, behind a barrier.
     if ((this.#tables[at] & known) !== known) Atomics.or(this.#tables, at, known);
     if ((this.#tables[at + 1] & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
   }
 
-  /** Whether an action ever did more than return the state that it was given. */
+  /** Whether an action ever returned a changed state. */
   everWrote({ ordinal }: ActionDefinition): boolean {
     return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.wrote) !== 0;
   }
 
-  /** Whether an action ever did something else because the message that it handles was not in the mailbox. */
+  /** Whether an action ever acted differently because its own message had left the mailbox. */
   everMissedMessage({ ordinal }: ActionDefinition): boolean {
     return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.missed) !== 0;
   }
 
-  /** Returns why an action was enabled in no state, as the end of a sentence. */
+  /** Returns why an action was never enabled, as the end of a sentence. */
   reason({ ordinal, receive, computed }: ActionDefinition): string {
     const at = this.#at + WORDS * ordinal;
     const known = this.#tables[at];

@@ -4,7 +4,7 @@ import { type Outcome, State } from "../../spec/state/state.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import type { ObservedSource } from "./observe.ts";
 
-/** Returns the states that an action or initializer returned. A generator runs to its end here. */
+/** Returns the states that an action or initializer returned. Generators are run to their end. */
 export function forced(outcome: Outcome, source: ObservedSource): State[] {
   if (outcome === null || outcome === undefined || outcome === false) return [];
   if (outcome instanceof State) {
@@ -27,10 +27,7 @@ export function isSeveral<T>(given: unknown): given is Iterable<T> | Unordered<T
   );
 }
 
-/**
- * Returns the answer if it is true or false, else throws: an object or a promise must not count as true, nor a missing
- * answer as false.
- */
+/** Throws unless the answer is a boolean: an object or a promise must not count as true, nor undefined as false. */
 export function asAnswer(given: unknown): boolean {
   if (typeof given === "boolean") return given;
   throw new RuleError(`gave ${describe(given)}, not true or false`);

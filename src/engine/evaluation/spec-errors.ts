@@ -1,12 +1,11 @@
 /**
- * Rules that the spec was seen to break. They are reported when the level ends, the first in a fixed order, so that the
- * report does not depend on which worker ran what first. Each worker keeps the first of its own. Shared memory has only
- * the fact that there is one.
+ * Collects spec errors. When the level ends, the first error in a fixed order is reported, so the report does not
+ * depend on scheduling. Each worker keeps its own first error. Shared memory holds only a flag.
  */
 import type { RuleError } from "../../spec/errors.ts";
 import { CONTROL } from "../store/memory.ts";
 
-/** A broken rule, and its place in the order in which rules are reported. */
+/** `place`: the error's position in the order of reporting. */
 export interface PendingSpecError {
   readonly place: number;
   readonly error: RuleError;
@@ -20,10 +19,7 @@ export class SpecErrors {
     this.#control = control;
   }
 
-  /**
-   * `place`: twice the position of the function among all functions, plus 1 for what is reported after other rules of
-   * the same function.
-   */
+  /** `place`: twice the function's index among all functions, plus 1 to sort after that function's other errors. */
   note(place: number, error: RuleError): void {
     const { first } = this;
     if (
@@ -35,7 +31,7 @@ export class SpecErrors {
     Atomics.store(this.#control, CONTROL.refused, 1);
   }
 
-  /** Whether any worker has noted a rule. Valid after a barrier. */
+  /** Whether any worker has a spec error. Valid after a barrier. */
   get any(): boolean {
     return this.#control[CONTROL.refused] !== 0;
   }

@@ -1,10 +1,9 @@
 /**
- * Warnings about likely mistakes that show in the values of a model: a field that is written in two ways or that some
- * values lack, messages that no action receives, an action for messages that are never sent. Types are not checked when
- * a spec is loaded, and none of these mistakes makes an action fail: it is not enabled, or does something else.
+ * Warns about likely mistakes that show in a model's values: a misspelled or missing field, messages that no action
+ * receives, an action for messages that are never sent. Specs are not type-checked, so these mistakes throw nothing.
  *
- * Values are looked at when a search ends, and only in variables with few values, so that it costs nothing; a mistake
- * shows in a small model too. It may be meant, so it is a warning and no error.
+ * The values are inspected when the search ends, and only in variables with few values; a small model shows a mistake
+ * too. Each pattern may be intended, so it is a warning and not an error.
  */
 import { isCollection, isMap, isRecord } from "immutable";
 import type { SourceLocation } from "../../spec/call-site.ts";
@@ -19,12 +18,12 @@ import { ask, initialPart, supposing } from "./evaluate-spec.ts";
 import { productOf } from "./instances.ts";
 import { partsOf, Recorder } from "./observe.ts";
 
-/** Variables with more values are not looked at. */
+/** Variables with more values are not inspected. */
 export const VALUES_MAX = 2_000;
 
 export interface SpecWarning {
   readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
-  /** The variable of the model, or (`outside`) of the module; for `unsent` and `mailbox` the action. */
+  /** A state variable; for `outside`, a variable of the module; for `unsent` and `mailbox`, an action. */
   readonly name: string;
   /** A sentence without its full stop. */
   readonly message: string;
@@ -32,9 +31,8 @@ export interface SpecWarning {
 }
 
 /**
- * Returns the warnings for a model. `valuesOf`: the values of a variable, or the messages of a network; null if there
- * are too many. `isRead`: whether an action was seen to look into a network. `missesMessage`: whether an action looked
- * there for the message that it handled.
+ * `valuesOf`: the values of a variable or the messages of a network; null if there are too many. `isRead`: whether an
+ * action read a network. `missesMessage`: whether an action looked there for its own message.
  */
 export function specWarningsIn(
   model: Model,
@@ -63,10 +61,7 @@ function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning
   return { kind: "mailbox", name, message, location };
 }
 
-/**
- * Fields that a property reads of value objects, and that none of them ever has. To find them, each property is
- * evaluated once more on the initial values of the variables.
- */
+/** Finds fields that a property reads but no value object has, by evaluating each property on the initial values. */
 function missedFields(
   model: Model,
   valuesOf: (variable: StateVariable) => readonly unknown[] | null,
@@ -95,12 +90,10 @@ function missedFields(
   });
 }
 
-// --- fields ------------------------------------------------------------------------------------------
-
-/** Value objects with the same fields at one place, such as `server.log[]`. */
+/** The value objects that have the same fields at one path, such as `server.log[]`. */
 interface Shape {
   readonly fields: readonly string[];
-  /** By field: the strings and truth values that it had. If these tell two shapes apart, both shapes are meant. */
+  /** By field: the strings and booleans that it held. Two shapes that differ in such a tag are both intended. */
   readonly tags: ReadonlyMap<string, Set<unknown>>;
 }
 
@@ -149,7 +142,7 @@ function noteShapes(place: string, value: unknown, shapesAt: Map<string, Map<str
     for (const item of value as unknown as Iterable<unknown>) noteShapes(`${place}[]`, item, shapesAt);
 }
 
-/** Returns what is suspicious about two shapes at one place, and the word to look for in the spec; or null. */
+/** Returns a warning about two shapes at one path, and the word to find in the spec's source; or null. */
 function slipBetween(one: Shape, other: Shape): { readonly message: string; readonly word: string } | null {
   const common = one.fields.filter((field) => other.fields.includes(field));
   const areTwo = common.some((field) => {
@@ -168,8 +161,6 @@ function slipBetween(one: Shape, other: Shape): { readonly message: string; read
   if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0], lacked)) return null;
   return { message: `some have a field ${only[0]}, others ${lacked}`, word: lacked };
 }
-
-// --- messages ----------------------------------------------------------------------------------------
 
 function messageSlips(
   model: Model,

@@ -1,13 +1,12 @@
 /**
- * The meaning of `a === b` for two records, collections or value objects in a function of a spec.
+ * Defines `a === b` for two records, collections or value objects inside a spec function.
  *
- * It may mean "equal" or "the same place", and a state keeps no identity. So the answer is false if the contents differ, and
- * true if the two are known to be one value. Otherwise it is ambiguous: the function is evaluated with both answers, and is
- * refused unless the result is the same.
+ * The author may mean "equal" or "the same place", and a state keeps no identity. The answer is false if the contents
+ * differ, and true if both are known to be one value. Otherwise it is ambiguous: the function is evaluated with both
+ * answers, and is refused unless the results agree. Outside of evaluations, `===` keeps its JavaScript meaning.
  *
- * The first attempt at an evaluation uses the engine's shared objects, and ends the matter if it compares no equal values.
- * Otherwise its result is dropped, and further attempts use copies (copies.ts), one attempt for each sequence of answers. So
- * nothing depends on which objects a worker shares. Outside of evaluations, `===` is JavaScript's.
+ * The first attempt uses the engine's shared objects, and is final if it compares no equal values. Otherwise each
+ * sequence of answers gets an attempt on copies (copies.ts), so no result depends on which objects a worker shares.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List, OrderedMap, Record } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
@@ -17,11 +16,11 @@ import { proxyOf } from "../evaluation/record-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
-/** An evaluation is refused if its ambiguous comparisons need more attempts, or if one attempt has more of them. */
+/** An evaluation is refused if it needs more attempts, or if one attempt has more ambiguous comparisons. */
 const ATTEMPTS_MAX = 1024;
 const CHOICES_MAX = 200;
 
-/** An ambiguous comparison, and the answer that the attempt gives it. The error has the stack of the call. */
+/** An ambiguous comparison: the answer that the attempt gives, and an Error that holds the call stack. */
 interface Choice {
   readonly answer: boolean;
   readonly stack: Error;
@@ -32,25 +31,25 @@ export class Attempt {
   readonly copies: Copies | null;
   /** Set by the first attempt if its result may depend on identity. */
   cause: Error | null = null;
-  /** Whether it has compared equal values at all, and whether any two of them were different objects. */
+  /** Whether the attempt has compared equal values, and whether any such pair were two different objects. */
   hasCompared = false;
   hasComparedCopies = false;
   readonly choices: Choice[];
   #used = 0;
   #answers: Map<object, Map<object, boolean>> | null = null;
 
-  /** `choices`: the first answers; all later ones are true. */
+  /** `choices`: the answers to the first ambiguous comparisons. All later answers are true. */
   constructor(copies: Copies | null, choices: Choice[]) {
     this.copies = copies;
     this.choices = choices;
   }
 
-  /** False if a comparison of the attempt before did not come again, because the spec has cached its answer. */
+  /** False if a comparison of the previous attempt did not recur, because the spec has cached its answer. */
   get hasUsedAll(): boolean {
     return this.#used === this.choices.length;
   }
 
-  /** Returns the answer for two equal values, the same one whenever the attempt compares them. */
+  /** Returns the answer for two equal values. The same pair gets the same answer throughout the attempt. */
   choose(a: object, b: object): boolean {
     this.#answers ??= new Map();
     const known = this.#answers.get(a)?.get(b) ?? this.#answers.get(b)?.get(a);
@@ -79,20 +78,20 @@ function requireCopies(): void {
   if (current !== null && current.copies === null) current.cause ??= new Error();
 }
 
-// Whether `update` adds a key depends on identity inside the library.
+// Whether Immutable's `update` adds a key depends on an identity comparison inside the library.
 watchEqualDefaults(requireCopies);
 
-/** Whether an object has no identity in an evaluation. A collection inside `withMutations` changes, so it has one. */
+/** Whether an object is an immutable value without identity. A collection inside `withMutations` is not. */
 export function isValue(value: unknown): value is object {
   if (!isCompound(value)) return false;
   if (proxyOf(value) !== undefined || !isImmutable(value)) return true;
-  // A prototype has the marks of its instances.
+  // Exclude prototypes, which pass the same type tests as their instances.
   return (
     (value as { readonly __ownerID?: object }).__ownerID === undefined && !Object.hasOwn(value, "constructor")
   );
 }
 
-/** Returns the answer to `a === b`. `isMoot`: whether the caller would continue alike after both answers. */
+/** Returns the answer to `a === b`. `isMoot`: whether the caller would behave the same after either answer. */
 export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boolean {
   const attempt = current;
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
@@ -106,7 +105,7 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   return true;
 }
 
-/** A view belongs to one place, so this needs no copies. */
+/** Whether `value` is an update of the proxy `original`. A proxy belongs to one slot, so no copies are needed. */
 function isUpdatedProxy(value: object, original: object): boolean {
   for (let proxy = proxyOf(value); proxy !== undefined; proxy = proxyOf(proxy.parent))
     if (proxy.record === original) return true;
@@ -116,13 +115,12 @@ function isUpdatedProxy(value: object, original: object): boolean {
 export interface Evaluation<T> {
   /** Calls the function once, on the given copies if there are any. */
   readonly attempt: (copies: Copies | null) => T;
-  /** Whether two results mean the same. */
   readonly agree: (one: T, other: T) => boolean;
   /** Releases a result that is not returned. */
   readonly drop: (result: T) => void;
   /** False if the state cannot be copied, because its variables are split. */
   readonly canCopy: boolean;
-  /** Returns the error that names the function. */
+  /** Builds the error that refuses the function. */
   readonly refusal: (message: string, stack: Error) => Error;
 }
 
@@ -158,17 +156,17 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   }
 }
 
-/** Returns the `refusal` of a function. `name`: how messages name it. */
+/** Builds an `Evaluation.refusal`. `name`: the function as messages name it. */
 export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
   return new RuleError(`${name} ${message}`, culprit, callSite(stack));
 }
 
 let isWatching = false;
 
-/** The library's other updates, such as `merge` and `setIn`, are made of these. */
+/** Immutable's other update methods, such as `merge` and `setIn`, call these. */
 const UPDATES = ["set", "add", "remove", "delete", "withMutations"];
 
-/** Lets copies know which value was made from which. Most specs never need this. */
+/** Patches the update methods to report each result and its original to Copies. Most specs never need this. */
 function watchUpdates(): void {
   if (isWatching) return;
   isWatching = true;

@@ -1,7 +1,6 @@
 /**
- * Copies of a state's values in which identity has a meaning. The engine decodes equal parts to one object, wherever they
- * are stored. Here every place has an object of its own, so two values are one object only if they come from one place.
- * An instance serves one evaluation.
+ * Copies the values of a state so that identity has a meaning. The engine decodes equal parts to one object; in a copy,
+ * two values are one object only if they come from the same place. A Copies object serves one attempt.
  */
 import {
   Map as ImmutableMap,
@@ -27,7 +26,7 @@ import { haveSameContent, isCompound, storedKeys } from "./same.ts";
 
 type Entry = [key: unknown, item: unknown];
 
-/** Returns a deep copy. Where `earlier` has the same content at the same path, the copy takes that object. */
+/** Returns a deep copy. Where `earlier` has the same content at the same path, the copy reuses that object. */
 export function copyOf(value: unknown, earlier?: unknown): unknown {
   if (!isCompound(value) || isUncertain(value)) return value;
   if (earlier !== undefined && haveSameContent(value, earlier)) return earlier;
@@ -52,7 +51,7 @@ export function copyOf(value: unknown, earlier?: unknown): unknown {
   return isStack(value) ? Stack(items) : List(items);
 }
 
-/** Keeps the order in which the collection was filled. `every` does not count as a read of that order. */
+/** Returns the entries in iteration order. It uses `every`, which does not count as a read of the order. */
 function entriesOf(collection: object): Entry[] {
   const entries: Entry[] = [];
   if (isCollection(collection)) collection.every((item, key) => entries.push([key, item]) > 0);
@@ -69,12 +68,12 @@ function memberOf(container: unknown, key: unknown): unknown {
 }
 
 export class Copies {
-  /** The location of each whole part that the function was given, and of each view of one. */
+  /** The slot of each whole part that the function was given, and of each proxy of such a part. */
   readonly #locations = new Map<unknown, number>();
-  /** By location: the copy whose unchanged members the next copy shares. */
+  /** By slot: returns the earlier copy whose unchanged members the next copy shares. */
   readonly #earlier = new Map<number, (part: unknown) => unknown>();
 
-  /** Returns a copy of a message that is received from the link at a location. The link will hold that copy too. */
+  /** Returns a copy of a message received from the link in a slot. The link's copy will hold the same object. */
   message(message: unknown, slot: number): unknown {
     const copy = copyOf(message);
     this.#earlier.set(slot, (link) => (isList(link) ? List([copy]) : ImmutableMap([[copy, 1]])));
@@ -97,7 +96,7 @@ export class Copies {
       copies.set(slot, copy);
       if (isCompound(copy) && !isUncertain(copy)) {
         this.#earlier.set(slot, () => copy);
-        // The library has one empty Set and one empty Map for all places.
+        // Immutable.js has a single empty Set and a single empty Map, so they belong to no slot.
         if (!isCollection(copy) || copy.count() > 0) noteProxy(copy, slot);
       }
       return copy;
@@ -107,7 +106,7 @@ export class Copies {
     return { value, recordType, noteProxy, field: (slot, field) => fieldOf(value(slot), field) };
   }
 
-  /** Whether two values are known to be one: they come from one place, or one is an update of the other. */
+  /** Whether two values are known to be one: they come from the same place, or one is an update of the other. */
   areOne(a: object, b: object): boolean {
     return this.#isUpdateOf(a, b) || this.#isUpdateOf(b, a);
   }
@@ -123,12 +122,12 @@ export class Copies {
     return false;
   }
 
-  /** The value that each result of `set`, `add` and the like was made from. */
+  /** Maps each result of `set`, `add` and similar methods to the value that it was made from. */
   readonly #updated = new Map<object, object>();
   readonly #originals = new Set<object>();
 
   noteUpdate(result: object, original: object): void {
-    // An object that was there before is no new result, and would close a cycle.
+    // An object that was seen before is not a new result, and recording it could create a cycle.
     if (result === original || this.#updated.has(result) || this.#originals.has(result)) return;
     this.#originals.add(original);
     this.#updated.set(result, original);

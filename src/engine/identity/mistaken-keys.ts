@@ -1,7 +1,6 @@
 /**
- * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with equal fields
- * for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report a member that it
- * does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
+ * Refuses a look-up in a Set, Map or List that would find a different value. Immutable.js equates records of two types
+ * with equal fields, and a List with a Stack. Only look-ups by a spec are refused; `is` and `equals` are unchanged.
  */
 import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -13,7 +12,7 @@ let isLookingUp = false;
 let isAllowed = false;
 let isWatching = false;
 
-/** Calls a function that compares the types of what it finds by itself. */
+/** Calls a function with the refusal switched off. The function must compare the types of its results itself. */
 export function allowingMistakenKeys<T>(call: () => T): T {
   const outer = isAllowed;
   isAllowed = true;
@@ -37,7 +36,7 @@ function typeOf(value: unknown): object | string | null {
 const nameOf = (type: object | string): string =>
   typeof type === "string" ? type : Reflect.get(type, "name");
 
-/** Starts to refuse such look-ups in this thread. `isInSpec`: whether code of a spec is running. */
+/** Starts to refuse such look-ups in this thread. `isInSpec`: whether spec code is running. */
 export function refuseMistakenKeys(isInSpec: () => boolean): void {
   if (isWatching) return;
   isWatching = true;

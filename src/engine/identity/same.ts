@@ -1,7 +1,6 @@
 /**
- * Equality of values by content: two values are the same if a state would store them alike. Unlike `is` of Immutable.js, this
- * tells two record types apart, and a List from a Stack. It reads a record field by field, up to the first difference, and
- * reads no order of a Set or Map.
+ * Equality by content: two values are the same if they have the same encoding. Unlike Immutable's `is`, this separates
+ * record types, and a List from a Stack. It reads fields only up to the first difference, and reads no set order.
  */
 import {
   type Collection,
@@ -29,7 +28,7 @@ type Equality = (a: unknown, b: unknown) => boolean;
 
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
-/** Whether a state could hold an object as a copy: it is a record, a collection or a value object. */
+/** Whether a value is a record, a collection or a value object, which a state stores by content. */
 export function isCompound(value: unknown): value is object {
   if (!isObject(value) || isId(value)) return false;
   return isRecord(value) || (isCollection(value) ? !isSeq(value) : isValueObject(value));
@@ -66,7 +65,7 @@ function compare(a: object, b: object, areSame: Equality): boolean {
   );
 }
 
-/** Of two views of one stored record, only the fields that they have changed are read. */
+/** If both records are proxies of one stored record, only the fields that either has changed are read. */
 function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean {
   const [ofA, ofB] = [proxyOf(a), proxyOf(b)];
   const type = ofA?.type ?? recordTypeOf(a as never);
@@ -103,7 +102,7 @@ function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equalit
   );
 }
 
-/** Returns a table that gives, for any key of a Map or member of a Set, the equal one that the collection holds. */
+/** Returns a Map from any key of a Map, or member of a Set, to the equal object that the collection holds. */
 export function storedKeys(collection: AnyCollection): ImmutableMap<unknown, unknown> {
   return ImmutableMap<unknown, unknown>().withMutations((keys) => {
     collection.every((_, key) => keys.set(key, key) === keys);

@@ -1,8 +1,8 @@
 /**
- * The reasons for which a check must keep the messages that `m.ignore` would drop (see spec/state/ignoring.ts).
+ * The reasons why a check must keep the messages that `m.ignore` would drop; see spec/state/ignoring.ts.
  *
- * Reads are known only by observation, and that is enough. If a function reads neither the network nor its fault budgets in
- * any state of the reduced search, it gives the same result in every state that differs only in these.
+ * Observed reads are enough to decide this. If a function reads neither the network nor its fault budgets in any state
+ * of the reduced search, it gives the same result in every state that differs only in these.
  */
 
 import { RuleError } from "../../spec/errors.ts";
@@ -13,7 +13,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
 import type { Read } from "../evaluation/observe.ts";
 
-/** Ends a search that must begin anew with more messages. It is reported as a broken rule is: when the level is complete. */
+/** Ends a search that must restart with `m.ignore` off. Like a spec error, it is reported when the level ends. */
 export class IgnoreOffWanted extends RuleError {
   readonly wanted: readonly IgnoreOff[];
   constructor(wanted: readonly IgnoreOff[]) {
@@ -27,14 +27,14 @@ export function reducedNetworks({ ignores }: Model): StateVariable[] {
   return [...new Set(ignores.map(({ network }) => network))];
 }
 
-/** Dropped messages change which actions stay enabled and which are taken, so they change which runs are fair. */
+/** Dropping messages changes which actions stay enabled and which are taken, and so which behaviours are fair. */
 export function offForTemporal(model: Model, selected: readonly string[] | null): IgnoreOff[] {
   const temporal = model.checkedProperties(selected).find(({ kind }) => isTemporal(kind));
   if (temporal === undefined) return [];
   return off(reducedNetworks(model), `${temporal.name} is a temporal property`);
 }
 
-/** `listed`: the networks whose messages the function asked for, ignored ones included. */
+/** `listed`: the networks whose messages the function listed, ignored messages included. */
 export function offForQuestion(
   model: Model,
   question: Question,
@@ -48,12 +48,12 @@ export function offForQuestion(
     : offForBudgets(model, reader, reads);
 }
 
-/** An action may look into the network: the audit shows that it does nothing more with ignored messages. */
+/** Only budget reads count: if an action reads the network, the audit checks that ignored messages add no step. */
 export function offForAction(model: Model, { name }: ActionDefinition, reads: readonly Read[]): IgnoreOff[] {
   return offForBudgets(model, `action ${name}`, reads);
 }
 
-/** A dropped message is neither lost nor duplicated, so less of these budgets is spent. */
+/** A dropped message is neither lost nor duplicated, so the reduced search spends less of the fault budgets. */
 function offForBudgets(model: Model, reader: string, reads: readonly Read[]): IgnoreOff[] {
   for (const network of reducedNetworks(model))
     for (const budget of network.faultBudgets)
@@ -62,7 +62,7 @@ function offForBudgets(model: Model, reader: string, reads: readonly Read[]): Ig
   return [];
 }
 
-/** For a comparison of behaviours that observes the variables with these names. */
+/** Returns the reasons for a comparison of behaviours that observes the named variables. */
 export function offForObserved(model: Model, variables: readonly string[]): IgnoreOff[] {
   const networks = reducedNetworks(model).filter((network) =>
     [network, ...network.faultBudgets].some(({ name }) => variables.includes(name)),
@@ -70,13 +70,13 @@ export function offForObserved(model: Model, variables: readonly string[]): Igno
   return off(networks, "the network or one of its budgets is observed");
 }
 
-/** Whether an action takes or repeats messages of a network, so that it has further steps if ignored ones are there. */
+/** Whether an action removes or duplicates messages of a network, so that ignored messages give it more steps. */
 export function handlesMessages(action: ActionDefinition, network: StateVariable): boolean {
   if (action.isStandardFault === true) return network.role === "channel";
   return action.receive?.network === network || action.transport?.network === network;
 }
 
-/** For a step property that fails if nothing that it reads changes, and an action whose step may change ignored messages alone. */
+/** The property fails on stuttering steps, and a step of the action may change only ignored messages. */
 export function offForStep(network: StateVariable, property: string, action: string): IgnoreOff[] {
   return off(
     [network],
@@ -84,7 +84,7 @@ export function offForStep(network: StateVariable, property: string, action: str
   );
 }
 
-/** A state without successors may have some with a message that stays in the network. */
+/** A state without successors might have successors if an ignored message stayed in the network. */
 export function offForDeadlock(network: StateVariable): IgnoreOff[] {
   return off([network], "a deadlock may depend on an ignored message that no action takes");
 }

@@ -1,6 +1,6 @@
 /**
- * Watches the evaluations of a search for a reason to switch `m.ignore` off (ignore-off.ts). It does not depend on the audit.
- * Each worker has one. Reasons are noted as broken rules, so the first one is the same for any number of workers.
+ * Watches a worker's evaluations for a reason to switch `m.ignore` off (ignore-off.ts), with or without the audit.
+ * Reasons are recorded as spec errors, so the same reason is reported for any number of workers.
  */
 
 import type { Model } from "../../spec/model/model.ts";
@@ -21,10 +21,10 @@ import {
 } from "./ignore-off.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 
-/** The first word of a note that an action may change only the links of a network. The audit has the numbers above it. */
+/** Tags a note that an action may change only the links of a network. The audit's notes use the tags above it. */
 const CHANGES_LINKS = -5;
 
-/** Before all broken rules: a search that begins anew finds these again. */
+/** Sorts before all spec errors, because the restarted search finds those again. */
 const PLACE = -2;
 
 interface Watched {
@@ -53,7 +53,7 @@ export class IgnoreWatch {
     };
   }
 
-  /** Notes the networks that an action changes without spending anything: it may then change only ignored messages. */
+  /** Records the networks that an action changes without spending a budget. It may change only ignored messages. */
   #noteLinks(action: number, { outcomes }: Run): void {
     const { model, parts, ignored } = this.#engine;
     for (const { steps } of outcomes) {
@@ -71,8 +71,8 @@ export class IgnoreWatch {
   }
 
   /**
-   * Serial, after a level. The search has no step in which only ignored messages change. A step property would fail there
-   * if it fails where nothing changes.
+   * The reduced search omits steps that change only ignored messages. A step property that fails on stuttering steps
+   * would fail on these too, so this switches `m.ignore` off. Runs in the serial section, after a level.
    */
   checkSteps(): void {
     const { model, parts, checks } = this.#engine;

@@ -1,13 +1,12 @@
 /**
- * Takes messages out of the network as soon as their receiver ignores them (Model.ignore).
+ * Removes messages from the network as soon as their receiver ignores them (Model.ignore).
  *
- * Whether a message is ignored is a question to the spec. Like a property, it is observed by the fields that it reads
- * of the receiver's record, and remembered in a decision tree. Removing ignored messages from a link is an operation on
- * the link. It is remembered under the fields that any such question has ever read, so it is computed once for all
- * receivers that agree on them.
+ * The spec's test is memoized in a decision tree, by the fields that it reads of the receiver's record. Removing
+ * ignored messages is an operation on a link. The operation is keyed by the receiver's projection onto all fields that
+ * any test has read, so it is computed once for all receivers that agree on those fields.
  *
- * Threads: a worker notes in shared memory what a question read before it uses the answer. An operation is remembered
- * only for receivers that are known by all fields that were read for it.
+ * Threads: a worker records a test's reads in shared memory before it uses the answer. So an operation is memoized only
+ * under a projection that has every field read for it.
  */
 import { isMap } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -25,47 +24,47 @@ import { withRoomFor } from "../parts/words.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 
-/** How a path of the decision tree ends. */
+/** The leaves of the decision tree. */
 const ANSWER = { ignored: -1, kept: -2 } as const;
 
-/** The claims of the spec about one network. `by`: the variable of the receivers that decides. */
+/** The `m.ignore` declarations of one network. `by`: the receivers' variable that their tests read. */
 interface Rule {
   readonly network: StateVariable;
   readonly by: StateVariable;
   readonly definitions: readonly IgnoreDefinition[];
   readonly root: number;
-  /** The word of the shared tables that has the positions of all fields ever read, as bits. */
+  /** Offset in `memory.tables` of the mask of all fields that the tests have read. */
   readonly readsAt: number;
-  /** By part of the receiver: the operation on its links, plus 1. Valid while the fields read are those in `stamp`. */
+  /** By receiver part: the operation on its links, plus 1. Valid while the mask of read fields equals `stamp`. */
   operations: Int32Array;
   stamp: number;
 }
 
-/** A question whether a message is ignored, with its answer. */
+/** One evaluation of the spec's test whether a message is ignored. */
 export interface Asked {
-  /** The message's own link. The audit signs the message for this link, and the search uses the same signatures. */
+  /** The message's own link. The audit computes the message's signatures for this link, and the search reuses them. */
   readonly link: number;
   readonly message: number;
   /** The part of the receiver's variable. */
   readonly receiver: number;
   readonly isIgnored: boolean;
-  /** Reads are noted at the first location of the variable, whichever node it was. */
+  /** Reads are recorded at the variable's first slot, whichever node the receiver is. */
   readonly reads: readonly Read[];
 }
 
 export class IgnoredMessages {
-  /** By location of a link: the location of its receiver's variable; -1 if nothing is ignored there. */
+  /** By slot of a link: the slot of its receiver's variable; -1 if the link ignores nothing. */
   readonly receiverAt: Int32Array;
-  /** By location: the links that may hold ignored messages after the part there has changed. */
+  /** By slot: the links that may hold ignored messages after the slot has changed. */
   readonly linksAt: readonly (readonly number[])[];
-  /** Called with every answer of the spec, for the audit; see Transitions.onRun. */
+  /** The audit's hook, called for every new answer; see ActionEvaluations.onEvaluation. */
   onAsked: ((asked: Asked) => readonly Read[]) | null = null;
   readonly #parts: PartStore;
   readonly #tree: DecisionTree;
   readonly #memory: SharedMemory;
   readonly #ruleAt: (Rule | undefined)[] = [];
 
-  /** Number of networks with claims: each needs a word of the shared tables, and a tree. */
+  /** Returns the number of networks with `m.ignore`. Each needs a word of `memory.tables` and a decision tree. */
   static ruleCount(model: Model): number {
     return new Set(model.ignores.map(({ network }) => network)).size;
   }
@@ -106,17 +105,13 @@ export class IgnoredMessages {
     }
   }
 
-  /** Words that a process needs to resume the search, one for each network. */
   get persisted(): NamedWords[] {
     const places = new Set(this.#ruleAt.flatMap((rule) => (rule === undefined ? [] : [rule.readsAt])));
     if (places.size === 0) return [];
     return [{ name: "ignoring reads fields", at: Math.min(...places), length: places.size }];
   }
 
-  /**
-   * Returns the operation that removes from a link what its receiver ignores. `receiver`: the part of the receiver's
-   * variable.
-   */
+  /** Returns the operation that removes a link's ignored messages. `receiver`: the part of the receiver's variable. */
   operationFor(link: number, receiver: number): number {
     const rule = this.#ruleAt[link]!;
     const read = this.#memory.tables[rule.readsAt];
@@ -131,7 +126,7 @@ export class IgnoredMessages {
   #operationOf(rule: Rule, receiver: number): number {
     rule.operations = withRoomFor(rule.operations, receiver);
     const { stamp, by, network } = rule;
-    // This is always the number of a view: the id of a part could equal that of another receiver's view.
+    // Intern a projection even for the whole part: a part id could collide with the id of another projection.
     const projection = this.#parts.internProjection(by.ordinal, receiver, positionsIn(stamp));
     const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, projection);
     rule.operations[receiver] = operation + 1;
@@ -139,8 +134,8 @@ export class IgnoredMessages {
   }
 
   /**
-   * Returns a link without the messages that its receiver ignores. Call `operationFor` only after this: the questions
-   * asked here may read more fields, and so change the operation under which the result is remembered.
+   * Returns a link without its ignored messages. Call `operationFor` only afterwards: the tests evaluated here may read
+   * more fields, which changes the operation that the result is memoized under.
    */
   without(link: number, part: number, receiver: number): number {
     if (part === EMPTY_LINK) return part;
@@ -156,12 +151,12 @@ export class IgnoredMessages {
       if (this.receiverAt[link] >= 0) ids[link] = this.without(link, ids[link], ids[this.receiverAt[link]]);
   }
 
-  /** Positions of the receiver's fields that were ever read, as bits; below 0 if the whole part was. */
+  /** Returns the mask of the receiver's fields that tests have read. It is negative if they read the whole part. */
   positionsAsked(link: number): number {
     return this.#memory.tables[this.#ruleAt[link]!.readsAt];
   }
 
-  /** Whether a message on a link is ignored by its receiver, whose variable has this part. */
+  /** Whether a message on a link is ignored. `receiver`: the part of the receiver's variable. */
   isIgnored(link: number, message: number, receiver: number): boolean {
     const rule = this.#ruleAt[link]!;
     const tree = this.#tree;
@@ -175,7 +170,7 @@ export class IgnoredMessages {
     return this.#ask(link, message, receiver);
   }
 
-  /** Returns the id of what a node reads. A node holds the position of a field plus 2, or 1 for the whole part. */
+  /** Returns the id that a tree node's read finds. A node holds a field position plus 2, or 1 for the whole part. */
   #found({ by }: Rule, what: number, receiver: number): number {
     const read = what & (BEYOND - 1);
     return read === 1 ? receiver : this.#parts.member(by.ordinal, receiver, read - 2);
@@ -202,14 +197,14 @@ export class IgnoredMessages {
     );
   }
 
-  /** Asks the question again, on values that were built in another order, for the audit. */
+  /** Evaluates the test again, for the audit, on collections that were filled in reverse order. */
   askAgain(link: number, message: number, receiver: number): boolean {
     const { by, network, definitions } = this.#ruleAt[link]!;
     const given = this.#parts.messageReversed(network.ordinal, message);
     return ignores(definitions, given, by.firstSlot, () => this.#parts.valueReversed(by.ordinal, receiver));
   }
 
-  /** Asks about another message and receiver, for the audit, and notes the reads in `recorder`. */
+  /** Evaluates the test without memoization, and records its reads in `recorder`. */
   askOther(link: number, message: number, receiver: number, recorder: Recorder): boolean {
     const { by, network, definitions } = this.#ruleAt[link]!;
     const parts = this.#parts;
@@ -224,7 +219,7 @@ export class IgnoredMessages {
 export interface IgnoringLink {
   readonly slot: number;
   readonly network: StateVariable;
-  /** Location of the receiver's variable. */
+  /** The slot of the receiver's variable. */
   readonly receiver: number;
   readonly rules: readonly IgnoreDefinition[];
 }
@@ -240,10 +235,7 @@ export function ignoringLinks(model: Model): IgnoringLink[] {
   });
 }
 
-/**
- * Messages that leave a link because its receiver ignores them, each as many times as the link held it, and the
- * messages that stay.
- */
+/** `messages`: the ignored messages of a link, once for each copy. `left`: the link without them. */
 export interface Dropped {
   readonly messages: readonly unknown[];
   readonly left: Mailbox | Channel;

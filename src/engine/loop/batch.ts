@@ -1,67 +1,66 @@
-/** The arrays that the stages of the loop hand to each other: states that are expanded together, and their successors. */
+/** The arrays that the stages of the loop share: a batch of states ("parents") and their successors. */
 
-/** Successors after which a batch is worked off; a state's successors are never split between batches. */
+/** A batch is processed once it has this many successors. One state's successors are never split between batches. */
 export const BATCH_SIZE = 384;
 
-/** States that are decoded, and whose entries are looked up, before the first of them is expanded. */
+/** Number of states whose cached transitions are looked up before the first of them is expanded. */
 export const BLOCK_SIZE = 32;
 
-/** Successors that a batch has room for at first. A block that has more is expanded again by a loop with more room. */
+/** Initial room for successors. A batch that needs more is expanded again by a new, larger loop. */
 const FIRST_CAPACITY = 8192;
 
-/** Words of successors that a batch has room for at first, where states are long. */
+/** Limit on the initial room for successors, in words. It matters if states are long. */
 const FIRST_WORDS = 2 ** 22;
 
-/** The states that are expanded together, by slots, and their successors. */
 export interface Batch {
   readonly parentCount: number;
   readonly parents: Int32Array;
   readonly parentValues: Int32Array;
-  /** Successors as they are, by words, and the values of their representatives. */
+  /** The number of successors, their packed words, and the values (see StateTable) of their representatives. */
   readonly count: number;
   readonly words: Int32Array;
   readonly values: Int32Array;
-  /** The slots that they come from. */
+  /** By successor: the index of its parent in `parents`. */
   readonly parentOf: Int32Array;
-  /** Of the effects: the action, and whether it is a fault. */
+  /** By successor: the flags of its effect, which hold the action and whether it is a fault. */
   readonly flags: Int32Array;
-  /** The checks that the step concerns, as bits. */
+  /** By successor: the checks that its step affects, as bits. */
   readonly concerned: Int32Array;
-  /** Whether a constraint excludes the successor. */
+  /** By successor: 1 if a constraint excludes it. */
   readonly outside: Uint8Array;
-  /** Ranks of the renamings that give the representatives. */
+  /** By successor: the rank of the permutation that gives its representative. */
   readonly ranks: Int32Array;
-  /** Ids of the representatives after `lookUp`; -1 for those that are not stored. */
+  /** By successor, after `lookUp`: the id of its representative; -1 if that is not stored. */
   readonly targets: Int32Array;
-  /** Whether the representatives were stored just now. */
+  /** By successor, after `store`: 1 if its representative is new. */
   readonly isNew: Uint8Array;
-  /** Bounds and budgets that were short of something in a state of the batch, as bits. */
+  /** The bounds and budgets that blocked a step in this batch, as bits. */
   readonly boundsHit: number;
-  /** By action: in how many states it is enabled, and how many successors it gives. */
+  /** By action: the number of parents in which it is enabled, and the number of its successors. */
   readonly enabled: Int32Array;
   readonly generated: Int32Array;
 }
 
-/** A batch as the stages of the loop see it. */
+/** A batch with the fields that only the stages of the loop use. */
 export interface OpenBatch extends Batch {
   parentCount: number;
   count: number;
   boundsHit: number;
-  /** Successors that there is room for, and that there must be: if these are more, another loop takes the place of this one. */
+  /** The room for successors, and the room that is needed. If more is needed, a larger loop replaces this loop. */
   readonly capacity: number;
   capacityWanted: number;
-  /** The signatures of all names in each successor; see canonicalizer.ts. */
+  /** The signatures of all scalarset members in each successor; see canonicalizer.ts. */
   readonly sums: Int32Array;
-  /** The successors whose representatives are looked up: all but those that were stored a short while ago. */
+  /** The successors whose representatives are looked up: all except the recently stored successors. */
   readonly fresh: Int32Array;
   freshCount: number;
-  /** The layout, by location. */
+  /** The layout, by slot. */
   readonly wordOf: Int32Array;
   readonly shiftOf: Int32Array;
   readonly maskOf: Int32Array;
 }
 
-/** All arrays have room for states of any layout, which have a word for each location at most, so they are never replaced. */
+/** The arrays are sized for the widest layout, one word per slot, so a new layout never replaces them. */
 export function createBatch(
   slotCount: number,
   nameCount: number,
@@ -100,10 +99,7 @@ export function createBatch(
   };
 }
 
-/**
- * Returns an array whose address V8 can compile into a function. A small array without a buffer of its own stands among the
- * objects, which move.
- */
+/** Returns an array whose address V8 can compile in. Without its own buffer, a small array moves with the heap. */
 export function fixedWords(length: number): Int32Array {
   return new Int32Array(new ArrayBuffer(4 * length));
 }

@@ -1,24 +1,24 @@
-/** The first stage of the loop: decodes a block of stored states into the ids of their parts, and signs the names in them. */
+/** Stage 1 of the loop: decodes a block of stored states into part ids, and computes their signatures. */
 
 import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 
-/** A cache has the sums of signatures for 2^SIGNED_BITS words of states; in the arena each part takes a cache line. */
+/** A cache holds signature sums for 2^SIGNED_BITS state words. Reading the arena costs a cache line per part. */
 const SIGNED_BITS = 13;
 
-/** Before its sums a slot holds the position of a word in the state, plus 1, and the word. */
+/** A cache slot holds the word's position in the state plus 1, then the word, then the sums. */
 const SLOT_SUMS = 2;
 
 export interface Block {
-  /** The parts of the states, one state after the other; and the same words for each state by itself. */
+  /** The part ids, state after state; and a subarray of `ids` for each state. */
   readonly ids: Int32Array;
   readonly idsOf: readonly Int32Array[];
-  /** The signatures of all names, state after state. */
+  /** The signatures of all scalarset members, state after state. */
   readonly sums: Int32Array;
-  /** Loads `size` states of the batch, from the slot `first` on. */
+  /** Loads `size` parents of the batch, from index `first` on. */
   readonly load: (first: number, size: number) => void;
-  /** Called when the layout has changed. */
+  /** Clears the cache of signatures. Call it when the layout has changed. */
   readonly forget: () => void;
 }
 
@@ -97,7 +97,7 @@ export function createBlock(
     }
   }
 
-  /** Fills a slot with the sums over the parts in a word. */
+  /** Fills a cache slot with the signature sums of the parts in one word of a state. */
   function signWord(slot: number, word: number, bits: number): void {
     const { shiftOf, maskOf } = batch;
     const { signed } = own;

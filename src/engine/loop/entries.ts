@@ -1,9 +1,8 @@
 /**
- * The second stage of the loop: finds the remembered entry of each group of actions for each state of a block.
+ * Stage 2 of the loop: finds the cached transition ("entry") of each action group for each state of a block.
  *
- * The index is read by plain loads. A word there is a position, the entry at that position was written before it, and a
- * processor reads through a position only after it has read the position. A word that is still 0 proves nothing: then
- * `Transitions` looks again, with `Atomics`.
+ * The index is read with plain loads. That is safe because an entry is written before its position is published, and is
+ * read through that position. A 0 proves nothing, so on a miss `Transitions` looks again with `Atomics`.
  */
 
 import { EMPTY_LINK } from "../parts/part-values.ts";
@@ -24,21 +23,20 @@ import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
 import { createRecentEntries } from "./recent-entries.ts";
 
-/** Words in a cache line of common machines. */
 const CACHE_LINE_WORDS = 16;
 
 export interface Entries {
   /**
-   * For each state, in the order of the groups, two words for each group that may do something there: the position of its
-   * entry and of the first effect; or, if none was found, ~ordinal of the group and the hash of its key.
+   * Two words for each state and each group that may be enabled in it. On a hit: the positions of the entry and of its
+   * first effect. On a miss: ~ordinal of the group, and the hash of its key.
    */
   readonly found: Int32Array;
   /** The words of state `n` begin at `n * stride` and end before `ends[n]`. */
   readonly stride: number;
   readonly ends: Int32Array;
-  /** Fills `found` for the `size` states of the block, which begins at the slot `first` of the batch. */
+  /** Fills `found` for the `size` states of the block, which starts at parent index `first`. */
   readonly find: (first: number, size: number) => void;
-  /** Called after a barrier, when the batch has the layout. */
+  /** Called after a barrier, once the batch has the new layout. */
   readonly refresh: () => void;
 }
 
@@ -57,16 +55,16 @@ export function createEntries(
     effectIndex: memory.effectIndex,
     found: fixedWords(BLOCK_SIZE * stride),
     ends: fixedWords(BLOCK_SIZE),
-    /** By state: those of 32 groups that do nothing there, as bits. */
+    /** By state: which of the current 32 groups are disabled, as bits. */
     disabled: fixedWords(BLOCK_SIZE),
-    /** The states that one group is looked up for, where their words begin in the batch, and their recent entries. */
+    /** The states to look up for the current group, their offsets in `parentValues`, and their recent entries. */
     chosen: fixedWords(BLOCK_SIZE + 1),
     bases: fixedWords(BLOCK_SIZE + 1),
     entries: fixedWords(BLOCK_SIZE),
-    /** Their keys, position after position, and the hashes of these. */
+    /** The keys of the chosen states, stored by key position, and the hashes of the keys. */
     keys: fixedWords(BLOCK_SIZE * slotCount),
     hashes: fixedWords(BLOCK_SIZE),
-    /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
+    /** Receives prefetched words, so that V8 does not eliminate the loads. */
     readAhead: fixedWords(1),
   };
   const { find: findRecent, keep, isCached, refresh } = createRecentEntries(batch, instances.length, own);
@@ -90,7 +88,7 @@ export function createEntries(
     }
   }
 
-  /** Lists the states in which a group may do something, and returns their number. An empty link disables its groups. */
+  /** Lists the states in which a group may be enabled, and returns their number. An empty link disables its groups. */
   function choose(link: number, bit: number, first: number, size: number): number {
     const { chosen, bases, disabled } = own;
     const { ids } = block;
@@ -99,21 +97,21 @@ export function createEntries(
     for (let n = 0; n < size; n++) {
       chosen[count] = n;
       bases[count] = Math.imul(first + n, valueCount);
-      // Without a branch, which the processor could not predict.
+      // Branch-free, because the processor could not predict this branch.
       const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * slotCount + link]) >>> 31;
       count += (~disabled[n] >> bit) & hasMessages;
     }
     return count;
   }
 
-  /** Takes the states whose entries are recent off the list, and returns how many stay. */
+  /** Resolves the chosen states that hit the cache of recent entries. Returns how many states remain. */
   function takeRecent(group: ActionGroup, count: number): number {
     const { effects, chosen, bases, entries, found, ends, readAhead } = own;
     const effectsAt = ENTRY_KEY + group.key.length;
     findRecent(group.ordinal, count);
     let left = 0;
     let ahead = 0;
-    // The loop writes to both lists, to avoid a branch. An entry above 0 lengthens `found`, and -1 lengthens `chosen`.
+    // To avoid a branch, the loop writes to both lists. An entry above 0 extends `found`, and -1 extends `chosen`.
     for (let c = 0; c < count; c++) {
       const n = chosen[c];
       const entry = entries[c];
@@ -124,7 +122,7 @@ export function createEntries(
       chosen[left] = n;
       bases[left] = bases[c];
       left += entry >>> 31;
-      // The next stage reads the entry; reading it here lets the cache misses overlap.
+      // Prefetch the entry for the next stage, so that the cache misses overlap.
       ahead ^= effects[entry & ~(entry >> 31)];
     }
     readAhead[0] = ahead;
@@ -155,7 +153,7 @@ export function createEntries(
     const { ordinal, direct } = group;
     const { length } = group.key;
     const mask = transitions.entryMask;
-    // Reading for all states first lets their cache misses overlap.
+    // Prefetch for all states first, so that their cache misses overlap.
     let ahead = 0;
     for (let c = 0; c < count; c++) {
       const hash = finish(hashes[c]);
@@ -184,7 +182,7 @@ export function createEntries(
         ends[n] = end + 2;
       } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]);
     }
-    // Groups decide by their look-ups how finely they are keyed.
+    // The hit rate decides how finely a group is keyed.
     group.lookups += hits;
   }
 

@@ -1,13 +1,13 @@
 /**
- * The loop in which a search spends its time: from stored states to their stored successors, in integers.
+ * The hot loop of a search: from stored states to their stored successors, on integers only.
  *
- * It has five stages, a file each: block, entries, successors, representatives, stored. Each is a closure over typed arrays,
- * made once for each worker, so that V8 compiles it with the arrays as constants. A stage goes through many states in its
- * innermost loop, for one location or group at a time: the layout then stays in registers, branches repeat, and cache misses
- * overlap. For results that are not remembered yet it asks the classes, which remember them for the next time.
+ * It has five stages, one file each: block, entries, successors, representatives, stored. Each is a closure over typed
+ * arrays, created once per worker, so that V8 compiles the arrays as constants. An innermost loop covers many states
+ * for one slot or group: the layout stays in registers, branches repeat, and cache misses overlap. Results that are not
+ * cached yet come from Transitions and Canonicalizer, which cache them.
  *
- * A function takes its arrays into local names before its first loop. V8 finds out too late that a variable of the closure is a
- * constant if it is first read in or after a loop, and then checks the array's kind, length and address at each access.
+ * A function must copy its arrays into locals before its first loop. If a closure variable is first read in or after a
+ * loop, V8 does not treat it as a constant, and checks the array's kind, length and address at each access.
  */
 
 import type { IgnoredMessages } from "../ignore/ignored.ts";
@@ -27,10 +27,10 @@ export interface Loop {
   readonly batch: OpenBatch;
   readonly representatives: Representatives;
   readonly stored: Stored;
-  /** After a barrier: takes over the layout, and begins an empty batch. */
+  /** Reloads the layout and starts an empty batch. Called after a barrier. */
   refresh(): void;
   clear(): void;
-  /** Expands the states of the batch from the slot `first` on, a block at most. Ends early if it sets `Transitions.overflow`. */
+  /** Expands at most one block of parents, from index `first` on. Stops early if it sets `Transitions.overflow`. */
   expandFrom(first: number, events: LoopEvents): void;
 }
 

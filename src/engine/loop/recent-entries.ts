@@ -1,8 +1,7 @@
 /**
- * A worker's cache in front of the shared entries, keyed by the bits of a state that a group reads. States that are stored
- * next to each other have most parts in common, so most look-ups end here, without ids of parts, views or the index.
- *
- * Entries, groups and the layout change only at barriers. Each group gets a new tag there, and so finds no older slot.
+ * A worker's cache in front of the shared cached transitions ("entries"), keyed by the state bits that a group reads.
+ * Neighbouring states share most parts, so most look-ups end here, without part ids, projections or the index. Entries,
+ * groups and the layout change only at barriers, where each group gets a new tag that invalidates its slots.
  */
 import type { ActionGroup } from "../transitions/action-groups.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
@@ -12,16 +11,16 @@ const SLOT_BITS = 12;
 /** A group that reads more words of a state is not cached. */
 const KEY_WORDS = 3;
 
-/** A slot holds the tag of a group, the three words of a key, and the entry; 0 for one that does nothing. */
+/** A cache slot holds a group's tag, the three key words, and the entry's position (0 if it has no effects). */
 const SLOT_WORDS = 5;
 
 export interface RecentEntries {
-  /** Called after a barrier, when the batch has the layout. */
+  /** Called after a barrier, once the batch has the new layout. */
   readonly refresh: (groups: readonly ActionGroup[]) => void;
   readonly isCached: (ordinal: number) => boolean;
-  /** For each of the first `count` states, whose words begin at `bases`: writes a group's entry, or -1 if it is not here. */
+  /** Writes a group's entry for each of the first `count` states in `bases` to `entries`; -1 for a miss. */
   readonly find: (ordinal: number, count: number) => void;
-  /** Keeps the entry of a group for the state whose words begin at `base`. */
+  /** Caches the entry of a group for the state whose words begin at `base`. */
   readonly keep: (ordinal: number, base: number, entry: number) => void;
 }
 
@@ -31,7 +30,7 @@ export function createRecentEntries(
   asked: { readonly bases: Int32Array; readonly entries: Int32Array },
 ): RecentEntries {
   const own = { slots: fixedWords(SLOT_WORDS << SLOT_BITS) };
-  /** By group: its tag, or 0 if it is not cached; the words of a state that it reads, and the bits that it reads of them. */
+  /** By group: its tag (0 if it is not cached), the state words that it reads, and its mask for each word. */
   const tags = fixedWords(groupsMax);
   const words = fixedWords(KEY_WORDS * groupsMax);
   const masks = fixedWords(KEY_WORDS * groupsMax);
@@ -39,7 +38,7 @@ export function createRecentEntries(
   let lastTag = 0;
 
   function refresh(groups: readonly ActionGroup[]): void {
-    // A new layout comes with new groups.
+    // A new layout always comes with a new array of groups.
     if (groups !== described) for (const group of groups) tags[group.ordinal] = Number(describe(group));
     described = groups;
     if (lastTag > 2 ** 30) {
@@ -50,12 +49,12 @@ export function createRecentEntries(
       if (tags[ordinal] !== 0) tags[ordinal] = ++lastTag;
   }
 
-  /** Notes the bits that a group reads; false if they are in too many words. */
+  /** Records the bits that a group reads. Returns false if they span too many words. */
   function describe({ ordinal, key }: ActionGroup): boolean {
     const { wordOf, shiftOf, maskOf } = batch;
     const read = new Map<number, number>();
     for (const place of key) {
-      // The head of a channel follows from the whole channel.
+      // The head of a channel is keyed by the whole channel.
       const at = place % wordOf.length;
       if (maskOf[at] !== 0) read.set(wordOf[at], (read.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     }
@@ -89,7 +88,7 @@ export function createRecentEntries(
       const c = parentValues[base + wordC] & maskC;
       const at = slotOf(tag, a, b, c);
       const difference = (slots[at] ^ tag) | (slots[at + 1] ^ a) | (slots[at + 2] ^ b) | (slots[at + 3] ^ c);
-      // Words and tags have 31 bits, so any difference makes this -1, without a branch.
+      // Words and tags have 31 bits, so any difference makes the result -1, without a branch.
       entries[n] = slots[at + 4] | ((0 - difference) >> 31);
     }
   }

@@ -1,9 +1,9 @@
 /**
- * The fourth stage of the loop: makes the representative of each successor, and leaves out those that were stored a short
- * while ago: most successors that come again do so soon.
+ * Stage 4 of the loop: computes the representative of each successor. It skips recently stored successors, since most
+ * duplicates recur soon. The other successors are "fresh".
  *
- * Invariant of the table of recent states: the representative of each state in it is stored, or is that of a fresh successor of
- * this batch. So a representative is entered only by a successor that stays fresh, and a batch that is put off empties the table.
+ * Invariant: the representative of each state in the recent table is stored, or belongs to a fresh successor of this
+ * batch. So only a successor that stays fresh enters a representative, and a deferred batch empties the table.
  */
 
 import type { StateTable } from "../state-table.ts";
@@ -11,20 +11,20 @@ import type { CachedPermutation, Canonicalizer } from "../symmetry/canonicalizer
 import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 
-/** The table of recent states has up to 2^RECENT_BITS slots, and about so many words at most. */
+/** The table of recent states has at most 2^RECENT_BITS slots, and about RECENT_WORDS words. */
 const RECENT_BITS = 13;
 const RECENT_WORDS = 2 ** 17;
 
-/** Renamings are kept by rank if they are at most so many words, over all locations. */
+/** Permutations are tabulated by rank if their number times the slot count is at most this. */
 const RANKED_PLACES_MAX = 2 ** 22;
 
-/** In place of a rank: two names have the same signature. */
+/** Returned in place of a rank if two scalarset members have the same signature. */
 const TIED = -1;
 
 export interface Representatives {
   /**
-   * Makes the representatives of all successors; with `skipsRecent`, of those that were not stored a short while ago. Returns
-   * false if one does not fit the layout, or if the search must end.
+   * Computes the representatives; with `skipsRecent`, only for successors that were not stored recently. Returns false
+   * if a representative does not fit the layout, or if the search must end.
    */
   readonly make: (skipsRecent: boolean, pass: { readonly isOver: () => boolean }) => boolean;
   /** Empties the table of recent states. */
@@ -42,20 +42,20 @@ export function createRepresentatives(
   const { namelessUpTo, renamed } = canonicalizer;
   const slotCount = kindAt.length;
   const isRanked = renamingCount * slotCount <= RANKED_PLACES_MAX;
-  /** By rank: the renaming. */
+  /** By rank. */
   const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
   const own = {
-    /** By name: the name after the last one of its set. */
+    /** By scalarset member: one past the last member of its set. */
     setEnd: fixedCopy(names.setOf.map((set) => names.starts[set] + names.sizes[set])),
-    /** By rank and location: the location whose part the renaming moves there. */
+    /** By rank and slot: the slot whose part the permutation moves there. */
     sources: fixedWords(permutations.length * slotCount),
-    /** The successors that wait for their renaming. */
+    /** The successors that `renameAll` still has to permute. */
     waiting: fixedWords(batch.capacity),
-    /** By position in the list of fresh successors: where its slot among the recent states begins. One more word takes what was read ahead. */
+    /** By index in `fresh`: the offset of its slot in `recent`. One more word receives prefetched data. */
     places: fixedWords(batch.capacity + 1),
     unpacked: fixedWords(slotCount),
     representative: fixedWords(slotCount),
-    /** A slot holds a generation, and the words of the last state whose hash leads there. Only the present generation counts. */
+    /** A slot holds a generation and the last state that hashed there. Only the current generation is valid. */
     recent: fixedWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
   };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
@@ -72,7 +72,7 @@ export function createRepresentatives(
     slots.generation++;
   }
 
-  /** Finds the slots of the first `count` fresh successors, and reads them all, so that their cache misses overlap. */
+  /** Finds the slots in `recent` of the first `count` fresh successors, and prefetches them. */
   function findSlots(of: Int32Array, stride: number, count: number): void {
     const { fresh } = batch;
     const { recent, places } = own;
@@ -88,7 +88,7 @@ export function createRepresentatives(
     places[count] = ahead;
   }
 
-  /** Enters a state in its slot. Returns 0 if it was there, else 1: a branch on that could not be predicted. */
+  /** Writes a state to its slot in `recent`. Returns 0 if it was there, else 1, without an unpredictable branch. */
   function enter(of: Int32Array, base: number, slot: number): number {
     const { recent } = own;
     const { wordCount, generation } = slots;
@@ -119,7 +119,7 @@ export function createRepresentatives(
         if (permutations[rank] === null) learn(rank);
         for (let w = 0; w < wordCount; w++) values[to + w] = 0;
         waiting[waitingCount++] = k;
-        // To break a tie may take milliseconds, and a batch may have hundreds.
+        // Poll `isOver` here: breaking a tie can take milliseconds, and a batch can have hundreds.
       } else if (pass.isOver() || !canonicalize(k)) return false;
     }
     if (waitingCount > 0)
@@ -128,7 +128,7 @@ export function createRepresentatives(
     return true;
   }
 
-  /** Lists the successors that are not recent as they are, and returns their number. */
+  /** Lists the successors that are not in the recent table before renaming, and returns their number. */
   function listFresh(skipsRecent: boolean): number {
     const { words, outside, fresh } = batch;
     const { wordCount } = table;
@@ -145,7 +145,7 @@ export function createRepresentatives(
     return count;
   }
 
-  /** Takes those off the list whose representative is recent, and returns how many stay. */
+  /** Removes the successors with a recent representative from `fresh`, and returns how many remain. */
   function keepFresh(count: number): number {
     const { values, ranks, outside, fresh } = batch;
     const { valueCount } = table;
@@ -155,7 +155,7 @@ export function createRepresentatives(
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
       fresh[remaining] = k;
-      // A successor that is its own representative has entered it just now.
+      // A successor that is its own representative was entered by `listFresh`, and would match itself.
       remaining +=
         ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
           ? 1
@@ -172,7 +172,7 @@ export function createRepresentatives(
     return false;
   }
 
-  /** Returns the rank of the renaming that sorts the names by their signatures, as `NameTable.rank` counts it; or TIED. */
+  /** Returns the rank (see `ScalarsetMembers.rank`) of the permutation that sorts members by signature, or TIED. */
   function rankOf(base: number): number {
     const { sums } = batch;
     const { setEnd } = own;
@@ -209,7 +209,7 @@ export function createRepresentatives(
     return table.pack(representative, values, k * table.valueCount);
   }
 
-  /** Writes the part at one location of each waiting successor's representative; false if one does not fit the layout. */
+  /** Writes slot `to` of each waiting successor's representative. Returns false if an id does not fit the layout. */
   function renameAll(to: number, count: number): boolean {
     const { words, values, ranks, wordOf, shiftOf, maskOf } = batch;
     const { waiting, sources } = own;
@@ -218,7 +218,7 @@ export function createRepresentatives(
     const nameless = namelessUpTo[to];
     const word = wordOf[to];
     const shift = shiftOf[to];
-    // A larger table may take its place meanwhile; what this one holds stays true.
+    // `rename` may replace this table by a larger one during the loop. The old table's content stays valid.
     const known = renamed[kind];
     const knownParts = (known.length / renamingCount) | 0;
     let all = 0;

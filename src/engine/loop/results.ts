@@ -1,6 +1,6 @@
 /**
- * A worker's cache of the results of operations on parts, in front of the memo that all workers share: it is read without
- * `Atomics`, and fits the processor's cache. It keeps only what the memo holds, and is emptied whenever the memo is.
+ * A worker's cache of operation results, in front of the shared memo. It needs no `Atomics` and fits the processor's
+ * cache. It holds only results that the memo has, and is emptied whenever the memo is.
  */
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import type { Transitions } from "../transitions/transitions.ts";
@@ -8,16 +8,16 @@ import { fixedWords } from "./batch.ts";
 
 const SLOT_BITS = 14;
 
-/** Words of a slot before the values: the operation plus 1, and the part. */
+/** A cache slot starts with the operation plus 1, and the part. */
 const KEY_WORDS = 2;
 
 export interface Results {
   readonly words: Int32Array;
-  /** Returns where the values of `Transitions.operate` stand in `words`, until the next call. */
+  /** Returns the offset in `words` of the result of `Transitions.operate`. It is valid until the next call. */
   readonly of: (operation: number, slot: number, part: number) => number;
-  /** The same for `Transitions.dropIgnored`. */
+  /** Like `of`, for `Transitions.dropIgnored`. */
   readonly ofIgnoring: (link: number, part: number, receiver: number) => number;
-  /** Called after a barrier. */
+  /** Called after a barrier. Empties the cache if the memo was emptied. */
   readonly refresh: () => void;
 }
 
@@ -30,7 +30,7 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
   const slotOf = (operation: number, part: number): number =>
     (((Math.imul(operation, 0x9e3779b1) >>> (32 - SLOT_BITS)) + part) & ((1 << SLOT_BITS) - 1)) * stride;
 
-  /** Copies a result from the memo into its slot; false if the memo has none. */
+  /** Copies a result from the memo into its cache slot. Returns false if the memo has none. */
   function fetch(slot: number, operation: number, part: number): boolean {
     const found = memo.find(operation, part);
     if (found < 0) return false;
@@ -40,7 +40,7 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
     return true;
   }
 
-  /** Puts a new result into a slot without a key: it may be remembered under another operation than it was asked by. */
+  /** Puts a new result into a cache slot without a key, because it may be memoized under a different operation. */
   function lend(slot: number, values: Int32Array): void {
     words[slot] = 0;
     words.set(values, slot + KEY_WORDS);

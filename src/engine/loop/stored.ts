@@ -1,17 +1,17 @@
-/** The last stage of the loop: stores the representatives of a batch, or finds them among the stored states. */
+/** Stage 5 of the loop: stores the representatives of a batch, or finds them among the stored states. */
 import type { StateTable } from "../state-table.ts";
 import { hashPair } from "../store/pair-table.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
 
-/** In place of the id of a pair that is not stored. */
+/** The id of a pair that is not stored. */
 const MISSING = -1;
 
 export interface Stored {
-  /** Promises room for all successors of the batch, until `store`; false if a table must grow first. */
+  /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   readonly reserve: () => boolean;
-  /** Stores the representatives of all fresh successors but those outside; returns how many are new. */
+  /** Stores the representatives of the fresh successors within the constraints. Returns how many are new. */
   readonly store: () => number;
-  /** Finds the representatives of all successors, which must all be fresh. One that is outside is not stored. */
+  /** Fills `batch.targets`. All successors must be fresh. A successor outside the constraints gets -1. */
   readonly lookUp: () => void;
 }
 
@@ -22,10 +22,10 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     rootIndex: roots.index,
     innerPairs: inner.pairs,
     innerIndex: inner.index,
-    /** Of the pairs that are looked up: their hashes, and where the values of their successors begin. */
+    /** For each pair to look up: its hash, and the offset of its successor in `values`. */
     hashes: fixedWords(batch.capacity),
     bases: fixedWords(batch.capacity),
-    /** Takes the words that were read ahead, so that V8 does not leave out the reading. */
+    /** Receives prefetched words, so that V8 does not eliminate the loads. */
     readAhead: fixedWords(1),
   };
 
@@ -78,7 +78,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     }
   }
 
-  /** Interns inner pair `n` of all fresh representatives, or finds it. */
+  /** Interns inner pair `n` of all fresh representatives or, if `stores` is false, only looks it up. */
   function pairWords(n: number, stores: boolean): void {
     const { values, parentValues, parentOf, fresh } = batch;
     const { innerPairs, innerIndex, hashes, bases } = own;
@@ -94,7 +94,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
       const from = parentOf[k] * valueCount;
       const a = values[at + l];
       const b = values[at + r];
-      // A pair that the parent has too needs no look-up. This has no branch, which the processor could not predict.
+      // A pair that equals the parent's pair needs no look-up. Branch-free, as the branch would be unpredictable.
       values[at + place] = parentValues[from + place];
       hashes[count] = hashPair(a, b);
       bases[count] = at;
@@ -109,7 +109,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
       const found = findPair(innerPairs, innerIndex, mask, a, b, hash);
       if (found >= 0) values[at + place] = found;
       else if (stores) values[at + place] = inner.insertAt(~found, a, b, hash);
-      // Words have 31 bits, so none of them is MISSING.
+      // Words have 31 bits, so only the id of a pair can equal MISSING.
       else values[at + place] = a === MISSING || b === MISSING ? MISSING : inner.find(a, b, hash);
     }
   }
@@ -126,7 +126,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     readSlots(rootPairs, rootIndex, roots.mask, freshCount);
   }
 
-  /** Reads the first slot for each hash, and its pair if the tag fits, so that the cache misses of a batch overlap. */
+  /** Prefetches the first index slot of each hash, and its pair if the tag matches, so that cache misses overlap. */
   function readSlots(pairs: Int32Array, index: Int32Array, mask: number, count: number): void {
     const { hashes, readAhead } = own;
     let ahead = 0;
@@ -143,8 +143,8 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
 }
 
 /**
- * Returns the id of a pair, or ~position of the first slot that may hold it, from which the table has to look on with `Atomics`.
- * Plain loads suffice: a slot is written once, after its pair, and the pair is read through the id in the slot.
+ * Returns the id of a pair, or ~position of the index slot from which the table must continue with `Atomics`. Plain
+ * loads suffice: an index slot is written once, after its pair, and the pair is read through the slot.
  */
 function findPair(
   pairs: Int32Array,

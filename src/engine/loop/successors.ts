@@ -1,4 +1,4 @@
-/** The third stage of the loop: applies the effects of each state's entries, and appends the successors to the batch. */
+/** Stage 3 of the loop: applies the effects of cached transitions ("entries"), and adds successors to the batch. */
 
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
@@ -28,14 +28,14 @@ import type { Block } from "./block.ts";
 import type { Entries } from "./entries.ts";
 import type { Results } from "./results.ts";
 
-/** In place of checks, which are 31 bits: there is no successor. */
+/** Returned in place of a 31-bit mask of checks if there is no successor. */
 const DISABLED = -1;
 
-/** Bits for the effects of a state that are not in the batch: an action threw, or a step changes nothing. */
+/** Flags for effects that a state has but the batch omits: an action threw, or a step stutters. */
 const MET_ERROR = 1;
 const MET_STUTTERING = 2;
 
-/** The loop tells these to the pass that it runs for; see Pass. */
+/** The events that the loop reports to a pass. `slot` is the index of a state in the batch's `parents`. */
 export interface LoopEvents {
   /** Whether stuttering steps may be left out of the batch. `generated` and `enabled` still count them. */
   readonly skipsStuttering?: boolean;
@@ -49,9 +49,8 @@ export interface LoopEvents {
 }
 
 export interface Successors {
-  /** Expands the `size` states of the block, which begins at a slot of the batch. Ends early if it sets `Transitions.overflow`. */
+  /** Expands the `size` states of the block, from parent index `firstSlot` on. Stops early on overflow. */
   readonly expand: (firstSlot: number, size: number, events: LoopEvents) => void;
-  /** Called when a batch begins. */
   readonly clear: () => void;
 }
 
@@ -80,9 +79,9 @@ export function createSuccessors(
     isBudget: fixedCopy(transitions.isBudget),
     bitOfBudget: fixedCopy(transitions.bitOfBudget),
     receiverAt: fixedCopy(ignored.receiverAt),
-    /** By action: the slot, plus 1, of the last state in which it was enabled. */
+    /** By action: the index, plus 1, of the last parent in which it was enabled. */
     enabledAt: fixedWords(batch.enabled.length),
-    /** Of the state that is being expanded: the budgets that have refused an operation in `operate`, as bits. */
+    /** The budgets that have refused an operation in `operate` for the current parent, as bits. */
     short: 0,
   };
 
@@ -129,7 +128,7 @@ export function createSuccessors(
           }
           const base = Math.imul(k, wordCount);
           let concerned = effects[effect + EFFECT_CHECKS];
-          // A fault stays in the batch even if it changes nothing, because `reportEnd` asks for faults.
+          // A fault stays in the batch even if it changes nothing, because `reportEnd` looks for faults.
           let isLeftOut = skipsStuttering && flags === action && operations === flips;
           if (!isLeftOut || operations !== deltas) {
             for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
@@ -140,7 +139,7 @@ export function createSuccessors(
           if (operations !== deltas) {
             concerned |= operate(operations, deltas, base, k * nameCount);
             if (concerned === DISABLED && transitions.overflow) return;
-            // A refused effect has operations, all of them on budgets.
+            // An effect with REFUSED_FLAG always has operations, and all of them are on budgets.
             if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
             isLeftOut &&= isParent(base, from);
           }
@@ -163,13 +162,13 @@ export function createSuccessors(
     }
   }
 
-  /** Has the batch put off until after a barrier; see StateSpace.refresh. */
+  /** Defers the batch until after a barrier, where StateSpace.refresh creates a larger loop. */
   function askForRoom(count: number): void {
     batch.capacityWanted = 2 * count;
     transitions.overflow = true;
   }
 
-  /** Has an entry made that was not found; it may stand in scratch memory, until the next one is made. False on overflow. */
+  /** Computes a missing entry, which may be valid only until the next call. Returns false on overflow. */
   function compute(next: number, n: number): boolean {
     const { found } = entries;
     const group = groups.all[~found[next]];
@@ -181,7 +180,7 @@ export function createSuccessors(
     return true;
   }
 
-  /** Returns the bit of the budget that an operation spends if too little is left, else 0. That is often so, and saves writing. */
+  /** Returns the budget's bit if it refuses the operation, else 0. Refusals are common, and need no successor. */
   function refusalOf(pending: number, n: number): number {
     const { effects, bitOfBudget } = own;
     const { ids } = block;
@@ -200,7 +199,7 @@ export function createSuccessors(
     for (let next = first; next < end; next += 2) {
       const slot = effects[next];
       const operation = effects[next + 1];
-      // Budgets come first and are all asked, so that which of them are short does not depend on grouping.
+      // Budgets come first and are all applied, so that the set of exhausted budgets does not depend on grouping.
       if (concerned === DISABLED && (isBudget[slot] === 0 || transitions.overflow)) break;
       if (operation === DROP_IGNORED) {
         concerned |= dropIgnored(slot, base, ownSums);
@@ -223,10 +222,7 @@ export function createSuccessors(
     return (words[base + wordOf[slot]] >> shiftOf[slot]) & maskOf[slot];
   }
 
-  /**
-   * Writes the result at `at` into a successor, and returns the checks that it concerns. Returns DISABLED, with `overflow`
-   * set, if the id of the part does not fit the layout.
-   */
+  /** Writes the result at `at` into a successor. Returns the affected checks, or DISABLED on overflow. */
   function put(slot: number, at: number, base: number, ownSums: number): number {
     const { words, sums, wordOf, shiftOf, maskOf } = batch;
     const { words: resultWords } = results;
@@ -247,7 +243,7 @@ export function createSuccessors(
     return DISABLED;
   }
 
-  /** Takes off the links of a location the messages that their receivers ignore. Returns checks as `put` does. */
+  /** Removes ignored messages from the links that a slot affects. Returns checks as `put` does. */
   function dropIgnored(slot: number, base: number, ownSums: number): number {
     const { receiverAt } = own;
     const { words: resultWords } = results;
@@ -263,7 +259,7 @@ export function createSuccessors(
     return concerned;
   }
 
-  /** Tells the pass of a state from which nothing leads on, faults alone do, or all steps lead to the state itself. */
+  /** Reports a state that has no successors, only fault steps, or only stuttering steps. */
   function reportEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     const { flags: flagsOf } = batch;
     if (batch.count === first) events.onEnd(slot, idsOf[n], short);
@@ -272,26 +268,25 @@ export function createSuccessors(
     else reportStuttering(slot, n, first, short, events);
   }
 
-  /** Tells the pass of a state whose steps all lead to the state itself, unless a bound or a budget refused another. */
+  /** Reports a state that has only stuttering steps, unless a bound or a budget blocked another step. */
   function reportStuttering(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     if (short === 0 && events.onStuttering !== undefined && isStuttering(first, slot * table.valueCount))
       events.onStuttering(idsOf[n]);
   }
 
-  /** Whether all successors from `first` on are made by faults. */
   function areFaults(first: number): boolean {
     const { flags: flagsOf } = batch;
     for (let k = first; k < batch.count; k++) if ((flagsOf[k] & FAULT_FLAG) === 0) return false;
     return true;
   }
 
-  /** Whether all successors from `first` on are the state whose values begin at `from`; mostly the first is not. */
+  /** Whether all successors from `first` on equal the parent whose values begin at `from`. */
   function isStuttering(first: number, from: number): boolean {
     for (let k = first; k < batch.count; k++) if (!isParent(k * table.wordCount, from)) return false;
     return true;
   }
 
-  /** Whether the successor whose words begin at `base` is the state whose values begin at `from`. */
+  /** Whether the successor whose words begin at `base` equals the parent whose values begin at `from`. */
   function isParent(base: number, from: number): boolean {
     const { words, parentValues } = batch;
     const { wordCount } = table;

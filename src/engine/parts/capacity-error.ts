@@ -1,4 +1,4 @@
-/** No more room in a region of shared memory; the search stops with what it has. */
+/** Thrown when a region of shared memory is full. The search then stops and reports its results so far. */
 export class CapacityError extends Error {
   override readonly name = "CapacityError";
   readonly full: "states" | "values" | "values of one variable";

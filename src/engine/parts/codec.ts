@@ -1,11 +1,9 @@
 /**
- * The canonical encoding of values: two values are the same part of a state exactly if their encodings
- * are equal bytes.
+ * The canonical encoding of values: two values are the same part of a state exactly if their bytes are equal.
  *
- * Unordered collections are sorted by the encoding of their members, record types are named, and nothing
- * depends on who built a value or in which order. Immutable's own equality is not used: it calls records
- * of different types with equal fields equal. Model values are written through a naming, which is how
- * symmetry renames them and how signatures make them anonymous. Single-threaded.
+ * Unordered collections are sorted by the encodings of their members and record types are named, so the bytes do not
+ * depend on how a value was built. Immutable's equality is not used: it equates records of different types with equal
+ * fields. Model values go through a Naming, which renames them for symmetry or hides them for signatures.
  */
 import {
   Map as ImmutableMap,
@@ -51,19 +49,16 @@ const TAG = {
   orderedId: 17,
 } as const;
 
-/** Returns the number to write for a model value: its own position, a renamed one, or a colour. */
+/** Returns the number to write for a model value: its position, its renamed position, or its colour. */
 export type Naming = (setOrdinal: number, index: number) => number;
 
 const utf8 = new TextEncoder();
-/** A byte order mark at the beginning is part of the text, so it is kept. */
+/** A leading byte order mark is part of the string, so the decoder must keep it. */
 const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/**
- * Field names and string constants recur, so both directions are cached: up to STRINGS_MAX strings of up to
- * STRING_LENGTH_MAX characters.
- */
+/** Limits of the caches of encoded and decoded strings. Field names and string constants recur often. */
 const STRINGS_MAX = 10_000;
 export const STRING_LENGTH_MAX = 256;
 const bytesOfString = new Map<string, Uint8Array>();
@@ -72,7 +67,7 @@ const stringsByHash = new Map<number, { readonly bytes: Uint8Array; readonly tex
 function encodeString(text: string): Uint8Array {
   let bytes = bytesOfString.get(text);
   if (bytes === undefined) {
-    // UTF-8 has one replacement for all halves of surrogate pairs, so different texts would have one encoding.
+    // UTF-8 encodes every lone surrogate as U+FFFD, so different strings would get the same encoding.
     if (LONE_SURROGATE.test(text))
       throw new ValueError("is a text with half a surrogate pair, which cannot be part of a state");
     bytes = utf8.encode(text);
@@ -97,7 +92,7 @@ function decodeString(bytes: Uint8Array, from: number, length: number): string {
   return text;
 }
 
-/** Larger integers are written as doubles: the encoding doubles an integer, and twice their size would not be exact. */
+/** Larger integers are written as doubles: zigzag encoding multiplies by 2, and the result would not be exact. */
 const INTEGER_MAX = 2 ** 51;
 
 /** Values are written, read and printed by recursion, so their depth is limited. */
@@ -112,7 +107,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length;
 }
 
-/** Returns an error about a value as one about the value that contains it at `path`. */
+/** Prefixes the path in a ValueError with `path`. Returns other errors unchanged. */
 export function atPath(path: string, error: unknown): unknown {
   if (!(error instanceof ValueError)) return error;
   const { message } = error;
@@ -133,16 +128,16 @@ export class Codec {
 
   readonly #isOfCopy: boolean;
 
-  /** `isOfCopy`: records are decoded for the second copy of the spec. */
+  /** `isOfCopy`: decode records with the record types of the second copy of the spec, for the cross-check. */
   constructor(sets: readonly IdSet[], isOfCopy = false) {
     this.#isOfCopy = isOfCopy;
     this.#sets = sets;
     for (const set of sets) this.#ordinals.set(set.name, set.ordinal);
   }
 
-  /** Returns the canonical bytes of a value. Throws a ValueError with the path to what cannot be encoded. */
+  /** Returns the canonical bytes of a value. Throws a ValueError with the path of any unsupported value in it. */
   encode(value: unknown, naming: Naming | null = null): Uint8Array {
-    // A view within the value is read while it is written, and may have a key encoded for that.
+    // Writing a proxy reads its content, and that read may call `encode` again for a key.
     if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
     this.#length = 0;
     this.#nesting = 0;
@@ -156,7 +151,7 @@ export class Codec {
     return this.#bytes.slice(0, this.#length);
   }
 
-  /** Returns the value of an encoding. `reversed`: unordered collections are filled in the opposite order. */
+  /** `reversed`: fill unordered collections in the opposite order. */
   decode(bytes: Uint8Array, reversed = false): unknown {
     return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
   }
@@ -205,7 +200,7 @@ export class Codec {
         return this.#string(value.toString());
       case "object":
         if (value === null) return this.#byte(TAG.null);
-        // This is no ValueError, as that would name the whole path to the value, of a thousand steps.
+        // Not a ValueError, because its message would list the whole path of a thousand steps.
         if (++this.#nesting > NESTING_MAX)
           throw new RuleError(
             `is nested more than ${NESTING_MAX} levels deep; use a List for what is a list`,
@@ -325,7 +320,7 @@ export class Codec {
     }
     const end = this.#length;
     if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
-    // This appends the count and the sorted members, and then moves both over the unsorted ones.
+    // Append the count and the sorted members, then move both over the unsorted members.
     this.#varint(encoded.length);
     for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]);
     const bytes = this.#bytes;
@@ -340,7 +335,7 @@ interface Span {
   readonly to: number;
 }
 
-/** As `compareBytes`, for two pieces of one array. */
+/** Compares two spans of one array, in the order of `compareBytes`. */
 function compareSpans(bytes: Uint8Array, a: Span, b: Span): number {
   const length = Math.min(a.to - a.from, b.to - b.from);
   for (let at = 0; at < length; at++) {
@@ -407,7 +402,7 @@ class Reader {
         return OrderedMap(this.#entries());
       case TAG.record: {
         const name = this.#string();
-        // An object without a prototype, so that __proto__ is a field like others.
+        // The object has no prototype, so that __proto__ is an ordinary field.
         const fields = this.#named(Object.create(null));
         const type = findRecordType(name, Object.keys(fields));
         if (type === undefined)

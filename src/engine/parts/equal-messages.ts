@@ -1,8 +1,7 @@
 /**
- * Messages that Immutable.js calls equal although they are different values: records of two types with equal fields, a
- * List and a Stack with equal items. A mailbox, as the spec sees it, is a Map from messages to counts, and cannot hold
- * both. So they are refused wherever one would be mistaken for the other, whether a state is made of values or of
- * integers.
+ * Refuses different messages that Immutable.js considers equal: records of two types with equal fields, or a List and a
+ * Stack with equal items. A spec sees a mailbox as a Map from messages to counts, which cannot hold both. The rule is
+ * the same for states of values and for states of part ids.
  */
 import { is } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -21,10 +20,7 @@ export function mistakenMessage(network: StateVariable): RuleError {
   );
 }
 
-/**
- * Whether an operation with a message compares it with messages on the network: with any, with the first of a queue, or
- * with none.
- */
+/** Returns which messages in the network an operation compares its own message with. */
 export function looksFor(network: StateVariable, code: OperationCode): "any" | "first" | "nothing" {
   if (code !== "remove" && !SENDING.has(code)) return "nothing";
   if (network.role === "mailbox") return "any";
@@ -32,7 +28,7 @@ export function looksFor(network: StateVariable, code: OperationCode): "any" | "
   return code !== "send" || network.network === "fifo-no-repeat" ? "any" : "nothing";
 }
 
-/** Throws if an operation on a part would mistake one message for another. Part and message are given as values. */
+/** Throws if an operation would mistake one message for another. `part` and `operand` are values, not ids. */
 export function refuseMistakes(
   codec: Codec,
   variable: StateVariable,

@@ -11,10 +11,10 @@ import { ROW } from "./part-table.ts";
 import type { PartValues } from "./part-values.ts";
 import { sortPairs } from "./words.ts";
 
-/** Hashes of messages that a worker keeps, twice. */
+/** Number of message hashes in each of the two generations of a worker's cache. */
 const HASHES_MAX = 2 ** 17;
 
-/** Results of an operation that are not a part: not possible, or refused by the budget with this ordinal. */
+/** An operation returns a part id, NOT_POSSIBLE, or `refusedBy(ordinal)` if a budget has too little left. */
 export const NOT_POSSIBLE = -1;
 function refusedBy(budget: number): number {
   return -2 - budget;
@@ -34,11 +34,10 @@ export const CODES: readonly (OperationCode | "change" | "ignore" | "put" | "dro
   "put",
   "drop",
 ];
-/** The number of the operation `assign`. */
 export const ASSIGN = 0;
-/** The number of the operation that replaces fields of a record and leaves the others as they are. */
+/** Index in CODES of the operation that replaces some fields of a record and keeps the others. */
 const CHANGE = 7;
-/** The number of the operation that takes off a link what its receiver ignores; see ignored.ts. */
+/** Index in CODES of the operation that removes ignored messages from a link; see ignored.ts. */
 export const IGNORE = 8;
 
 const REMOVE = CODES.indexOf("remove");
@@ -46,14 +45,14 @@ export const SEND_ONCE = CODES.indexOf("sendOnce");
 
 export class Operations {
   readonly #parts: PartValues;
-  /** Immutable's hashes of messages. */
+  /** Caches Immutable's hash of each message. */
   readonly #hashes = new PartCache<number>(HASHES_MAX);
 
   constructor(parts: PartValues) {
     this.#parts = parts;
   }
 
-  /** The id of an operation at a location. */
+  /** Returns the id of an operation on the part in a slot. */
   intern(slot: number, code: OperationCode | "put" | "drop", operand: unknown): number {
     const kind = this.#parts.kindAt[slot];
     let id = 0;
@@ -64,7 +63,7 @@ export class Operations {
     return this.#parts.internOperationWords(slot, CODES.indexOf(code), id);
   }
 
-  /** The id of the operation that changes fields of a record such as `part`, whatever the others are. */
+  /** Returns the id of the operation that sets the `changed` fields of any record with the shape of `part`. */
   internChange(slot: number, part: number, changed: ReadonlyMap<string, unknown>): number {
     const stored = this.#parts.kinds[this.#parts.kindAt[slot]];
     const members = this.#parts.kinds[stored.members];
@@ -76,7 +75,6 @@ export class Operations {
     return this.#parts.internOperationWords(slot, CHANGE, id);
   }
 
-  /** Returns the location, the code and the operand of an operation. */
   wordsOf(operation: number): {
     readonly slot: number;
     readonly code: number;
@@ -87,7 +85,7 @@ export class Operations {
     return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };
   }
 
-  /** For traces: what an operation does, and with which message if it is about one. */
+  /** Decodes an operation for a trace. If the operand is a message, it is returned as a value. */
   describe(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
     const { slot, code, operand } = this.wordsOf(operation);
     const kind = this.#parts.kindAt[slot];
@@ -95,24 +93,23 @@ export class Operations {
     return { code: name, kind, operand: isOfMessage(name) ? this.#parts.message(kind, operand) : operand };
   }
 
-  /** Returns the code of an operation, and the id of its operand. */
   operationOf(operation: number): { readonly code: (typeof CODES)[number]; readonly operand: number } {
     const { code, operand } = this.wordsOf(operation);
     return { code: CODES[code], operand };
   }
 
-  /** Whether an operation calls a function of the spec, as recording in a history does. */
+  /** Whether an operation calls a function of the spec, such as the `append` of a history. */
   isRecording(operation: number): boolean {
     return CODES[this.wordsOf(operation).code] === "record";
   }
 
-  /** Whether an operation on anything but a budget may answer NOT_POSSIBLE. */
+  /** Whether an operation can return NOT_POSSIBLE. Not valid for operations on budgets. */
   mayRefuse(operation: number): boolean {
     const code = CODES[this.wordsOf(operation).code];
     return code === "remove" || code === "sendOnce";
   }
 
-  /** Positions of the fields that an operation replaces, as bits; -1 if it changes a part in another way. */
+  /** Returns the positions of the fields that an operation replaces, as bits; -1 for any other kind of change. */
   positionsChanged(operation: number): number {
     const { code, operand: changes } = this.wordsOf(operation);
     if (code !== CHANGE) return -1;
@@ -122,19 +119,19 @@ export class Operations {
     return bits;
   }
 
-  /** The message that an operation takes off a network; -1 if it does something else. */
+  /** Returns the message that a `remove` operation takes from a network; -1 for other operations. */
   messageTaken(operation: number): number {
     const { code, operand: message } = this.wordsOf(operation);
     return code === REMOVE ? message : -1;
   }
 
-  /** The message that an operation sends only if it is not there; -1 if it does something else. */
+  /** Returns the message of a `sendOnce` operation; -1 for other operations. */
   messageSentOnce(operation: number): number {
     const { code, operand: message } = this.wordsOf(operation);
     return code === SEND_ONCE ? message : -1;
   }
 
-  /** The messages of a network that something sends only if they are not there. */
+  /** Returns the messages of all `sendOnce` operations on a network so far. */
   messagesSentOnce(network: number): Set<number> {
     const found = new Set<number>();
     for (let operation = 0; operation < this.#parts.countOf(this.#parts.operationKind); operation++) {
@@ -144,13 +141,13 @@ export class Operations {
     return found;
   }
 
-  /** An event that an operation appends to a history, and its kind. */
+  /** Returns the kind and the id of the event that an operation appends to a history. */
   appended(operation: number): readonly [number, number] {
     const { slot, operand: event } = this.wordsOf(operation);
     return [this.#parts.eventKind[this.#parts.kindAt[slot]], event];
   }
 
-  /** A hash of what a step of an outcome does to a part, whatever with: which operation, and which fields it changes. */
+  /** Hashes the operation code of an outcome's step and the fields that it changes, but not the values. */
   hashOfWrite(step: number): number {
     if (step < 0) return ASSIGN;
     const { code, operand } = this.wordsOf(step);
@@ -161,8 +158,8 @@ export class Operations {
   }
 
   /**
-   * The part after an operation, NOT_POSSIBLE, or refusedBy(budget). `reversed`: what appends to a history is given values
-   * built in another order, for the audit.
+   * Returns the part after an operation, NOT_POSSIBLE, or `refusedBy(budget)`. With `reversed`, a history's `append`
+   * gets collections that were filled in the opposite order, for the audit.
    */
   apply(operation: number, part: number, reversed = false): number {
     const words = this.wordsOf(operation);
@@ -192,7 +189,7 @@ export class Operations {
       : this.#applyUnordered(stored, part, code, operand);
   }
 
-  /** A record with some fields replaced. What the change was made from has told the record's shape. */
+  /** Replaces fields of a record. The positions are valid because the action has read the record's shape. */
   #applyChange(stored: StoredKind, part: number, changes: number): number {
     const parts = this.#parts;
     const pairs = parts.content(parts.kinds[parts.changesKind], changes);
@@ -239,7 +236,7 @@ export class Operations {
     if (code === "clear") words.length = 0;
     else if (code === "remove") {
       const at = words.indexOf(message);
-      // One before it that Immutable calls equal would be taken in its place.
+      // Immutable.js would remove an earlier message instead, if it considers the two equal.
       if (at !== 0) this.#refuseMistakes(stored, at === -1 ? words : words.slice(0, at), 1, code, message);
       if (at === -1) return NOT_POSSIBLE;
       words.splice(at, 1);
@@ -253,7 +250,7 @@ export class Operations {
     return this.#parts.internCollection(stored, words);
   }
 
-  /** See equal-messages.ts. `words` hold a message every `step`, and not this one where it is looked for. */
+  /** Throws if Immutable.js equates `message` with a different message in `words`; see equal-messages.ts. */
   #refuseMistakes(
     stored: StoredKind,
     words: readonly number[],

@@ -1,9 +1,7 @@
 /**
- * A worker's cache of values made from parts, by kind and id. It is bounded by size and not by number: one value may be
- * as large as a million others.
- *
- * It has two generations. When the younger is full, it becomes the older, and the former older one is dropped. So a
- * value that is needed all the time is made again once in a while, which costs less than noting each use.
+ * A worker's cache of values derived from parts, by kind and id. It is bounded by size, not by count, because one value
+ * can be as large as a million others. When the young generation is full, it replaces the old generation. A value in
+ * constant use is therefore recomputed now and then, which is cheaper than tracking every use.
  */
 export class PartCache<T> {
   readonly #sizeMax: number;
@@ -11,7 +9,7 @@ export class PartCache<T> {
   #young: Map<number, T>[] = [];
   #old: Map<number, T>[] = [];
 
-  /** `sizeMax`: size of one generation, in the unit that `put` is called with. */
+  /** `sizeMax`: the size of one generation, in the unit of the `size` argument of `put`. */
   constructor(sizeMax: number) {
     this.#sizeMax = sizeMax;
   }

@@ -7,7 +7,7 @@ import { SEND_ONCE } from "./operations.ts";
 import type { Form, StoredKind } from "./part-kinds.ts";
 import { type PartTable, ROW, UNUSED } from "./part-table.ts";
 
-/** A part kind as a file has it. `contentAt`: words of a record before its content. */
+/** A kind of parts in a checkpoint. `contentAt`: the offset of the content in a part's row. */
 export interface PersistedKind {
   readonly kind: number;
   readonly form: Form | "note";
@@ -15,25 +15,25 @@ export interface PersistedKind {
   readonly contentAt: number;
 }
 
-/** Lists the parts in a file, in the order of `persisted`, and the names of operations by their numbers. */
+/** The kinds in a checkpoint, in the order of `persistedKinds`, and the names of the operation codes. */
 export interface CheckpointParts {
   readonly operations: readonly string[];
   readonly kinds: readonly (Pick<PersistedKind, "kind" | "form" | "members"> & { readonly count: number })[];
 }
 
-/** Values of each kind that are encoded again when they are taken up from a file. */
+/** Number of restored values of each kind that are encoded again, to test that the encoding has not changed. */
 const ENCODED_AGAIN = 1000;
 
-/** Words of contents that are collected before they are handed on. */
+/** Size in words of the buffer that `contentsIn` yields. */
 const CONTENTS_WORDS = 2 ** 16;
 
-/** Words of a part's content; its length is in bytes for a value. */
+/** Returns the number of words of a part's content. For the form "value", `length` counts bytes. */
 function wordsOf(form: PersistedKind["form"], length: number): number {
   if (length === UNUSED) return 0;
   return form === "value" ? (length + 3) >>> 2 : length;
 }
 
-/** The kinds whose parts outlast a process. What has members comes after them. */
+/** Returns the kinds that a checkpoint holds. Each kind comes after the kind of its members. */
 export function persistedKinds(parts: PartTable): PersistedKind[] {
   const depthOf = ({ members }: StoredKind): number => (members < 0 ? 0 : 1 + depthOf(parts.kinds[members]));
   return parts.kinds
@@ -50,8 +50,8 @@ export function persistedKinds(parts: PartTable): PersistedKind[] {
 }
 
 /**
- * The contents of all parts of some kinds, by kind and id: of each its length, and its words; -1 for an id that stands for
- * nothing. The array is the same each time. For a thread without the model.
+ * Yields the length and the content of every part, by kind and id. An unused id has the length -1. The buffer is reused
+ * between yields. Works in a thread that has not loaded the model.
  */
 export function* contentsIn(
   { arena, partChunks }: SharedMemory,
@@ -79,8 +79,8 @@ export function* contentsIn(
 }
 
 /**
- * Serial, instead of `reset`: stores the parts of another process under the ids that they had there. `next` gives so many
- * words of `contentsIn`, until it is called again. Throws a CapacityError when there is no room.
+ * Stores the parts of a checkpoint under their old ids. Runs in the serial section, in place of `reset`. `next` returns
+ * the next words of `contentsIn`, valid until its next call. Throws a CapacityError if memory is full.
  */
 export function restoreParts(
   parts: PartTable,
@@ -102,7 +102,7 @@ export function restoreParts(
       }
       const words = next(wordsOf(form, length));
       if (form === "operation") {
-        // All others are found out again; see messagesSentOnce.
+        // Only `sendOnce` operations are restored, for `messagesSentOnce`. The search recreates the others.
         if (words[1] === sendOnce) parts.internOperationWords(words[0], SEND_ONCE, words[2]);
         continue;
       }
@@ -117,7 +117,7 @@ export function restoreParts(
     }
     if (form === "operation") continue;
     parts.memory.partCounts[kind] = count;
-    // A loop over all ids finds a value once more.
+    // Point unused ids at an existing part, so that a loop over all ids finds only valid values.
     for (const id of unused) parts.enter(kind, id, parts.rowOf(kind, used));
   }
   if (parts.isIndexFull) throw new CapacityError("values");
@@ -133,7 +133,7 @@ function internContent(
   if (stored.ordinal === parts.notesKind) return parts.internWords(stored, [...words]);
   if (stored.form !== "value") return parts.internCollection(stored, [...words]);
   const bytes = new Uint8Array(words.buffer, words.byteOffset, length).slice();
-  // Equal values must have equal encodings, whichever build has encoded them.
+  // Equal values must have equal encodings, even if another build wrote the checkpoint.
   if (isSampled && compareBytes(parts.codec.encode(parts.codec.decode(bytes)), bytes) !== 0)
     throw new Error("a value has another encoding now");
   return parts.internBytes(stored, bytes);

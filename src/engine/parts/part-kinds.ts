@@ -7,43 +7,39 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { RecordType } from "../../spec/values/record-types.ts";
 
 /**
- * The content of a part is one of these: the bytes of an encoding; the ids of a record's shape and fields; pairs of
- * message and count; messages in order; the three words of an operation; pairs of a field's position and its value.
+ * How the content of a part is stored. `value`: encoded bytes. `fields`: the ids of a shape and of its fields.
+ * `unordered`: pairs (message, count). `ordered`: messages in order. `operation`: slot, code and operand. `changes`:
+ * pairs (position of a field, value).
  */
 export type Form = "value" | "fields" | "unordered" | "ordered" | "operation" | "changes";
 
-/** Tells which kind of value a part is. */
+/** The type and the field names of a part's value. */
 export interface Shape {
-  /** Null for value objects, and for what has no fields. */
+  /** Null for value objects and for values without fields. */
   readonly type: RecordType | null;
   readonly fields: readonly string[] | null;
-  /** Where each field stands in the content. */
   readonly positions: ReadonlyMap<string, number>;
 }
 
-/** A part kind of the engine is a declared one, or holds the members of others. */
 interface KindForm {
   readonly form: Form;
   readonly declared: StateVariable | null;
-  /** The kind of its members: fields, messages or events; -1 for those that have none. */
+  /** The kind of the part's members (fields or messages); -1 if the part has no members. */
   readonly members: number;
-  /**
-   * How many rows of signatures a part has: one for each location at which it may stand. What can stand at one
-   * location only, as messages name their link, has one.
-   */
+  /** Signature lists per part: one for each slot that can hold it. A message names its link, so it needs one list. */
   readonly signatureLists: number;
 }
 
 export interface StoredKind extends KindForm {
   readonly ordinal: number;
-  /** Ids of the values that were decoded here, which a spec cannot change, and of simple ones. */
+  /** Caches the ids of objects that this worker decoded, which a spec cannot mutate, and of small primitives. */
   readonly objects: WeakMap<object, number>;
   readonly primitives: Map<unknown, number>;
-  /** By id: where the content begins in the arena; 0 while unknown. */
+  /** By id: the offset of the content in the arena; 0 if not cached yet. */
   starts: Int32Array;
-  /** By the id that stands for them. */
+  /** By shape id. */
   readonly shapes: (Shape | undefined)[];
-  /** Ids of shapes among these values, by record type or by the names of fields. */
+  /** Shape ids, by record type or by array of field names. */
   readonly shapeIds: WeakMap<object, number>;
   readonly freeIds: number[];
 }
@@ -53,7 +49,7 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
   const eventKind = new Int32Array(model.variables.length).fill(-1);
   const others: KindForm[] = [];
   const add = (kind: KindForm): number => model.variables.length + others.push(kind) - 1;
-  // Values of fields have one kind for all variables of the same owners. Keys of buckets have their own.
+  // Variables with the same owners share one kind for their field values. Each bucket variable has its own kind.
   const valueKinds = new Map<string, number>();
   const valuesFor = ({ owners, slotCount, isBucket, ordinal: own }: StateVariable): number => {
     const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();

@@ -1,4 +1,4 @@
-/** The parts of a model as the engine uses them: values, operations, and their renamings and signatures. */
+/** The top layer over the part table: renamings and signatures of parts. A "name" here is a scalarset member. */
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { fieldOfKey, keyOfField } from "../split/key-reads.ts";
@@ -14,7 +14,7 @@ import { avalanche, sortPairs } from "./words.ts";
 
 export class PartStore extends PartValues {
   readonly operations = new Operations(this);
-  /** Position of each location among those of its kind. */
+  /** By slot: its index among the slots of its state variable. */
   readonly #offsetAt: Int32Array;
   readonly #declared: readonly StateVariable[];
 
@@ -24,12 +24,12 @@ export class PartStore extends PartValues {
     this.#offsetAt = this.kindAt.map((kind, slot) => slot - model.variables[kind].firstSlot);
   }
 
-  /** Names that occur in a part, as bits. */
+  /** Returns the scalarset members that occur in a part, as bits. */
   namesOf(kind: number, id: number): number {
     return this.memory.arena[this.rowOf(kind, id) + ROW.names];
   }
 
-  /** The part with its model values renamed. */
+  /** Returns the id of the part with its scalarset members permuted. */
   rename(kind: number, id: number, permutation: Permutation): number {
     const stored = this.kinds[kind];
     const { arena } = this.memory;
@@ -37,7 +37,7 @@ export class PartStore extends PartValues {
     if (arena[row + ROW.names] === 0) return id;
     if (this.denseOrder > 0 && stored.signatureLists > 0) {
       const at = row + ROW.signatures + stored.signatureLists * (1 + this.listWords) + permutation.rank;
-      // Pairs with the store below: the renamed part's record has been written.
+      // Pairs with the store below: the row of the renamed part is complete.
       const known = Atomics.load(arena, at);
       if (known !== 0) return known - 1;
       const renamed = this.#renamed(stored, id, permutation);
@@ -53,29 +53,28 @@ export class PartStore extends PartValues {
     return renamed;
   }
 
-  /** A message on the link at a location with its model values renamed. */
   renameMessage(link: number, message: number, permutation: Permutation): number {
     return this.rename(this.kinds[this.kindAt[link]].members, message, permutation);
   }
 
-  /** Returns a field that is read of a part under other names: the key of a bucket may have names. */
+  /** Renames the field of a read. Only the key of a bucket can contain scalarset members. */
   renameField(kind: number, field: string | null, permutation: Permutation): string | null {
     const key = this.isBucket(kind) ? keyOfField(field) : -1;
     return key < 0 ? field : fieldOfKey(this.rename(this.keyKindOf(kind), key, permutation));
   }
 
-  /** Makes all values of a variable under all other names, too. `swaps`: exchanges that generate all renamings. */
+  /** Interns every renaming of every value of a kind. `swaps` must generate all permutations. */
   closeValues(kind: number, swaps: readonly Permutation[]): void {
-    // Values that are made on the way are renamed in their turn.
+    // The loop also visits the values that it adds.
     for (let id = 0; id < this.countOf(kind); id++) for (const swap of swaps) this.rename(kind, id, swap);
   }
 
-  /** The same for all messages that were ever made for a network. */
+  /** Interns every renaming of every message of a network. */
   closeMessages(network: number, swaps: readonly Permutation[]): void {
     this.closeValues(this.kinds[network].members, swaps);
   }
 
-  /** The same operation under other names; `slots`: where the part at each location goes. */
+  /** Returns the renamed operation. `slots` maps each slot to its slot under the permutation. */
   renameOperation(operation: number, permutation: Permutation, slots: Int32Array): number {
     const { slot, code, operand } = this.operations.wordsOf(operation);
     const kind = this.kindAt[slot];
@@ -100,7 +99,6 @@ export class PartStore extends PartValues {
     return this.internWords(changes, words);
   }
 
-  /** The encoding of a value, with its model values renamed. */
   encodeRenamed(value: unknown, permutation: Permutation | null): Uint8Array {
     return this.codec.encode(value, permutation === null ? null : this.#namingOf(permutation));
   }
@@ -127,8 +125,8 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Where the signatures of all names in a part stand in the arena. `slot` is where the part stands: the
-   * names that own it are told apart from others. A signature does not change when all names are renamed.
+   * Returns the arena offset of a part's signatures, one for each scalarset member. The members that own `slot` are
+   * distinguished from the others. Renaming a state permutes the signatures but does not change their values.
    */
   signaturesAt(kind: number, id: number, slot: number): number {
     const stored = this.kinds[kind];
@@ -147,7 +145,7 @@ export class PartStore extends PartValues {
 
   #fillSignatures(stored: StoredKind, id: number, slot: number, signatures: number): void {
     const { arena } = this.memory;
-    // A budget says the same of all names: nothing, so that the canonicalizer may leave it out.
+    // A budget adds 0 to every signature, so the canonicalizer can skip it.
     if (stored.declared?.role === "budget") return;
     if (stored.form === "value") {
       this.signValue(stored.ordinal, id, slot, null, (name, signature) => {
@@ -157,7 +155,7 @@ export class PartStore extends PartValues {
     }
     const words = this.content(stored, id);
     const { nameCount } = this.names;
-    // Summed apart and written once: another worker may be filling, or already reading, the same row.
+    // Sum locally and write once: another worker may be filling or reading the same list.
     const sums = new Int32Array(nameCount);
     const rules = stored.declared?.rules;
     const ranking = rules === null ? new Ranking(this.names, this.#ownerNames(slot)) : null;
@@ -174,7 +172,7 @@ export class PartStore extends PartValues {
       arena[signatures + name] = (sums[name] & mask) + (ranking?.of(name) ?? 0);
   }
 
-  /** The names that own a location, in role order; -1 for owners that are not permuted. */
+  /** Returns the scalarset members that own a slot, in role order; -1 for an owner that is not permuted. */
   #ownerNames(slot: number): number[] {
     const declared = this.#declared[this.kindAt[slot]];
     return declared.ownersAt(slot).map((position, at) => {
@@ -184,8 +182,8 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Signs every name by how it occurs in a value. Other names are anonymous, or known by a colour that is
-   * itself invariant under renaming (refinement).
+   * Computes each scalarset member's signature from its occurrences in a value. The other members are anonymous or,
+   * during refinement, identified by `colours`, which must be invariant under renaming.
    */
   signValue(
     kind: number,
@@ -226,10 +224,10 @@ export class PartStore extends PartValues {
     }
   }
 
-  /** Signs names in a part of any form under colours; for the rare refinement of ties. */
+  /** Adds a part's signatures under a colouring to `sums`. Only the rare refinement of ties needs this. */
   signColoured(kind: number, id: number, slot: number, colours: Int32Array, sums: Int32Array): void {
     const stored = this.kinds[kind];
-    // A part without names speaks of its owner alone, and that is in the signatures that are refined.
+    // A part without scalarset members describes only its owner, and the unrefined signatures already cover it.
     if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[slot]].owners.length < 2) return;
     if (stored.form === "value") {
       this.signValue(kind, id, slot, colours, (name, signature) => {
@@ -248,7 +246,7 @@ export class PartStore extends PartValues {
     }
   }
 
-  /** A hash of a part at a location, the same under all names: for choosing samples. */
+  /** Returns a hash of a part that is invariant under renaming. It is used to choose samples. */
   hashOfPart(slot: number, id: number): number {
     const { arena } = this.memory;
     const kind = this.kindAt[slot];
@@ -262,8 +260,8 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Adds to `sums` how each name occurs in a part. What is the same under all names is returned: a part that cannot hold any.
-   * `salt`: of the place where the part was found.
+   * Adds a part's signatures to `sums` and returns 0. If the part has no signatures, returns its hash instead. `salt`
+   * identifies where the part was read.
    */
   addPattern(kind: number, id: number, slot: number, salt: number, sums: Int32Array): number {
     const { arena } = this.memory;
@@ -277,7 +275,7 @@ export class PartStore extends PartValues {
   }
 }
 
-/** Tells members apart by the variable they belong to, and by where they stand in it or how often they are there. */
+/** Returns a weight for a member of a part, from the part's kind and the member's position or count. */
 function weightOf({ ordinal, form }: StoredKind, words: readonly number[], at: number): number {
   const place = form === "unordered" ? words[at + 1] + 0x1000 : at + 1;
   return Math.imul(place, 0x9e3779b1) ^ Math.imul(ordinal + 1, 0x3c6ef372);

@@ -1,18 +1,16 @@
 /**
- * Parts as integers: every distinct value of a part kind has an id, the same in all workers.
+ * The shared table of parts: every distinct value of a kind (part-kinds.ts) has a dense id, the same in all workers.
+ * This class handles words only. PartValues extends it with values, and PartStore with symmetry.
  *
- * A part is stored once, in a record in a shared arena, under its canonical content. What has members is a list of
- * their ids: a record of its fields, a mailbox of its messages (with counts), a channel of its messages in order. All
- * else is the encoding of its value. So a changed field, a sent message, a renamed id are a few integers; nothing else
- * of the part is looked at. Ids are dense within a kind, so that few bits hold them. What is derived from a part and needed often (signatures of the names in it,
- * its renamings) stands in its record; everything derived from it is a function of content, never of the
- * order in which workers found parts.
+ * A part is stored once, as a row in a shared arena. A record, mailbox or channel is a list of the ids of its members,
+ * so changing a field or sending a message touches only a few integers. Any other value is stored as its encoding. A
+ * row also caches the part's signatures and renamings, which depend on its content, never on the order of discovery.
  *
- * Threads: a record is written whole, entered in the directory of its kind, and then published by swapping an
- * index slot from 0 to its offset. A worker that loses the swap keeps the id for its next part of that kind.
+ * Threads: a worker writes a row, enters it in the directory of its kind, and publishes it by swapping an index slot
+ * from 0 to the row's offset. A worker that loses the swap reuses the id for its next part of that kind.
  *
- * The index is one table, and grows at a barrier. What finds no room in it before that, however much it is, goes
- * to tables behind it: they begin at its size and at every doubling of it, and each is as large as all before.
+ * The index grows at barriers. Until then, parts that do not fit spill into overflow tables behind the index. Each
+ * overflow table is as large as the index and all earlier overflow tables together.
  */
 import type { Model } from "../../spec/model/model.ts";
 import { KEY_OF_ENTRY, KEY_POSITION, SIZE_POSITION } from "../split/key-reads.ts";
@@ -25,38 +23,31 @@ import { kindsOf, type StoredKind } from "./part-kinds.ts";
 import { Probe } from "./probe.ts";
 import { avalanche, equalWords, hashWords, withRoomFor } from "./words.ts";
 
-/**
- * The header holds: words used in the arena, slots in use, entries of the index, and the slots in use with the
- * tables behind it, or 0.
- */
+/** Header: arena words used, index slots, index entries, and the end of the last overflow table in use (or 0). */
 const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
 
-/** Words of a part's record before its rows. */
+/** Word offsets in a part's row. The signatures are followed by the renamings, then by the content. */
 export const ROW = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, signatures: 6 } as const;
 
-/**
- * In place of a kind: a record that was made in vain, as another worker stored the same content. In place of a length in a
- * file: an id that stands for nothing.
- */
+/** As a kind, marks a row that lost the race to another worker. As a length in a checkpoint, marks an unused id. */
 export const UNUSED = -1;
 
-/** Groups up to this order keep a part's renamings in its record; larger ones in the shared memo. */
+/** If there are at most this many permutations, a part's row caches its renamings. Otherwise a shared memo does. */
 const DENSE_ORDER_MAX = 24;
 
-/** In place of a position: the whole part. */
 const WHOLE_PART = -1;
 
 export class PartTable {
   readonly codec: Codec;
   readonly names: ScalarsetMembers;
-  /** Kind ordinal of each location. */
+  /** By slot: the ordinal of its state variable, which is also its kind. */
   readonly kindAt: Int32Array;
   readonly memory: SharedMemory;
   readonly kinds: readonly StoredKind[];
   readonly operationKind: number;
   readonly changesKind: number;
   readonly notesKind: number;
-  /** Kind of the events of a history, by the ordinal of its kind. */
+  /** By kind of a history: the kind of its events. */
   readonly eventKind: Int32Array;
   protected readonly denseOrder: number;
   protected readonly renames: Memo;
@@ -89,7 +80,7 @@ export class PartTable {
     this.refresh();
   }
 
-  /** Serial: makes the memory of a search that has ended fit for the next, which expects zeros. */
+  /** Zeroes the memory of a finished search, so that the next search can reuse it. Runs in the serial section. */
   static wipe(memory: SharedMemory): void {
     const header = headerOf(memory, "parts");
     const { arena, partIndex, partCounts, partChunks } = memory;
@@ -102,7 +93,7 @@ export class PartTable {
     partCounts.fill(0);
   }
 
-  /** How many part kinds the engine has for a model: for reserving memory. */
+  /** Returns an upper bound on the number of kinds, for reserving memory. */
   static kindCount(model: Model): number {
     return 3 * model.variables.length + 3;
   }
@@ -114,18 +105,18 @@ export class PartTable {
     this.refresh();
   }
 
-  /** Before a barrier at which a savepoint may be taken: ids that were taken and not used stay so, and no id changes its part. */
+  /** Drops this worker's spare ids before a barrier, so that no id in a savepoint can change its meaning later. */
   release(): void {
     for (const { freeIds } of this.kinds) freeIds.length = 0;
   }
 
-  /** After a barrier. */
+  /** Reloads the table sizes after a barrier. */
   refresh(): void {
     this.#indexMask = this.#header[HEADER.slots] - 1;
     this.renames.refresh();
   }
 
-  /** Serial: makes the index and the renamings larger if they are filling up. */
+  /** Grows the index and the memo of renamings if they are filling up. Runs in the serial section. */
   makeRoom(): void {
     const { partIndex, arena } = this.memory;
     if (this.renames.needsResizing) this.renames.makeRoom();
@@ -147,7 +138,7 @@ export class PartTable {
     }
   }
 
-  /** Serial, as above, where no worker waits at a barrier: between the initial states. */
+  /** Grows the tables in serial code that has no barriers, such as the enumeration of initial states. */
   resizeIfNeeded(): void {
     if (!this.needsResizing) return;
     this.makeRoom();
@@ -163,7 +154,6 @@ export class PartTable {
     }
   }
 
-  /** Whether the index or the arena is so full that the workers should meet. */
   get needsResizing(): boolean {
     return this.renames.needsResizing || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
   }
@@ -172,7 +162,6 @@ export class PartTable {
     return this.#header[HEADER.entries] > this.memory.partIndex.length * 0.8;
   }
 
-  /** Whether no more parts can be stored. */
   get full(): boolean {
     return this.#header[HEADER.top] > this.memory.arena.length - 2 ** 20 || this.isIndexFull;
   }
@@ -181,7 +170,7 @@ export class PartTable {
     return this.memory.partCounts[kind];
   }
 
-  /** The id of the member at a position of a part's content; of a record, 0 is its shape. */
+  /** Returns the id of the member at a position of a part. Position 0 of a record is its shape. */
   member(kind: number, id: number, position: number): number {
     const stored = this.kinds[kind];
     const start = (id < stored.starts.length && stored.starts[id]) || this.#startOf(stored, id);
@@ -193,12 +182,12 @@ export class PartTable {
     return this.kinds[kind].declared?.isBucket === true;
   }
 
-  /** Returns the kind of the keys and values in a kind of buckets. */
+  /** Returns the kind of the keys and values that a kind of buckets holds. */
   keyKindOf(buckets: number): number {
     return this.kinds[this.kinds[buckets].members].members;
   }
 
-  /** Returns the size of a bucket; or the id, plus 1, of the entry of a key, 0 if it has none. See split/key-reads.ts. */
+  /** Returns a bucket's size, or the entry id + 1 of a key (0 if the key is absent); see split/key-reads.ts. */
   #inBucket(stored: StoredKind, start: number, position: number): number {
     const { arena } = this.memory;
     const length = arena[start - this.contentOffset(stored) + ROW.length];
@@ -209,7 +198,6 @@ export class PartTable {
     return 0;
   }
 
-  /** Where the content of a part begins in the arena. */
   #startOf(stored: StoredKind, id: number): number {
     stored.starts = withRoomFor(stored.starts, id);
     const start = this.rowOf(stored.ordinal, id) + this.contentOffset(stored);
@@ -232,8 +220,8 @@ export class PartTable {
   }
 
   /**
-   * A number for some members of a part, or (`positions` null) for all of it. Equal for parts of one kind that have the
-   * same there, and for nothing else: neither for parts of another kind, nor for what is seen of a part at other positions.
+   * Returns an id for the members of a part at `positions`, or for the whole part if `positions` is null. Two ids are
+   * equal only if the kind, the positions and the members there are all equal.
    */
   internProjection(kind: number, id: number, positions: readonly number[] | null): number {
     const count = positions === null ? 1 : positions.length;
@@ -244,16 +232,16 @@ export class PartTable {
       words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
       words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
     }
-    // An odd number of words: no change of fields has the same content.
+    // The length is odd, so the content cannot collide with the pairs of a field change, which share this kind.
     return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
   }
 
-  /** Keeps some words for a search that goes on from here in another process. */
+  /** Saves some words in the table, so that they are part of a checkpoint. */
   keepNote(words: readonly number[]): void {
     this.internWords(this.kinds[this.notesKind], words);
   }
 
-  /** All that was kept so. */
+  /** Yields the notes saved by `keepNote`. */
   *notes(): Generator<readonly number[]> {
     const stored = this.kinds[this.notesKind];
     for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);
@@ -268,14 +256,14 @@ export class PartTable {
     return this.#store(stored, hashWords(words, 3), 3, 3, 0, 0, 0);
   }
 
-  /** Content that is known by its words alone. */
+  /** Interns words that are not the members of a value, so the part gets no content hash. */
   internWords(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
     for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at];
     return this.#internContent(stored, words.length);
   }
 
-  /** The id of the part whose content is the first `count` words of #contentWords. */
+  /** Returns the id of the part whose content is the first `count` words of #contentWords. */
   #internContent(stored: StoredKind, count: number): number {
     return this.#store(stored, hashWords(this.#contentWords, count), count, count, 0, 0, 0);
   }
@@ -296,7 +284,7 @@ export class PartTable {
     return this.#store(stored, low ^ stored.ordinal, wordCount, bytes.length, low, avalanche(high ^ low), -2);
   }
 
-  /** `words`: ids of members in order, or sorted pairs of message and count. */
+  /** `words`: the ids of the members in order, or sorted pairs (message, count). */
   internCollection(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
     const content = this.#contentWords;
@@ -307,8 +295,8 @@ export class PartTable {
   }
 
   /**
-   * Returns the id of the collection in #contentWords if it has the first slot for its hash; else -1. A plain
-   * load suffices: a record is written before its slot, and is read through it.
+   * Returns the id of the collection in #contentWords if it is in the first index slot for its hash; else -1. A plain
+   * load suffices: a row is written before its index slot, and is read through that slot.
    */
   #peek(stored: StoredKind, hash: number, length: number): number {
     const { arena, partIndex } = this.memory;
@@ -365,7 +353,7 @@ export class PartTable {
     );
   }
 
-  /** Finds or makes the record of the content in #contentWords; the id of the part. `names` -2: compute. */
+  /** Returns the id of the content in #contentWords, and stores it if it is new. `names` -2: compute the mask. */
   #store(
     stored: StoredKind,
     hash: number,
@@ -383,7 +371,7 @@ export class PartTable {
     const probe = this.#probe;
     for (probe.begin(hash, this.#indexMask + 1, partIndex.length); ; probe.next()) {
       const { at } = probe;
-      // Pairs with the compareExchange below: the record at a nonzero offset has been written.
+      // Pairs with the compareExchange below: the row at a nonzero offset is complete.
       let row = Atomics.load(partIndex, at);
       if (row === 0) {
         if (ours === 0) {
@@ -400,7 +388,7 @@ export class PartTable {
           arena[ours + ROW.names] = mask;
           arena.set(made, ours + offset);
           this.enter(stored.ordinal, id, ours);
-          // Finding the names may have used the content buffer.
+          // #namesIn may have overwritten the content buffer.
           content.set(made);
         }
         row = Atomics.compareExchange(partIndex, at, 0, ours);
@@ -424,7 +412,7 @@ export class PartTable {
     }
   }
 
-  /** The names that occur in an encoded value, as bits; all bits when there are too many names for a word. */
+  /** Returns the scalarset members in an encoded value, as bits; all bits if the model has more than 31 members. */
   #namesIn(words: Int32Array, length: number): number {
     const { nameCount, firstName } = this.names;
     if (nameCount === 0) return 0;
@@ -444,7 +432,7 @@ export class PartTable {
       const size = Math.max(4096, wordCount);
       this.#arenaNext = Atomics.add(this.#header, HEADER.top, size);
       this.#arenaEnd = this.#arenaNext + size;
-      // The region may be so large that what is beyond it is a number below 0 in the control region.
+      // In a very large arena, an offset past the end overflows the 32-bit counter and becomes negative.
       if (this.#arenaNext < 0 || this.#arenaEnd > this.memory.arena.length) {
         this.#arenaNext = this.#arenaEnd = 0;
         throw new CapacityError("values");

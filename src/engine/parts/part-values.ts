@@ -11,28 +11,28 @@ import type { Shape, StoredKind } from "./part-kinds.ts";
 import { PartTable, ROW } from "./part-table.ts";
 import { sortPairs } from "./words.ts";
 
-/** Bytes of content whose values a worker keeps, twice; as objects they take some four times as much. */
+/** Content bytes in each of the two generations of the value cache. Decoded objects take about 4 times as much. */
 const DECODED_BYTES_MAX = 2 ** 24;
-/** The same for values that were built in the opposite order. */
+/** The same limit for the cache of `valueReversed`. */
 const REVERSED_BYTES_MAX = 2 ** 20;
 
-/** A small value takes so many bytes beside its content. */
+/** Estimated overhead of a cached value, in bytes. */
 const VALUE_BYTES = 64;
 
-/** Ids of numbers, short texts and the like that a worker keeps for each kind. */
+/** Number of small primitives whose ids a worker caches for each kind. */
 const PRIMITIVES_MAX = 10_000;
 
-/** The part that every link begins with: no messages. */
+/** The id of a link without messages. */
 export const EMPTY_LINK = 0;
 
-/** The shape of values that have no fields; their one member is the value itself. */
+/** The shape of a value without fields. Its only member is the value itself. */
 const WHOLE = "whole";
 
 export class PartValues extends PartTable {
   readonly #values = new PartCache<unknown>(DECODED_BYTES_MAX);
   readonly #reversed = new PartCache<unknown>(REVERSED_BYTES_MAX);
 
-  /** Serial, before the search. */
+  /** Empties the table and interns the empty links. Runs in the serial section, before the search. */
   reset(): void {
     this.beginEmpty();
     for (const { ordinal, declared } of this.kinds)
@@ -44,7 +44,6 @@ export class PartValues extends PartTable {
         throw new Error(`an empty link of ${declared.name} is not part ${EMPTY_LINK}`);
   }
 
-  /** The id of a value as a part of a kind. */
   intern(kind: number, value: unknown): number {
     const stored = this.kinds[kind];
     if (stored.form === "value") return this.#internValue(stored, value);
@@ -60,7 +59,7 @@ export class PartValues extends PartTable {
     return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
   }
 
-  /** Only what was decoded here is known by identity: other objects may be built in a way that lets them change. */
+  /** Only objects decoded by this worker are cached by identity, because other objects may be mutable. */
   #knownId(stored: StoredKind, value: unknown): number | undefined {
     return typeof value === "object" && value !== null
       ? stored.objects.get(value)
@@ -75,7 +74,7 @@ export class PartValues extends PartTable {
     return id;
   }
 
-  /** The ids of a value's shape and of its fields. */
+  /** Appends the ids of a value's shape and fields to `words`. */
   #fieldWords(stored: StoredKind, value: unknown, words: number[]): void {
     const members = this.kinds[stored.members];
     if (isRecord(value)) {
@@ -91,7 +90,7 @@ export class PartValues extends PartTable {
     } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
   }
 
-  /** The id of a shape among the values of fields: a list of the record type's name (or none) and the fields. */
+  /** Interns a shape among the field values, as a List of the record type's name (or null) and the field names. */
   #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
     const key = type ?? fields;
     let id = members.shapeIds.get(key);
@@ -102,7 +101,7 @@ export class PartValues extends PartTable {
     return id;
   }
 
-  /** The shape of a part that has members, by the id that its content begins with. */
+  /** Returns the shape with this id. A shape id is the first word of a part that has fields. */
   #shapeOf(stored: StoredKind, id: number): Shape {
     const known = stored.shapes[id];
     if (known !== undefined) return known;
@@ -118,7 +117,7 @@ export class PartValues extends PartTable {
     return shape;
   }
 
-  /** Where a field stands among the members of a part: 0 for SHAPE, -1 for the whole part. */
+  /** Returns the position of a field among the members of a part: 0 for SHAPE, -1 for the whole part. */
   positionOf(kind: number, id: number, field: string | null): number {
     if (field === null) return -1;
     if (this.isBucket(kind)) return field === SIZE ? SIZE_POSITION : KEY_POSITION + keyOfField(field);
@@ -129,7 +128,7 @@ export class PartValues extends PartTable {
     return this.#shapeOf(stored, this.member(stored.ordinal, id, 0));
   }
 
-  /** The parts of a state, for a function that is to be observed: fields are had without their record. */
+  /** Returns a state for an observed evaluation. Reading one field does not decode the rest of its record. */
   observed(ids: Int32Array, reversed = false): ObservedParts {
     const { kindAt } = this;
     const found = (kind: number, id: number): unknown =>
@@ -156,17 +155,15 @@ export class PartValues extends PartTable {
     }
   }
 
-  /** How many messages were ever made for a network. */
   messageCount(network: number): number {
     return this.countOf(this.kinds[network].members);
   }
 
-  /** The id of a message of a network. */
   internMessage(network: number, value: unknown): number {
     return this.intern(this.kinds[network].members, value);
   }
 
-  /** The value of a part; mailboxes as a Map from message to count, channels as a List. */
+  /** Returns the value of a part. A mailbox is a Map from message to count, and a channel is a List. */
   value(kind: number, id: number): unknown {
     const known = this.#values.get(kind, id);
     if (known !== undefined) return known;
@@ -182,7 +179,7 @@ export class PartValues extends PartTable {
     return VALUE_BYTES + (form === "value" ? length : 4 * length);
   }
 
-  /** The value with unordered collections filled in the opposite order, for the audit. Equal parts are one object. */
+  /** Like `value`, but fills unordered collections in reverse order, for the audit. Equal parts are one object. */
   valueReversed(kind: number, id: number): unknown {
     const known = this.#reversed.get(kind, id);
     if (known !== undefined) return known;
@@ -214,7 +211,7 @@ export class PartValues extends PartTable {
     if (stored.form === "fields") {
       const { type, fields } = this.#shapeOf(stored, arena[start]);
       if (fields === null) return memberAt(1);
-      // Without a prototype, so that __proto__ is a field like others.
+      // The object has no prototype, so that __proto__ is an ordinary field.
       const made: Record<string, unknown> = type === null ? unfinishedValue() : Object.create(null);
       for (let at = 0; at < fields.length; at++) made[fields[at]] = memberAt(at + 1);
       return type === null ? Object.freeze(made) : type.make(made);
@@ -230,7 +227,7 @@ export class PartValues extends PartTable {
     return ImmutableMap(entries.map(({ entry }) => entry));
   }
 
-  /** The canonical encoding of a part of any kind, for orders by content. */
+  /** Returns the canonical encoding of a part of any kind. */
   bytesOf(kind: number, id: number): Uint8Array {
     const stored = this.kinds[kind];
     if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
@@ -239,7 +236,7 @@ export class PartValues extends PartTable {
     return this.bytesAt(row + this.contentOffset(stored), length);
   }
 
-  /** All values of a variable, or all messages of a network, in no certain order; null if there are more than `max`. */
+  /** Returns all values of a variable, or all messages of a network, in any order; null if there are over `max`. */
   valuesOf(kind: number, max: number): unknown[] | null {
     const { form, members } = this.kinds[kind];
     const of = form === "ordered" || form === "unordered" ? members : kind;
@@ -247,7 +244,7 @@ export class PartValues extends PartTable {
     return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
   }
 
-  /** Ids of the messages in a mailbox (with a count above 0 unless `delivered`) or of a channel's head. */
+  /** Returns the head of a channel, or the messages in a mailbox. `delivered`: include those with count 0. */
   messagesIn(kind: number, id: number, delivered: boolean): number[] {
     const stored = this.kinds[kind];
     const row = this.rowOf(kind, id);
@@ -261,7 +258,7 @@ export class PartValues extends PartTable {
     return ids;
   }
 
-  /** The head of a channel as an id + 1; 0 when it is empty. */
+  /** Returns the id + 1 of the first message of a channel; 0 if the channel is empty. */
   head(kind: number, id: number): number {
     const isEmpty = this.memory.arena[this.rowOf(kind, id) + ROW.length] === 0;
     return isEmpty ? 0 : this.member(kind, id, 0) + 1;
@@ -280,7 +277,7 @@ export class PartValues extends PartTable {
     return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
   }
 
-  /** A link without the messages that are ignored. */
+  /** Returns the id of a link without its ignored messages. */
   filtered(kind: number, id: number, isIgnored: (message: number) => boolean): number {
     const stored = this.kinds[kind];
     const words = this.content(stored, id);
@@ -291,19 +288,18 @@ export class PartValues extends PartTable {
     return remaining.length === words.length ? id : this.internCollection(stored, remaining);
   }
 
-  /** The id of the part at a location, or of the value of a field of it. */
+  /** Returns the id of the part in a slot or, if `field` is not null, of that field's value. */
   found(ids: Int32Array, slot: number, field: string | null): number {
     const kind = this.kindAt[slot];
     const id = ids[slot];
     return field === null ? id : this.member(kind, id, this.positionOf(kind, id, field));
   }
 
-  /** The kind of the messages on the link at a location. */
   messageKindAt(link: number): number {
     return this.kinds[this.kindAt[link]].members;
   }
 
-  /** Returns the kind and the id of the part at a location, or of the value of a field of it. */
+  /** Returns the result of `found`, preceded by its kind. */
   foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
     const kind = this.kindAt[slot];
     return [field === null ? kind : this.kinds[kind].members, this.found(ids, slot, field)];

@@ -2,15 +2,15 @@ import { CapacityError } from "./capacity-error.ts";
 import { avalanche } from "./words.ts";
 
 /**
- * Slots that are looked at in one table of the index before the next table is tried. Slots are never emptied
- * between barriers, so a table that was full there for one worker is full there for all.
+ * Index slots probed in one table before the probe moves to the next overflow table. Index slots are never emptied
+ * between barriers, so all workers agree on when to move.
  */
 const PROBES_MAX = 64;
 
-/** The slots of the index at which a hash is looked for, one after the other. */
+/** The probe sequence of a hash through the part index and its overflow tables. */
 export class Probe {
   at = 0;
-  /** One past the last slot of the table that is looked at. */
+  /** One past the last index slot of the current table. */
   tableEnd = 0;
   #hash = 0;
   #start = 0;

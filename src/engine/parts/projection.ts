@@ -1,7 +1,4 @@
-/**
- * The parts of one kind as a function sees them that reads some of their fields: a number for each part, equal for
- * parts that have the same there. Numbers are the same in all workers; the table of them is private to one.
- */
+/** Projections of parts onto some of their fields. Parts that agree on these fields get the same id in all workers. */
 import type { PartTable } from "./part-table.ts";
 import { withRoomFor } from "./words.ts";
 
@@ -22,11 +19,11 @@ export function positionsIn(mask: number): number[] | null {
 const projections = new WeakMap<PartTable, Map<string, PartViews>>();
 
 export class PartViews {
-  /** Of the fields among the members of a part; null for the whole part. */
+  /** The positions of the projected fields; null for the whole part. */
   readonly positions: readonly number[] | null;
   readonly #parts: PartTable;
   readonly #kind: number;
-  /** By part, plus 1; 0 where `of` has not been asked yet. */
+  /** This worker's cache, by part: the id of its projection + 1, or 0 if not computed yet. */
   #numbers: Int32Array = new Int32Array(1024);
 
   constructor(parts: PartTable, kind: number, positions: readonly number[] | null) {
@@ -35,7 +32,7 @@ export class PartViews {
     this.positions = positions;
   }
 
-  /** `seen`: positions of fields as bits; all bits, or any below 0, for the whole part. */
+  /** Returns the projection onto the fields in the mask `seen`. A negative mask stands for the whole part. */
   static seenBy(parts: PartTable, kind: number, seen: number): PartViews {
     const known = projections.get(parts) ?? new Map<string, PartViews>();
     const key = `${kind}:${Math.max(-1, seen)}`;

@@ -8,13 +8,11 @@ import type { Model } from "../../spec/model/model.ts";
 const INSTANCES_MAX = 2 ** 20;
 
 /**
- * Largest product of the number of action instances and the number of parts of a state. The engine notes which instance
- * reads which part, in half a byte each. A network has a part for each link, and an action that receives has an
- * instance for each.
+ * Limit on action instances times slots: the engine records which instance reads which slot, in half a byte each. A
+ * network has a slot for each link, and a receiving action has an instance for each link.
  */
 const READS_MAX = 2 ** 30;
 
-/** Throws a SpecError, one line, for a model that fits into no memory. */
 export function refuseTooLarge({ actions, properties, slotCount }: Model): void {
   const instances = refuseMany("actions", actions);
   refuseMany("properties", properties);

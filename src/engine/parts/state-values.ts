@@ -1,4 +1,4 @@
-/** Turns the ids of a state's parts into the values of the spec's variables and back, whether variables are split or not. */
+/** Converts between the part ids of a state and the values of the spec's variables, which may be split. */
 import { Map as ImmutableMap, isImmutable } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
@@ -17,7 +17,7 @@ import { compareBytes } from "./codec.ts";
 import type { PartStore } from "./part-store.ts";
 
 export class StateValues {
-  /** The model as the spec declares it. */
+  /** The model as the spec declares it, without split variables. */
   readonly declared: Model;
   readonly plans: Plans;
   readonly isSplit: boolean;
@@ -50,7 +50,7 @@ export class StateValues {
     return { ...parts, split: { proxy, firstPart: this.declared.slotCount } };
   }
 
-  /** Returns a state as whole values, by the locations of the declared model. */
+  /** Returns a state as whole values, by the slots of the declared model. */
   whole(ids: Int32Array, isReversed = false): PartAt {
     const reader = new StateReader(this.#parts, ids, isReversed, null);
     const joined = new Map<number, unknown>();
@@ -60,7 +60,7 @@ export class StateValues {
       if (!joined.has(slot)) {
         const { codec } = this.#parts;
         const value = split.joined(reader);
-        // The audit gets a value as a search on whole values would: equal parts are not one object there.
+        // Re-decode for the audit, as in an unsplit search, where equal members are separate objects.
         joined.set(slot, isReversed ? codec.decode(codec.encode(value), true) : value);
       }
       return joined.get(slot);
@@ -72,12 +72,12 @@ export class StateValues {
     return Array.from({ length: this.declared.slotCount }, (_, slot) => partAt(slot));
   }
 
-  /** Whether the variable at a location is split, so that the id there says nothing about its value. */
+  /** Whether the variable in a slot is split. The id in such a slot says nothing about the variable's value. */
   isSplitAt(slot: number): boolean {
     return this.#splits.has(slot);
   }
 
-  /** Returns the encoding of the value at a location of the declared model. */
+  /** Returns the encoding of the value in a slot of the declared model. */
   bytesAt(ids: Int32Array, slot: number): Uint8Array {
     const parts = this.#parts;
     return this.isSplitAt(slot)
@@ -85,7 +85,7 @@ export class StateValues {
       : parts.bytesOf(parts.kindAt[slot], ids[slot]);
   }
 
-  /** Puts a value at a location of the declared model into a state. */
+  /** Stores a value in a slot of the declared model. */
   put(ids: Int32Array, slot: number, value: unknown): void {
     const parts = this.#parts;
     const isSplit = this.isSplitAt(slot);
@@ -107,7 +107,7 @@ export class StateValues {
     return writes;
   }
 
-  /** Returns the operations of an outcome, with writes to parts in place of assignments to split variables. */
+  /** Returns the operations of an outcome, with each assignment to a split variable replaced by writes to parts. */
   writesOf(operations: readonly Operation[], source: ObservedSource): readonly (Operation | Write)[] {
     if (!this.isSplit) return operations;
     const reader = this.#readers.get(source) ?? null;
@@ -116,7 +116,7 @@ export class StateValues {
     );
   }
 
-  /** Returns the argument of a run without views, which cannot be read when the run is over. */
+  /** Copies the argument of an action without its proxies, which cannot be read after the evaluation ends. */
   withoutProxies({ computed, members }: ActionDefinition, argument: unknown): unknown {
     if (!this.isSplit || computed.length === 0 || members !== undefined) return argument;
     const { codec } = this.#parts;
@@ -130,8 +130,8 @@ export class StateValues {
   }
 
   /**
-   * Throws if buckets have told two keys apart that a Set or Map takes for one; see equal-messages.ts. Every key that was
-   * stored or asked for has an id. Serial.
+   * Throws if buckets distinguish two keys that Immutable.js considers equal; see equal-messages.ts. It covers every
+   * key that was stored or looked up, because each has an id. Runs in the serial section.
    */
   expectDistinctKeys(): void {
     const parts = this.#parts;
@@ -150,13 +150,13 @@ export class StateValues {
   }
 }
 
-/** By the locations of a collection: the entries that were read last, with the ids of their buckets. */
+/** By the slots of a collection: the entries that were read last, and the ids of their buckets. */
 const lastEntries = new WeakMap<
   readonly number[],
   { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly Entry[] }
 >();
 
-/** Reads the parts of split variables in a state, and tells the source of a run, if there is one. */
+/** Reads the parts of split variables in a state, and reports each read to `source` unless that is null. */
 class StateReader implements PartReader {
   readonly isReversed: boolean;
   readonly #parts: PartStore;
@@ -192,7 +192,7 @@ class StateReader implements PartReader {
     try {
       return this.#parts.intern(this.#parts.keyKindOf(kind), key);
     } catch (error) {
-      // A function of the spec is running, and must neither catch this error nor be blamed for it.
+      // A spec function is running. It must neither catch this error nor be blamed for it.
       throw error instanceof CapacityError ? new RuleError(`finds ${error.message}`) : error;
     }
   }

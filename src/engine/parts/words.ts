@@ -28,7 +28,7 @@ export function withRoomFor(words: Int32Array, at: number): Int32Array {
   return larger;
 }
 
-/** Sorts pairs of words by their first, in place; they are few and nearly sorted. */
+/** Sorts pairs of words by their first word, in place. Insertion sort suits them: they are few and nearly sorted. */
 export function sortPairs(words: number[]): number[] {
   for (let n = 2; n < words.length; n += 2) {
     const key = words[n];

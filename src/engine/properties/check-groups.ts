@@ -1,12 +1,10 @@
 /**
- * Groups of properties that read the same variables: one look-up answers all of them.
+ * Groups of property instances that read the same slots, so that one look-up answers all of them.
  *
- * Raft has some thirty properties, most of them for each pair of servers. A step that changes a server concerns
- * hundreds of instances, though nearly always the same two servers have been looked at before. So what all members of a
- * group hold for is remembered under the fields that they have ever read, at the locations that they have ever read. Only
- * where something is new are its properties asked, each under the fewer fields that it reads itself, and then their instances.
- * Private to a worker; groups are formed anew at a barrier when a property was seen to read more. A reachability property is a
- * member until it is reached.
+ * Raft has about thirty properties, most with an instance for each pair of servers, so one step affects hundreds of
+ * instances. A group caches the values for which all its members hold, keyed by the slots and fields they ever read. On
+ * a miss, each property is looked up under its own fields, and only then are its instances evaluated. Each worker has
+ * its own groups and rebuilds them at a barrier if reads have grown. A reached reachability property drops out.
  */
 
 import { KeySet } from "../key-set.ts";
@@ -14,18 +12,18 @@ import type { PartViews } from "../parts/projection.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
-/** The values for which some instances of checks, the members, are known to hold. */
+/** A cache of the values for which a set of check instances, the members, is known to hold. */
 export interface Memoized {
-  /** Whether the members are the same under all names: then they hold in a state if they do in its representative. */
+  /** Whether the members are closed under renaming. Then they hold in a state if they hold in its representative. */
   readonly isClosed: boolean;
-  /** The locations that the members read, and the fields that they see at each. */
+  /** The slots that the members read, and the projection that they read in each slot. */
   readonly slots: Int32Array;
   readonly views: readonly PartViews[];
-  /** The values that they see (of a step: before, then after it) where all of them hold, and nothing is reached. */
+  /** The projected values (for a step: before, then after) for which all members hold and no goal is reached. */
   readonly known: KeySet;
 }
 
-/** The members of a group that belong to one check. `memoized` is null where a look-up would save nothing. */
+/** The members of a group that belong to one check. `memoized` is null if a look-up would save nothing. */
 interface GroupedCheck {
   readonly check: Check;
   readonly instances: readonly CheckInstance[];
@@ -34,49 +32,49 @@ interface GroupedCheck {
 
 export interface CheckGroup extends Memoized {
   readonly checks: readonly GroupedCheck[];
-  /** The same checks, as bits. */
+  /** The bits of `checks`. */
   readonly bits: number;
-  /** Actions whose steps the members do not speak about, by ordinal; null for none. */
+  /** The ordinals of the actions whose steps the members exempt; null if there are none. */
   readonly except: ReadonlySet<number> | null;
-  /** The number of the last successor that has asked this group. */
+  /** The number of the last successor that looked up this group. */
   seen: number;
-  /** The bits of a state that it reads, or null; see search/bfs/recent-answers.ts. */
+  /** The bits of a packed state that the group reads, or null; see search/bfs/recent-answers.ts. */
   packed: Int32Array | null;
 }
 
-/** Groups that see the same fields at a location, and their checks as bits. */
+/** The groups that read the same projection of a slot, and the bits of their checks. */
 interface Readers {
   readonly view: PartViews;
   bits: number;
   readonly groups: CheckGroup[];
 }
 
-/** `reads`: the locations that it has ever read. */
+/** `reads`: the slots that the instance has ever read. */
 type Member = CheckMember & { readonly reads: readonly number[] };
 
 export class CheckGroups {
   all: CheckGroup[] = [];
-  /** By location: the groups that read it. */
+  /** By slot: the groups that read it. */
   readersAt: readonly (readonly Readers[])[] = [];
   readonly #checks: Checks;
   readonly #isOfSteps: boolean;
-  /** By members, locations and fields: while these stay the same, what is known stays true. */
+  /** Keyed by members, slots and fields. A cache stays valid while these stay the same. */
   #memoized = new Map<string, Memoized>();
   #stamp: number | null = null;
   #active = -1;
 
-  /** Of step properties, as questions about steps; or of all that is asked of single states. */
+  /** `isOfSteps`: group the step properties, evaluated on steps. Otherwise group the checks of single states. */
   constructor(checks: Checks, isOfSteps: boolean) {
     this.#checks = checks;
     this.#isOfSteps = isOfSteps;
   }
 
-  /** Whether groups know all that was ever read, and so may remember. */
+  /** Whether the groups' keys cover every read so far. Only then may the caller add to their caches. */
   get isCurrent(): boolean {
     return this.#stamp !== null && this.#stamp === this.#checks.reads.readsStamp;
   }
 
-  /** After a barrier. */
+  /** Rebuilds the groups if the reads or the active checks have changed. Called after a barrier. */
   refresh(): void {
     const kinds = this.#isOfSteps ? (["step"] as const) : (["invariant", "step", "reachable"] as const);
     const active = this.#checks.bitsOf(...kinds);
@@ -164,7 +162,7 @@ function addReader(all: Readers[], view: PartViews, group: CheckGroup): void {
   }
 }
 
-/** Puts the members of a group into one that reads the same and one thing more, if there is any: one look-up less. */
+/** Merges each group into a group that reads the same slots and one more, if there is one. This saves a look-up. */
 function joinSmaller(groups: { readonly check: Check; readonly reads: readonly number[] }[][]): void {
   for (const group of [...groups].sort((a, b) => a[0].reads.length - b[0].reads.length)) {
     const { reads, check } = group[0];

@@ -8,9 +8,9 @@ export type CheckKind = Question["kind"];
 export interface CheckInstance {
   readonly ordinal: number;
   readonly bound: Record<string, unknown>;
-  /** Position of its bitmap of locations in the shared tables. */
+  /** Offset in `memory.tables` of the bitmap of the slots that the instance has read. */
   readonly slotsAt: number;
-  /** Where the decision tree of what has been evaluated begins. */
+  /** The root of the instance's decision tree. */
   readonly root: number;
 }
 
@@ -24,13 +24,12 @@ export interface Check {
   readonly question: Question;
   readonly instances: readonly CheckInstance[];
   readonly renamed: RenamedInstances<CheckInstance>;
-  /** Actions whose steps do not count, by ordinal. */
+  /** The ordinals of the actions whose steps the check exempts. */
   readonly except: ReadonlySet<number>;
-  /** False once it is decided: violated, reached, or its premise was seen. */
+  /** False once the check is decided: it was violated or reached, or it is a premise that was true. */
   active: boolean;
 }
 
-/** A check for certain values of its parameters. */
 export interface CheckMember {
   readonly check: Check;
   readonly instance: CheckInstance;

@@ -15,21 +15,20 @@ import { RenamedInstances } from "../symmetry/renamings.ts";
 import type { Check, CheckInstance, CheckKind } from "./check.ts";
 import { type NodeRead, ReadSets, slotWordsOf } from "./read-sets.ts";
 
-/** Bits of a mask of checks; with more checks than bits, several share one. */
+/** Number of bits in a mask of checks. If there are more checks, several share a bit. */
 const CHECK_BITS = 31;
 
 export type CheckAnswer = true | false | Error;
 
-/** An evaluation returns its findings as these bits. */
+/** The result bits of `evaluate`. */
 export const FOUND = { false: 1, error: 2 } as const;
 
-/** How a path of a decision tree ends, as a number below 0. */
+/** The leaves of a decision tree. */
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
-/** Stands for whatever a remembered evaluation threw: to know it, evaluate again. */
+/** Stands for the error of a memoized evaluation. To get the real error, evaluate again. */
 const THREW = new Error("a remembered evaluation threw");
 
-/** One run of a check's function. */
 export interface CheckRun {
   readonly check: Check;
   readonly instance: CheckInstance;
@@ -43,13 +42,11 @@ export class Checks {
   readonly all: Check[] = [];
   readonly reads: ReadSets;
   readonly plain: PlainEvaluations | null;
-  /**
-   * Given every run, for the audit; see Transitions.onEvaluation. The states are the caller's: copy them to keep them.
-   */
+  /** The audit's hook; see ActionEvaluations.onEvaluation. The states are reused: copy them to keep them. */
   onEvaluation: ((evaluation: CheckRun) => readonly Read[]) | null = null;
-  /** Given the reads of every observed run, and `listed` of its Recorder. */
+  /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
-  /** Given what a check did that no spec may do; see Transitions.onSpecError. */
+  /** Called when a check causes a spec error; see ActionEvaluations.onSpecError. */
   onSpecError: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
   };
@@ -58,10 +55,9 @@ export class Checks {
   readonly #memory: SharedMemory;
   readonly #slotWords: number;
   readonly #tree: DecisionTree;
-  /** By the number that a node holds. */
+  /** Caches the decoded read for each number that a tree node holds. */
   readonly #nodeReads: (NodeRead | undefined)[] = [];
 
-  /** Words of the shared tables that the checks of a model need. */
   static tableWords(model: Model): number {
     return (
       1 +
@@ -70,12 +66,12 @@ export class Checks {
     );
   }
 
-  /** How many checks a model has, at most. */
+  /** Returns an upper bound on the number of checks. */
   static count({ properties, constraints, finals }: Model): number {
     return 2 * properties.length + constraints.length + finals.length;
   }
 
-  /** How many instances the checks of a model have, at most. */
+  /** Returns an upper bound on the number of check instances. */
   static instanceCount({ properties, constraints, finals }: Model): number {
     return properties.reduce(
       (n, { bindings }) => n + 2 * productOf(bindings).length,
@@ -83,7 +79,7 @@ export class Checks {
     );
   }
 
-  /** `trees`: the decision tree, and where the one of the first instance begins. */
+  /** `trees.firstRoot`: the root of the first instance's decision tree. The other roots follow it. */
   constructor(
     model: Model,
     parts: PartStore,
@@ -133,7 +129,6 @@ export class Checks {
     this.reads = new ReadSets(model, parts, this.all, memory, tablesAt, Checks.count(model));
   }
 
-  /** Bits of all active checks of some kinds. */
   bitsOf(...kinds: readonly CheckKind[]): number {
     let bits = 0;
     for (const check of this.all) if (check.active && kinds.includes(check.kind)) bits |= check.bit;
@@ -144,14 +139,14 @@ export class Checks {
     return this.#parts.kindAt.length;
   }
 
-  /** The bits of step properties that concern every step. A state's are noted before it is expanded. */
+  /** The step properties that no step may skip, as bits. A state adds its bits before it is expanded. */
   get irreflexiveBits(): number {
     if (this.plain === null) return this.reads.irreflexiveBits;
-    // Also of those that are decided: marking asks for them.
+    // Decided checks are included, because marking evaluates them.
     return this.all.reduce((bits, check) => (this.#knowsChanges(check) ? bits | check.bit : bits), 0);
   }
 
-  /** Whether an instance ever read one of the changed locations. */
+  /** Whether an instance has ever read one of the slots in the bitmap `changed`. */
   #concerns(instance: CheckInstance, changed: Int32Array): boolean {
     const { tables } = this.#memory;
     for (let word = 0; word < this.#slotWords; word++)
@@ -160,9 +155,8 @@ export class Checks {
   }
 
   /**
-   * Evaluates a check in a state, or on a step when `before` differs from `after`: FOUND.false if some instance
-   * answers false, FOUND.error if some throws, both or 0. Only instances that ever read a changed location, or all
-   * when `changed` is null.
+   * Evaluates a check in a state, or on a step if `before` differs from `after`. Returns FOUND bits, or 0 if all
+   * instances hold. Unless `changed` is null, skips the instances that never read a slot in that bitmap.
    */
   evaluate(check: Check, before: Int32Array, after: Int32Array, changed: Int32Array | null): number {
     let found = 0;
@@ -173,13 +167,12 @@ export class Checks {
     return found;
   }
 
-  /** The same for one instance. */
   evaluateInstance(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): number {
     const answer = this.#answer(check, instance, before, after);
     return answer === true ? 0 : answer === false ? FOUND.false : FOUND.error;
   }
 
-  /** Whether some instance answers true; if none does and one throws, its error. */
+  /** Returns true if any instance holds. Otherwise returns an error if an instance threw, else false. */
   some(check: Check, parts: Int32Array): CheckAnswer {
     let found: CheckAnswer = false;
     for (const instance of check.instances) {
@@ -190,7 +183,7 @@ export class Checks {
     return found;
   }
 
-  /** Whether the spec calls a state without successors a proper end. */
+  /** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
   isFinal(ids: Int32Array): boolean {
     return this.all.some((check) => {
       if (check.kind !== "final") return false;
@@ -213,14 +206,14 @@ export class Checks {
   }
 
   /**
-   * Whether a check is told which parts a step changes, so that it need not read the others to find them equal. Its reads then do
-   * not show what concerns it: it is asked on every step, and is in no group.
+   * Whether a check is given the set of changed slots, so that it need not read the others to compare them. Its reads
+   * then do not show which steps affect it, so it is evaluated on every step and belongs to no group.
    */
   #knowsChanges({ kind }: Check): boolean {
     return kind === "step" && this.plain !== null;
   }
 
-  /** Such a check has a tree for each set of changed locations. Returns 0 if there is no room. */
+  /** Returns the root for a step, or 0 if memory is full. With #knowsChanges, each set of changed slots has a root. */
   #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
     if (!this.#knowsChanges(check)) return root;
     let node = root;
@@ -233,7 +226,7 @@ export class Checks {
     return node;
   }
 
-  /** The number of what a read finds in a state or step. */
+  /** Returns the id that a read finds in a state or step. */
   #found({ slot, kind, side, position }: NodeRead, before: Int32Array, after: Int32Array): number {
     const part = side === 0 ? before[slot] : after[slot];
     return position < 0 ? part : this.#parts.member(kind, part, position);
@@ -254,7 +247,7 @@ export class Checks {
     }
   }
 
-  /** Runs a check. Returns its answer, and what it read as the numbers of nodes. */
+  /** Calls a check. Returns its answer and its reads, encoded as by #whatOf. */
   #observedPath(
     check: Check,
     instance: CheckInstance,
@@ -268,7 +261,7 @@ export class Checks {
     this.onReads?.(check, reads, listed);
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
-    // The reads of a plain run that was given up come first: they decide that it is.
+    // The reads of an abandoned plain evaluation come first, because they determine that it is abandoned.
     return [
       answer,
       [...path, ...mapped(reads, numberOf), ...mapped(beyond, (read) => BEYOND + numberOf(read))],
@@ -277,8 +270,8 @@ export class Checks {
 
   #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const [answer, path] = this.#observedPath(check, instance, before, after);
-    // Other workers may find the answer as soon as it is remembered; what was read must be noted by then. Final tests are
-    // not skipped.
+    // Record the reads first: other workers can use the answer as soon as it is memoized. Final tests are never
+    // skipped, so they need no read sets.
     if (check.kind !== "final" && !this.#knowsChanges(check))
       this.reads.note(
         check,
@@ -295,10 +288,7 @@ export class Checks {
     );
   }
 
-  /**
-   * A read in a state as the number that a node holds: side, location, and the position of a field. A number that would
-   * be too large stands for the whole part, which says more than the field.
-   */
+  /** Encodes a read for a tree node. If the number would be too large, the whole part stands in for the field. */
   #whatOf({ slot, side, field }: Read, ids: Int32Array): number {
     const position = this.#parts.positionOf(this.#parts.kindAt[slot], ids[slot], field);
     const what = 1 + side + 2 * (slot + this.#parts.kindAt.length * (position + 1));
@@ -324,7 +314,7 @@ export class Checks {
     return read;
   }
 
-  /** Runs a check's function and says what it read. */
+  /** Calls a check without memoization, and returns its answer and its reads. */
   observe(
     check: Check,
     bound: Record<string, unknown>,
@@ -339,8 +329,8 @@ export class Checks {
   }
 
   /**
-   * The answer of a check's function to whole values, which are not observed and whose unordered collections are
-   * filled in the opposite order: for the audit. Equal parts are one object, which observed ones never are.
+   * Calls a check for the audit, on whole values whose unordered collections are filled in reverse order. Equal parts
+   * are then one object, which is never the case for proxies.
    */
   answerUnobserved(
     check: Check,

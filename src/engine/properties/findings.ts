@@ -1,9 +1,8 @@
 /**
- * The findings of a search: for every check, for deadlocks and for errors, the depth at which it was decided first.
+ * Records the depth at which each check was first decided, and the depth of the first deadlock and errors.
  *
- * A finding is kept in shared memory as depth + 2 of the level being expanded (1 for initial states, 0 for not yet), so
- * it is the same whichever worker finds it. The trace to it is computed afterwards, by expanding the levels again; see
- * search/trace/counterexample.ts.
+ * Shared memory holds the depth of the level being expanded plus 2 (1 for initial states, 0 for no finding), so all
+ * workers store the same value. search/trace/counterexample.ts finds the trace later, by expanding the levels again.
  */
 
 import { isTemporal } from "../../spec/model/definitions.ts";
@@ -20,15 +19,15 @@ export { STOP };
 export type TemporalDecision = "holds" | "vacuous" | "violated" | "undecided";
 const DECISIONS: readonly (TemporalDecision | null)[] = [null, "holds", "vacuous", "violated", "undecided"];
 
-/** A violation to be explained: what it is, and the depth of the level in which it shows. */
+/** A violation that needs a trace. */
 export interface Finding {
   readonly kind: "invariant" | "step" | "deadlock" | "action-error" | "property-error" | "temporal";
   readonly name: string;
   readonly check: Check | null;
   readonly action: number;
-  /** Level whose expansion shows it; -1 when an initial state does. */
+  /** The depth of the level whose expansion finds the violation; -1 for an initial state. */
   readonly levelDepth: number;
-  /** Length of the trace in steps; of a temporal property it is not known yet, and it comes last. */
+  /** The length of the trace in steps. Infinity for a temporal property, whose lasso is not known yet. */
   readonly length: number;
 }
 
@@ -40,12 +39,9 @@ export class Findings {
   readonly #errorAt: number;
   readonly #actionErrorAt: number;
   readonly #deadlockAt: number;
-  /**
-   * For each check: the decision on a temporal property, as an index into DECISIONS, and the bounds without which it
-   * would be broken, as bits.
-   */
+  /** Two words per check: a temporal verdict as an index into DECISIONS, and its `refusedBy` bits. */
   readonly #temporalAt: number;
-  /** A flag for each likely mistake that a spec in TLA+ can meet. */
+  /** A flag for each likely mistake that the TLA+ front end can warn about. */
   readonly slips: Int32Array;
   readonly #slipsAt: number;
 
@@ -68,10 +64,6 @@ export class Findings {
     model.frontEnd?.slips.noteIn(this.slips);
   }
 
-  /**
-   * Words that a process needs to resume the search: the depth of each first finding, and verdicts on temporal
-   * properties.
-   */
   get persisted(): NamedWords[] {
     const checks = this.#errorAt - this.#decidedAt;
     return [
@@ -83,8 +75,6 @@ export class Findings {
       ...(this.slips.length === 0 ? [] : [{ name: "slips", at: this.#slipsAt, length: this.slips.length }]),
     ];
   }
-
-  // --- noting ----------------------------------------------------------------------------------------
 
   #note(at: number): void {
     const { tables, control } = this.#memory;
@@ -101,7 +91,7 @@ export class Findings {
     this.#note(this.#actionErrorAt + action);
   }
 
-  /** `refusedBy`: the bounds without which the property would be broken, as bits. */
+  /** `refusedBy`: the bounds without which the property would be violated, as bits. */
   noteDecision(check: Check, decision: TemporalDecision, refusedBy: number): void {
     const { tables } = this.#memory;
     tables[this.#temporalAt + 2 * check.ordinal] = DECISIONS.indexOf(decision);
@@ -128,12 +118,11 @@ export class Findings {
   checkState(check: Check, ids: Int32Array, changed: Int32Array | null): void {
     if (check.kind === "invariant" || check.kind === "step") {
       const found = this.#checks.evaluate(check, ids, ids, changed);
-      // A step property is evaluated on a step that changes nothing, to learn what it reads then and whether it fails.
+      // A step property is evaluated on a stuttering step, to learn its reads there and whether it fails.
       if (check.kind === "invariant") this.#noteFound(check, found);
       else if (found !== 0) this.#checks.reads.noteIrreflexive(check);
     } else if (isTemporal(check.property?.kind ?? "")) {
-      // The temporal search asks this later, of stored states. It is asked of every state now, so that an error ends
-      // the search.
+      // The liveness search evaluates this check later. It is also evaluated now, so that an error ends the search.
       const found = this.#checks.evaluate(check, ids, ids, changed);
       if ((found & FOUND.error) !== 0) this.#note(this.#errorAt + check.ordinal);
     } else if (check.kind === "reachable" || check.kind === "premise") {
@@ -143,8 +132,8 @@ export class Findings {
   }
 
   /**
-   * Evaluates instances of a check on a step or (`before` and `after` alike) on a state. Returns whether all of them hold; of a
-   * reachability property, whether none is reached.
+   * Evaluates instances of a check on a step, or on a state if `before === after`. Returns whether all of them hold;
+   * for a reachability property, whether none is reached.
    */
   checkInstances(
     check: Check,
@@ -163,7 +152,7 @@ export class Findings {
       }
       if (found === 0) continue;
       isFine = false;
-      // As in `checkState`: what the property reads, and whether it fails, if nothing changes.
+      // A step property that fails on a stuttering step is no violation; see `checkState`.
       if (check.kind === "step" && before === after) this.#checks.reads.noteIrreflexive(check);
       else this.#noteFound(check, found);
     }
@@ -184,7 +173,7 @@ export class Findings {
     return inside;
   }
 
-  /** Evaluates a step property, all its instances if `changed` is null. A step that changes nothing is not checked. */
+  /** Evaluates a step property; all its instances if `changed` is null. Stuttering steps are not checked. */
   checkStep(
     check: Check,
     action: number,
@@ -196,7 +185,7 @@ export class Findings {
     this.#noteFound(check, this.#checks.evaluate(check, before, after, changed));
   }
 
-  /** Whether a step, or the state that it leads to, shows this finding. */
+  /** Whether a step, or the state after it, is a violation of the kind that `finding` describes. */
   violates(finding: Finding, action: number, before: Int32Array, after: Int32Array): boolean {
     const check = finding.check!;
     if (check.kind === "step" && (check.except.has(action) || isSame(before, after))) return false;
@@ -205,15 +194,13 @@ export class Findings {
     return (found & (finding.kind === "property-error" ? FOUND.error : FOUND.false)) !== 0;
   }
 
-  // --- reading ---------------------------------------------------------------------------------------
-
   /** Returns the depth at which a reachability property or a premise was first seen to be true, or null. */
   seenAt(check: Check): number | null {
     const noted = this.#memory.tables[this.#decidedAt + check.ordinal];
     return noted === 0 ? null : noted - 1;
   }
 
-  /** Returns the decision on a temporal property, or null if there is none. */
+  /** Returns the verdict on a temporal property, or null if there is none yet. */
   decisionOf(check: Check): { readonly verdict: TemporalDecision; readonly refusedBy: number } | null {
     const { tables } = this.#memory;
     const at = this.#temporalAt + 2 * check.ordinal;
@@ -239,11 +226,11 @@ export class Findings {
     }
   }
 
-  /** All violations so far, ordered by length, kind and name. */
+  /** Returns all violations so far, sorted by length, kind and name. */
   violations(): Finding[] {
     const { tables } = this.#memory;
     const found: Finding[] = [];
-    // The trace ends in a successor of a state of the level if a check fails, else in that state.
+    // A check fails in a successor of the expanded state. A deadlock or an action error is in that state itself.
     const add = (at: number, kind: Finding["kind"], name: string, check: Check | null, action = -1): void => {
       const levelDepth = tables[at] - 2;
       const length = check === null ? levelDepth : levelDepth + 1;

@@ -1,15 +1,11 @@
 /**
- * Checks: properties, premises and constraints as functions of integers.
+ * Records in shared memory what checks have read: the fields per check and state variable, and the slots per instance.
  *
- * Every check has a decision tree for each of its instances, over fields of parts. A check need not be
- * evaluated in a successor when no part that the step changed differs in a field that the check ever read
- * in any part of that kind, and the state before satisfied it. What was read is noted in shared memory:
- * for each check and part kind the fields, for each instance the locations. By the time a level is
- * expanded, all that was read in its states has been noted, which is what the rule needs: a check that
- * would read the same values in the same order gives the same answer.
+ * This allows the skip rule. A successor skips a check that held in its parent if the step changed no field that the
+ * check ever read in that variable: the check would read the same values and give the same answer. The rule is sound
+ * because all reads in the states of a level are recorded before that level is expanded.
  *
- * A step property is also evaluated on (s, s) in new states, so that the reads of a step that changes
- * nothing are known in every state; only then may steps be skipped by the same rule.
+ * A step property is also evaluated on (s, s) in every new state. Only those reads make the rule valid for steps.
  */
 
 import { rangesNotClosed } from "../../spec/errors.ts";
@@ -21,15 +17,15 @@ import type { NamedWords } from "../store/savepoint.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 
-/** The low bits of the stamp count the workers that are noting a read; the others count the reads that were noted. */
+/** The low bits of the stamp count the workers that are recording a read. The high bits count the recorded reads. */
 const NOTING_MAX = 2 ** 11 - 1;
 
-/** A node of a decision tree reads a part, or a field of it, before or after a step. */
+/** The read at a node of a decision tree: a part or one of its fields, before (0) or after (1) a step. */
 export interface NodeRead {
   readonly slot: number;
   readonly kind: number;
   readonly side: 0 | 1;
-  /** Of the field among the part's members; -1 for the whole part. */
+  /** The position of the field among the part's members; -1 for the whole part. */
   readonly position: number;
 }
 
@@ -39,15 +35,15 @@ export class ReadSets {
   readonly #memory: SharedMemory;
   readonly #kindCount: number;
   readonly #slotWords: number;
-  /** Where the bits of the irreflexive step properties stand, and after them a word for each check that is one. */
+  /** Offset of `irreflexiveBits`. One flag word for each check follows. */
   readonly #irreflexiveAt: number;
   readonly #fieldsAt: number;
-  /** By part kind: checks that read whole parts, checks that read anything, and those that read the field at a position. */
+  /** By state variable: the checks that read whole parts, that read anything, and that read each field. */
   readonly #wholeMasks: Int32Array;
   readonly #allMasks: Int32Array;
   readonly #fieldMasks: { position: number; mask: number }[][] = [];
   #masksStamp = -1;
-  /** They generate all renamings. */
+  /** Swaps of scalarset members that generate all permutations. */
   readonly #swaps: readonly Renaming[];
 
   /** `checkCount`: the number of checks for which the tables have room. */
@@ -72,7 +68,6 @@ export class ReadSets {
     this.#swaps = swapsOf(model, parts.names, true);
   }
 
-  /** Returns the words that a process needs to resume the search; by check, and by check and part kind. */
   get persisted(): NamedWords[] {
     const instances = this.#checks.flatMap((check) => check.instances);
     const places = { at: instances[0]?.slotsAt ?? 0, length: instances.length * this.#slotWords };
@@ -83,22 +78,22 @@ export class ReadSets {
     ];
   }
 
-  /** Serial: `persisted` is there, from another process. */
+  /** Recomputes `irreflexiveBits` after a checkpoint has restored `persisted`. Runs in the serial section. */
   restore(): void {
     const { tables } = this.#memory;
     tables[this.#irreflexiveAt] = this.irreflexive.reduce((bits, { bit }) => bits | bit, 0);
   }
 
-  /** The checks (as bits) that may answer differently when a part of a kind changes from one id to another. */
+  /** Returns the checks, as bits, whose answers may differ when a part changes from `before` to `after`. */
   maskOfChange(kind: number, before: number, after: number): number {
     if (before === after) return 0;
     if (this.#masksStamp !== this.#memory.control[CONTROL.readsNoted]) this.#refreshMasks();
-    // A check that reads whole parts concerns every change; others only changes of their fields.
+    // Every change affects a check that reads whole parts. Other checks are affected only through their fields.
     let mask = this.#wholeMasks[kind];
     const all = this.#allMasks[kind];
     if (mask === all) return mask;
     const parts = this.#parts;
-    // Parts of different shapes have nothing in common.
+    // The fields of parts with different shapes cannot be compared.
     if (parts.member(kind, before, 0) !== parts.member(kind, after, 0)) return all;
     for (const { position, mask: readers } of this.#fieldMasks[kind])
       if (
@@ -132,14 +127,14 @@ export class ReadSets {
     }
   }
 
-  /** Changes when a check is seen to read more than before. Null while some worker notes a read. */
+  /** Changes whenever a check reads a new slot or field. Null while a worker is recording such a read. */
   get readsStamp(): number | null {
     // Pairs with the additions in `#noting`.
     const stamp = Atomics.load(this.#memory.control, CONTROL.readsNoted);
     return (stamp & NOTING_MAX) === 0 ? stamp : null;
   }
 
-  /** The locations that an instance, under any naming, has ever read. */
+  /** Returns the slots that an instance has ever read, in any renaming. */
   slotsOf({ slotsAt }: CheckInstance): number[] {
     const { tables } = this.#memory;
     const slots: number[] = [];
@@ -148,7 +143,7 @@ export class ReadSets {
     return slots;
   }
 
-  /** Whether instances are, under all names, the same instances: then they hold in a state if they do in its orbit. */
+  /** Whether the instances are closed under renaming. Then they hold in all states of an orbit or in none. */
   isClosed(members: readonly CheckMember[]): boolean {
     const keys = new Set(members.map(({ check, instance }) => `${check.ordinal} ${instance.ordinal}`));
     return this.#swaps.every((swap) =>
@@ -158,7 +153,7 @@ export class ReadSets {
     );
   }
 
-  /** Returns what checks see of the part at a location: the fields that any of them has ever read in a part of that kind. */
+  /** Returns the projection of a slot onto the fields that any of the checks has ever read in its variable. */
   projectionOf(checks: readonly Check[], slot: number): PartViews {
     const { tables } = this.#memory;
     const kind = this.#parts.kindAt[slot];
@@ -167,18 +162,17 @@ export class ReadSets {
     return PartViews.seenBy(this.#parts, kind, read);
   }
 
-  /** Notes that a step property fails, or throws, where nothing that it reads changes: it concerns every step. */
+  /** Records that a step property fails or throws on a stuttering step. No step may skip it from then on. */
   noteIrreflexive(check: Check): void {
     Atomics.or(this.#memory.tables, this.#irreflexiveAt, check.bit);
     Atomics.store(this.#memory.tables, this.#irreflexiveAt + 1 + check.ordinal, 1);
   }
 
-  /** The step properties that fail, or throw, in some state where nothing that they read changes. */
+  /** The step properties that fail or throw on the stuttering step of some state. */
   get irreflexive(): Check[] {
     return this.#checks.filter(({ ordinal }) => this.#memory.tables[this.#irreflexiveAt + 1 + ordinal] !== 0);
   }
 
-  /** The bits of step properties that concern every step. A state's are noted before it is expanded. */
   get irreflexiveBits(): number {
     return this.#memory.tables[this.#irreflexiveAt];
   }
@@ -197,10 +191,7 @@ export class ReadSets {
     }
   }
 
-  /**
-   * Notes that an instance reads a location, and the same for all renamings of both: a state is checked as it
-   * is and then stored under other names.
-   */
+  /** Records a read of a slot under all renamings, because a state is checked first and renamed for storing. */
   #noteSlot(check: Check, instance: CheckInstance, slot: number): void {
     const { tables } = this.#memory;
     const left = [{ instance, slot }];
@@ -216,12 +207,12 @@ export class ReadSets {
   }
 
   /**
-   * Has `note` set bits of the notes. The stamp changes before and after it: a worker that finds a bit set, and so notes nothing
-   * itself, must not find the stamp that it had without the bit.
+   * Calls `note`, which sets bits in the read sets, and changes the stamp before and after the call. Another worker
+   * that sees a new bit records nothing itself, so it must not also see the stamp from before that bit.
    */
   #noting(note: () => void): void {
     const { control } = this.#memory;
-    // Both pair with the load in `readsStamp`.
+    // Both additions pair with the load in `readsStamp`.
     Atomics.add(control, CONTROL.readsNoted, 1);
     try {
       note();

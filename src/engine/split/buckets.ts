@@ -1,7 +1,7 @@
 /**
- * Chooses the bucket of a member by the ids or the names of nodes in it, as a network chooses the link of a message. Under other names a member
- * is in the bucket of the renamed ids, which symmetry reduction relies on. Any such choice is exact; this one keeps what a
- * node receives together.
+ * Chooses the bucket of a collection's member from the node ids or node names in it, as a network chooses a link.
+ * Symmetry reduction relies on a renamed member landing in the bucket of the renamed ids. Any such choice is exact;
+ * this choice keeps the messages for one node together.
  */
 import { isCollection, isIndexed, isRecord } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -17,18 +17,17 @@ function rankOf(field: string): number {
   return RECEIVER.test(field) ? 0 : SENDER.test(field) ? 1 : OTHER_RANK;
 }
 
-/** A number or a text by which a spec names a node, in place of an id. No renaming changes it. */
+/** A number or string that a spec uses for a node instead of an id. Symmetry does not rename it. */
 export type Name = string | number;
 
 export function isName(value: unknown): value is Name {
   return typeof value === "string" || Number.isSafeInteger(value);
 }
 
-/** The buckets of a collection. */
 export interface Buckets {
-  /** Members are in the first kind for whose owners they have ids. The last kind has no owners. */
+  /** A member goes to the first variable for whose owners it has ids. The last variable has no owners. */
   readonly variables: readonly StateVariable[];
-  /** The names of nodes, and a kind without owners for each pair of them: receiver by receiver. These come before `variables`. */
+  /** The node names, and one variable for each pair (receiver, sender). These take precedence over `variables`. */
   readonly names: readonly Name[];
   readonly named: readonly StateVariable[];
 }
@@ -39,7 +38,7 @@ function fieldsOf(key: unknown): [string, unknown][] {
   return Object.entries(fields).sort(([a], [b]) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1));
 }
 
-/** Returns the ids among the items or fields of a key; if no field is one, those in the fields of its fields, such as a header. */
+/** Returns the ids among a key's items or fields. If no field is an id, looks one level deeper, as in a header. */
 export function idsIn(key: unknown): Id[] {
   if (isId(key)) return [key];
   if (isCollection(key) && isIndexed(key)) return key.toArray().filter(isId);
@@ -48,7 +47,7 @@ export function idsIn(key: unknown): Id[] {
   return values.flatMap((value) => fieldsOf(value).map(([, inner]) => inner)).filter(isId);
 }
 
-/** Returns the names of a message's receiver and sender, or null. If it has only one of them, that stands for both. */
+/** Returns the names of a message's receiver and sender, or null. A single name is used for both. */
 export function namesIn(key: unknown): readonly [Name, Name] | null {
   const [first, second] = fieldsOf(key)
     .filter(([field]) => rankOf(field) < OTHER_RANK)
@@ -57,7 +56,6 @@ export function namesIn(key: unknown): readonly [Name, Name] | null {
   return first === undefined ? null : [first, second ?? first];
 }
 
-/** Returns the bucket of a key. */
 export function bucketOf(
   { variables, names, named }: Buckets,
   key: unknown,
@@ -71,7 +69,7 @@ export function bucketOf(
   const ids = idsIn(key);
   for (const kind of variables) {
     const left = [...ids];
-    // The receiver is the last owner, as it is of a link.
+    // The receiver is the last owner, as for a link.
     const owners: Id[] = [];
     for (const { name } of kind.owners.toReversed()) {
       const at = left.findIndex(({ set }) => set === name);

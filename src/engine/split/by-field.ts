@@ -1,4 +1,4 @@
-/** A record or value object that holds collections. Each field is split in its own way. */
+/** Splits a record or value object that holds collections. Each field has its own Split. */
 import { isRecord } from "immutable";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject, value as valueObject } from "../../spec/values/value.ts";
@@ -12,7 +12,7 @@ export class ByField implements Split {
   /** Null for a value object. */
   readonly #type: RecordType | null;
   readonly #fields: ReadonlyMap<string, Split>;
-  /** The reader behind each view of the record. */
+  /** The PartReader behind each proxy of the record. */
   readonly #readers = new WeakMap<FieldReader, PartReader>();
 
   constructor(type: RecordType | null, fields: ReadonlyMap<string, Split>) {

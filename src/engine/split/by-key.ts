@@ -1,10 +1,10 @@
-/** A Map with few possible keys, such as the ids of servers, in a part for each key. */
+/** Splits a Map with few possible keys, such as server ids, into one part for each key. */
 import { Map as ImmutableMap, is } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
 import { type Entry, isPlainMap, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
-/** The part of a key that the Map does not have. */
+/** The value of the part for a key that the Map does not have. */
 const ABSENT = "\u0000absent";
 
 export interface Slot {
@@ -18,7 +18,7 @@ export class ByKey implements SplitCollection {
   readonly #slots: readonly Slot[];
   readonly #byKey: ReadonlyMap<unknown, Slot>;
 
-  /** `slots`: in the order of the encodings of their keys. */
+  /** `slots` must be sorted by the encodings of their keys. */
   constructor(slots: readonly Slot[]) {
     this.#slots = slots;
     this.#byKey = new Map(slots.map((slot) => [slot.key, slot]));

@@ -1,4 +1,4 @@
-/** A Set or Map with many possible keys, such as messages, in buckets that list the ids of their entries. */
+/** Splits a Set or Map with many possible keys, such as messages, into buckets that list the ids of their entries. */
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { value as valueObject } from "../../spec/values/value.ts";
@@ -8,11 +8,11 @@ import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
-  /** The kinds of all buckets. */
+  /** The state variables of all buckets. */
   readonly variables: readonly StateVariable[];
   readonly #buckets: Buckets;
   readonly #slots: readonly number[];
-  /** Many runs in one state go through the whole collection. */
+  /** Caches the last joined collection, because many evaluations in one state iterate over all of it. */
   #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
   constructor(isMap: boolean, buckets: Buckets) {
@@ -60,7 +60,7 @@ export class ByMember implements SplitCollection {
 
   #writeAll(collection: unknown, writes: Write[]): void {
     if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection))) throw new PlanMismatch();
-    // A bucket is stored as a mailbox is, with one copy of each entry.
+    // A bucket is stored like a mailbox, with one copy of each entry.
     const buckets = new Map(this.#slots.map((slot) => [slot, [] as [Entry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
       buckets

@@ -1,10 +1,9 @@
 /**
- * A Set or Map of a split variable as a spec is given it: an object with Immutable.js's prototype whose content is read
- * when it is asked for.
+ * The proxy that a spec gets for a split Set or Map. It has Immutable's prototype and reads its content on demand.
  *
- * `has` and `get` read one key. `add`, `set`, `remove` and their plural forms read nothing, and return another view that
- * knows its changes. All other methods are the library's own. They reach the content through the fields `_root` and `_map`,
- * and these build the whole collection, which is a read of all of it.
+ * `has` and `get` read one key. `add`, `set`, `remove` and their bulk forms read nothing, and return a new proxy that
+ * tracks the changes. All other methods are Immutable's own. They use the private fields `_root` and `_map`, whose
+ * getters build the whole collection and so read all of it.
  */
 import {
   Collection,
@@ -21,7 +20,6 @@ import { Unordered } from "../../spec/values/unordered.ts";
 import { keysOf } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
-/** A Set or Map that is kept in parts. */
 export interface SplitCollection extends Split {
   readonly isMap: boolean;
   entry(reader: PartReader, key: unknown): Entry | null;
@@ -46,7 +44,7 @@ interface CollectionProxy {
 class Content {
   readonly split: SplitCollection;
   readonly reader: PartReader;
-  /** In the order in which they were made. */
+  /** Oldest first. */
   readonly changes: readonly KeyChange[];
   #whole: AnyMap | AnySet | null = null;
 
@@ -87,20 +85,20 @@ const put = (key: unknown, value: unknown): KeyChange => ({ key, entry: { key, v
 const added = (key: unknown): KeyChange => put(key, null);
 const removed = (key: unknown): KeyChange => ({ key, entry: null });
 
-/** Returns the members of what a Set is to be joined with. `every` is no read of an order; see order-reads.ts. */
+/** Returns the members of an argument of `union` or `subtract`. `every` reads no order; see order-reads.ts. */
 function membersOf(given: unknown): unknown[] {
   const members: unknown[] = [];
   (isSet(given) ? given : Collection.Set(given as Iterable<unknown>)).every((one) => members.push(one) > 0);
   return members;
 }
 
-/** A method of views. It returns undefined to leave the call to the library. */
+/** A method of a proxy. It returns undefined to fall back to Immutable's method. */
 type Method = (content: Content, given: readonly unknown[]) => unknown;
 
 const areObjects = (given: readonly unknown[]): boolean =>
   given.every((one) => typeof one === "object" && one !== null);
 
-/** The library's `subtract` asks its argument for each member. That uses up an iterator, and a Range takes "1" for 1. */
+/** Immutable's `subtract` queries its argument per member, which exhausts an iterator; a Range takes "1" for 1. */
 const isListed = (given: unknown): boolean =>
   Array.isArray(given) ||
   given instanceof Unordered ||
@@ -138,7 +136,7 @@ const MAP_METHODS: Readonly<Record<string, Method>> = {
 
 const keySeq: Method = ({ split, changes }) => (changes.length === 0 ? keysOf(split) : undefined);
 
-/** `field`: where the library has the content of such a collection. */
+/** `field`: the private field in which Immutable.js keeps the content of such a collection. */
 function prototypeFor(library: object, field: string, methods: Readonly<Record<string, Method>>): object {
   const all = Object.entries({ ...methods, keySeq });
   return Object.create(library, {
@@ -192,13 +190,13 @@ function contentOf(value: unknown): Content | undefined {
   return value instanceof Collection ? (value as Partial<CollectionProxy>)[CONTENT] : undefined;
 }
 
-/** Returns the collection of which a value is a view without changes, or null. */
+/** Returns the collection behind a proxy that has no changes; null for any other value. */
 export function unchanged(value: unknown): SplitCollection | null {
   const content = contentOf(value);
   return content?.changes.length === 0 ? content.split : null;
 }
 
-/** Returns the changes of a view of this collection that this reader gave, in order; null for any other value. */
+/** Returns the changes, in order, if `value` is a proxy of `split` that `reader` created; else null. */
 export function changesOf(
   value: unknown,
   split: Split,
@@ -208,7 +206,7 @@ export function changesOf(
   return content?.split === split && content.reader === reader ? content.changes : null;
 }
 
-/** Compares two views of one collection by the keys that they have changed, and reads no others. Null for other values. */
+/** Compares two proxies of one collection, reading only the keys that they changed. Returns null for other values. */
 export function sameByChanges(
   a: object,
   b: object,

@@ -1,6 +1,6 @@
 /**
- * Finds the actions that range over the members of a split collection. The search runs such an action for each member, as
- * it does a delivery for each message, so that a run does not depend on the other members.
+ * Finds the actions that range over the members of a split collection. The search evaluates such an action once per
+ * member, like a delivery once per message, so that an evaluation does not depend on the other members.
  */
 import { is } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -14,12 +14,12 @@ import { unchanged } from "./collection-proxy.ts";
 import { keysOwner, selecting } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
-/** An action that would have more instances, one for each bucket and binding, goes through the whole collection. */
+/** If one instance per bucket and binding would exceed this limit, the action iterates over the whole collection. */
 const INSTANCES_MAX = 20_000;
 
 /**
- * Returns the action with `members` if its one computed range is a whole collection; else the action itself. A range that
- * filters is not taken by member: the filter could keep something from one member for the next.
+ * Returns the action with `members` if its only computed range is a whole collection; else the action itself. A
+ * filtered range does not qualify, because the filter could carry state from one member to the next.
  */
 export function forEachMember(
   action: ActionDefinition,
@@ -54,7 +54,7 @@ function keysIn(range: unknown): object | null {
   return keysOwner(range) ?? (set?.isMap === false ? set : null);
 }
 
-/** Returns the collection that a range returns before it has read anything, and so in every state; or null. */
+/** Returns the collection that a range returns without reading the state, and so in every state; or null. */
 function collectionOf(
   action: string,
   range: (state: State) => unknown,

@@ -1,6 +1,6 @@
 /**
- * Plans how a variable that holds Sets and Maps is split into parts, from values that it has had. A plan decides how fast
- * a search is, never what it finds: after a value that does not fit it, the search begins anew.
+ * Plans how to split a variable that holds Sets and Maps into parts, from sample values. A plan affects only the speed
+ * of a search, never its result: if a value does not fit the plan, the search restarts.
  */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isList, isRecord } from "immutable";
 import { type IdSet, isId } from "../../spec/values/ids.ts";
@@ -10,7 +10,7 @@ import { fieldOf, SHAPE } from "../evaluation/observe.ts";
 import { idsIn, isName, type Name, namesIn } from "./buckets.ts";
 import { isPlainMap, isPlainSet } from "./split.ts";
 
-/** How a value is split. It is JSON, as threads and checkpoints share it. Id sets are named by their ordinals. */
+/** How a value is split. It is JSON, because threads and checkpoints share it. Id sets are given by ordinal. */
 export type Plan =
   | { readonly by: "nothing" }
   | { readonly by: "id"; readonly set: number }
@@ -19,7 +19,7 @@ export type Plan =
       readonly by: "member";
       readonly isMap: boolean;
       readonly buckets: readonly (readonly number[])[];
-      /** Where messages name nodes by numbers or texts: each pair of these has a bucket, too. */
+      /** Set if messages name nodes by numbers or strings. Each pair of these names gets a bucket too. */
       readonly names?: readonly Name[];
     }
   | {
@@ -29,18 +29,18 @@ export type Plan =
       readonly fields: readonly (readonly [string, Plan])[];
     };
 
-/** The plans of the variables that are split, by their ordinals; UNSPLIT for one that must stay whole. */
+/** The plans of the split variables, by ordinal. UNSPLIT marks a variable that must stay whole. */
 export type Plans = Readonly<Record<number, Plan>>;
 
 export const UNSPLIT: Plan = { by: "nothing" };
 
-/** A collection has at most so many parts of one kind. */
+/** Limit on the slots of each state variable that a split adds. */
 const PARTS_MAX = 100;
 
-/** Each pair of names has a kind of part for itself, and a kind costs more than a part. */
+/** Limit on node names. Each pair of names needs its own state variable, which costs more than a slot. */
 const NAMES_MAX = 7;
 
-/** A Set of so few possible ids, numbers or texts has few values, and stays whole. One of more has one bucket. */
+/** A Set with at most this many possible ids, numbers or strings stays whole. A larger Set gets one bucket. */
 const SIMPLE_MEMBERS_MAX = 8;
 
 /** Returns the plan that fits all these values, whatever their order. */
@@ -81,7 +81,7 @@ function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet
   };
 }
 
-/** Returns the owners of buckets: the sets of the first two ids of each key, and no owners for all other keys. */
+/** Returns the owners of each bucket variable: the id sets of each key's first two ids, and [] as a fallback. */
 function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][] {
   const found = new Map<string, number[]>([["", []]]);
   for (const key of keys) {
@@ -95,10 +95,10 @@ function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][
   return [...found.values()].sort((a, b) => b.length - a.length || (a.join() < b.join() ? -1 : 1));
 }
 
-/** Returns the names of the nodes that the keys are addressed with, unless there are none or too many. */
+/** Returns the node names by which the keys are addressed, unless there are none or too many. */
 function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
   const names = [...new Set(keys.flatMap((key) => namesIn(key) ?? []))];
-  // By their JSON, as 1 and "1" are two names.
+  // Sort by JSON, because 1 and "1" are different names.
   names.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
   return names.length === 0 || names.length > NAMES_MAX ? {} : { names };
 }

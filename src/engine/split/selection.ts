@@ -1,13 +1,12 @@
 /**
- * Evaluates the range `s.get(bag).keySeq()` for one key, without reading the others.
- *
- * While `selecting` runs, `keySeq` of a view returns a stand-in. The range can return it; any other use ends the split search.
+ * Lets the range `s.get(bag).keySeq()` be evaluated for one key, without reading the others. During `selecting`,
+ * `keySeq` of a proxy returns a placeholder. The range may return it; any other use ends the split search.
  */
 import { RuleError } from "../../spec/errors.ts";
 
 let isSelecting = false;
 
-/** The collection whose keys each stand-in stands for. */
+/** Maps each placeholder to the collection whose keys it stands for. */
 const selections = new WeakMap<object, object>();
 
 export function selecting<T>(range: () => T): T {
@@ -19,12 +18,11 @@ export function selecting<T>(range: () => T): T {
   }
 }
 
-/** Returns the collection of which a value stands for the keys. */
 export function keysOwner(value: unknown): object | undefined {
   return selections.get(value as object);
 }
 
-/** Returns a stand-in for the keys of a collection; undefined unless a range is evaluated for one member. */
+/** Returns a placeholder for the keys of a collection; undefined outside of `selecting`. */
 export function keysOf(collection: object): object | undefined {
   if (!isSelecting) return undefined;
   const proxy = new Proxy({}, { get: refuse, has: refuse, ownKeys: refuse, getPrototypeOf: refuse });

@@ -1,7 +1,7 @@
 /**
- * The model that a search explores when variables are split. It has the variables of the declared model at the same
- * locations, and behind them the parts of those that are split, whose own locations hold null. Its states correspond one to
- * one to those of the declared model, in which traces are told.
+ * Builds the model that a search explores when variables are split. The declared variables keep their slots, and a
+ * split variable holds null there; its parts get new slots at the end. The states correspond one to one to the states
+ * of the declared model, in which traces are reported.
  */
 import { Map as ImmutableMap } from "immutable";
 import { Model } from "../../spec/model/model.ts";
@@ -19,16 +19,16 @@ import { inOnePart, type Split } from "./split.ts";
 export interface Splitting {
   readonly declared: Model;
   readonly plans: Plans;
-  /** By the location of the variable. */
+  /** By the slot of the split variable. */
   readonly splits: ReadonlyMap<number, Split>;
 }
 
-/** Each kind takes memory and time, so a collection gets no buckets for names where the model would have more kinds. */
+/** Each state variable costs memory and time. A collection gets no buckets for names if they would exceed this. */
 const KINDS_MAX = 128;
 
 const splittings = new WeakMap<Model, Splitting>();
 
-/** Returns how a model is split; of a declared one, that nothing is. */
+/** Returns how a model is split. For a declared model, the result has no splits. */
 export function splittingOf(model: Model): Splitting {
   return splittings.get(model) ?? { declared: model, plans: {}, splits: new Map() };
 }
@@ -51,7 +51,7 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   return model;
 }
 
-/** Returns an object with the fields and methods of a model that is sealed. */
+/** Returns a mutable object with the fields and methods of a sealed model. */
 function copyOf(model: Model): Model {
   const members = Object.getOwnPropertyNames(Model.prototype).map((name) => {
     const member: unknown = Reflect.get(model, name);
@@ -71,7 +71,7 @@ class AddedParts {
     this.#sets = idSets;
   }
 
-  /** Adds the parts of a value in the variable `of`. `name`: the path to that value. */
+  /** Adds the slots for a value inside the variable `of`. `name`: the path to that value. */
   splitOf(of: StateVariable, name: string, plan: Plan): Split {
     switch (plan.by) {
       case "nothing":

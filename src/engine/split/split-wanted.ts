@@ -1,4 +1,4 @@
-/** Ends a search that is to begin anew with other plans. */
+/** Thrown to restart a search with other plans for splitting. */
 import type { Plans } from "./plan.ts";
 
 export class SplitWanted extends Error {

@@ -1,26 +1,24 @@
-/**
- * A value that the search keeps in several parts. by-key.ts, by-member.ts and by-field.ts each split one kind of value.
- */
+/** The interface of a value that is stored in several parts; see by-key.ts, by-member.ts and by-field.ts. */
 import { type Map as ImmutableMap, type Set as ImmutableSet, isMap, isOrdered, isSet } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 
-/** A member of a Set, whose value is null, or an entry of a Map. */
+/** An entry of a Map, or a member of a Set. For a Set, `value` is null. */
 export interface Entry {
   readonly key: unknown;
   readonly value: unknown;
 }
 
-/** The parts of one state. Those of an observed run note what is read. */
+/** Reads the parts of one state. In an observed evaluation it also records the reads. */
 export interface PartReader {
-  /** Whether collections are to be filled in the opposite order, for the audit. */
+  /** Whether to fill collections in reverse order, for the audit. */
   readonly isReversed: boolean;
   part(slot: number): unknown;
   /** Returns the entry of a key in a bucket, or null. */
   entry(slot: number, key: unknown): Entry | null;
   size(slot: number): number;
-  /** Returns all entries of some buckets, in the order of their encodings. Equal buckets may give the same array. */
+  /** Returns all entries of some buckets, sorted by encoding. Equal buckets may return the same array. */
   entries(slots: readonly number[]): readonly Entry[];
-  /** Throws when the run is over. */
+  /** Throws if the evaluation has ended. */
   assertOpen(): void;
 }
 
@@ -33,15 +31,14 @@ export interface Write {
 }
 
 export interface Split {
-  /** Returns the value as the spec declared it. */
+  /** Returns the whole value, as the spec declared it. */
   joined(reader: PartReader): unknown;
-  /** Returns an object that behaves as that value does, and reads only the parts that it is asked about. */
+  /** Returns an object that behaves like the whole value, but reads parts only on demand. */
   proxy(reader: PartReader): unknown;
-  /** Adds the writes that store a value. Of a view that `reader` gave, these are its changes alone. */
+  /** Adds the writes that store a value. For a proxy created with `reader`, only its changes are written. */
   write(value: unknown, reader: PartReader | null, writes: Write[]): void;
 }
 
-/** Returns the split that keeps a value in one part. */
 export function inOnePart(kind: StateVariable): Split {
   const slot = kind.firstSlot;
   const read = (reader: PartReader): unknown => reader.part(slot);
@@ -52,7 +49,7 @@ export function inOnePart(kind: StateVariable): Split {
   };
 }
 
-/** Thrown by `write` for a value that cannot be split in this way. */
+/** Thrown by `write` for a value that does not fit the plan. */
 export class PlanMismatch extends Error {}
 
 export function isPlainMap(value: unknown): value is ImmutableMap<unknown, unknown> {

@@ -3,7 +3,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
 
-/** Returns null if there are more than `valuesMax` values. `parts`: the kinds of the variable's parts. */
+/** Returns null if there are more than `valuesMax` values. `parts`: the state variables that the split added. */
 export function storedValuesOf(
   { table, values }: { readonly table: StateTable; readonly values: StateValues },
   variable: StateVariable,

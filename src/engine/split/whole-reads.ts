@@ -1,15 +1,15 @@
 /**
- * Counts the runs of each function that go through all members of a split collection. Such a run is made again for each new
- * value of the collection, so the report names the function if they are many. No verdict depends on the counts.
+ * Counts each function's evaluations that read a whole split collection. They repeat for every new value of the
+ * collection, so the report names a function that has many. No verdict depends on the counts.
  */
 import type { Model } from "../../spec/model/model.ts";
 import type { Read } from "../evaluation/observe.ts";
 import type { PartStore } from "../parts/part-store.ts";
 
-/** Words for each function: the number of these runs, and the kind of the bucket that the last of them read first. */
+/** Words per function: the count, and the state variable of the first bucket that its last evaluation read whole. */
 const WORDS = 2;
 
-/** A function that often goes through all members of a variable. */
+/** A function that often reads all members of a variable. */
 export interface WholeReader {
   readonly name: string;
   readonly variable: string;
@@ -25,7 +25,7 @@ export class WholeReads {
     return WORDS * functionCount;
   }
 
-  /** `names`: of the functions, by their numbers. All workers share `words`. */
+  /** `names`: the names of the functions, by number. All workers share `words`. */
   constructor(model: Model, parts: PartStore, names: readonly string[], words: Int32Array) {
     this.#model = model;
     this.#parts = parts;
@@ -37,12 +37,12 @@ export class WholeReads {
     const parts = this.#parts;
     const read = reads.find(({ slot, field }) => field === null && parts.isBucket(parts.kindAt[slot]));
     if (read === undefined) return;
-    // Pairs with the same addition in other workers. The words are read when the search is over.
+    // Pairs with the same addition in other workers. The words are read after the search has ended.
     Atomics.add(this.#words, WORDS * of, 1);
     this.#words[WORDS * of + 1] = parts.kindAt[read.slot];
   }
 
-  /** Returns the functions with at least so many of these runs. A property and its premise have one name. */
+  /** Returns the functions with at least `evaluationsMin` whole reads. A property and its premise share a name. */
   readers(evaluationsMin: number): WholeReader[] {
     const found = new Map<string, WholeReader>();
     this.#names.forEach((name, of) => {

@@ -1,11 +1,10 @@
 /**
  * Canonicalizes states under symmetry: all renamings of a state give the same representative.
  *
- * Each name has a signature, the sum of how it occurs in every part, which does not change under renaming.
- * Names of a scalarset are ordered by signature. Where signatures differ that is the whole work. Names
- * with equal signatures are mostly truly interchangeable: if swapping neighbours leaves the state as it
- * is, any order gives the same state. What other ties there are is broken in tie-breaker.ts.
- * Nothing depends on ids of parts, so representatives are the same in every run.
+ * Each scalarset member ("name") has a signature: a sum of hashes of its occurrences, invariant under renaming. Members
+ * are sorted by signature. Tied members are usually interchangeable: if swapping neighbours leaves the state unchanged,
+ * every order gives the same state. tie-breaker.ts breaks the other ties. Nothing depends on part ids, so
+ * representatives are the same in every run.
  */
 
 import type { Model } from "../../spec/model/model.ts";
@@ -15,28 +14,25 @@ import { ColouredSignatures } from "./coloured-signatures.ts";
 import type { Permutation } from "./permutation.ts";
 import { TieBreaker } from "./tie-breaker.ts";
 
-/** Places of parts under renamings that a worker keeps, over all renamings. */
+/** Limit on the total length of the `slots` arrays of the permutations that a worker caches. */
 const PERMUTED_PLACES_MAX = 2 ** 22;
 
-/**
- * Parts of a kind have a place for each of their renamings as long as these are so many words; others share a cache of
- * so many slots.
- */
+/** A kind has a full table of renamings up to PLACES_MAX words. Parts beyond that share a direct-mapped cache. */
 const PLACES_MAX = 2 ** 23;
 const CACHE_SLOTS = 2 ** 18;
 
-/** Words of a slot of the cache: kind, part, rank of the renaming, the renamed part. */
+/** Words of a cache slot: kind, part, rank of the permutation, renamed part. */
 const SLOT_WORDS = 4;
 
 export interface CachedPermutation extends Permutation {
-  /** Where the part at each location goes. */
+  /** By slot: the slot to which its part moves. */
   readonly slots: Int32Array;
 }
 
 export class Canonicalizer {
   readonly nameCount: number;
   readonly #parts: PartStore;
-  /** For a spec in TLA+, whose parts take long to sign; else null. */
+  /** A cache for TLA+ specs, whose signatures are slow to compute; else null. */
   readonly #coloured: ColouredSignatures | null;
   readonly #model: Model;
   readonly #starts: number[];
@@ -45,13 +41,13 @@ export class Canonicalizer {
   readonly #to: Int32Array;
   readonly #permutations = new Map<number, CachedPermutation>();
   readonly #swaps: (CachedPermutation | undefined)[] = [];
-  /** By kind: the renamings of its parts, rank after rank, plus 1, or 0; see `rename`. */
+  /** By kind, at `part * order + rank`: the renamed part plus 1, or 0 if it is not computed yet. */
   readonly renamed: Int32Array[];
-  /** Renamings that were needed last, of parts without a place. A slot holds one, whatever was there before. */
+  /** A direct-mapped cache of renamings for the parts that do not fit into `renamed`. */
   #cache: Int32Array = new Int32Array(0);
-  /** By location: the greatest part up to which none holds a name: all of a budget's, and an empty link. */
+  /** By slot: part ids up to this value contain no scalarset member. It covers all budgets and the empty link. */
   readonly namelessUpTo: Int32Array;
-  /** States for which more than one order was tried, and how many orders in all, for the benchmark. */
+  /** For the benchmark: the states that needed tie breaking, and the total number of orders tried. */
   tiesSeen = 0;
   ordersTried = 0;
 
@@ -72,13 +68,13 @@ export class Canonicalizer {
     });
   }
 
-  /** The signatures of all names in a state, added into `sums` from `at` on. */
+  /** Writes the signatures of all scalarset members in a state to `sums`, from `at` on. */
   sign(ids: Int32Array, arena: Int32Array, sums: Int32Array, at: number): void {
     const { nameCount } = this;
     sums.fill(0, at, at + nameCount);
     for (let slot = 0; slot < ids.length; slot++) {
       const id = ids[slot];
-      // A part that holds no name, and belongs to none, says the same of all.
+      // A budget or an empty link does not distinguish any members.
       if (id <= this.namelessUpTo[slot]) continue;
       const signatures = this.signaturesAt(slot, id);
       for (let name = 0; name < nameCount; name++)
@@ -86,14 +82,14 @@ export class Canonicalizer {
     }
   }
 
-  /** Where the signatures of the names in a part stand in the arena. */
+  /** Returns the arena offset of a part's signatures. */
   signaturesAt(slot: number, id: number): number {
     return this.#parts.signaturesAt(this.#parts.kindAt[slot], id, slot);
   }
 
   /**
-   * Writes the representative of the state `ids` with signatures `sums[at..]` to `out`. Returns the rank of the renaming that
-   * gives it: of several the same whenever the state is met.
+   * Writes the representative of the state `ids`, whose signatures are `sums[at..]`, to `out`. Returns the rank of the
+   * permutation that gives it. If several do, the choice depends only on the state.
    */
   canonicalize(ids: Int32Array, sums: Int32Array, at: number, out: Int32Array): number {
     const order = this.#order;
@@ -118,12 +114,11 @@ export class Canonicalizer {
     return permutation.rank;
   }
 
-  /** The representative of a state, from its parts alone. */
   representative(ids: Int32Array, arena: Int32Array): Int32Array {
     return this.represented(ids, arena).ids;
   }
 
-  /** The same, and the rank of the renaming that gives it. */
+  /** Returns the representative of a state, and the rank of the permutation that gives it. */
   represented(ids: Int32Array, arena: Int32Array): { readonly ids: Int32Array; readonly rank: number } {
     if (this.nameCount === 0) return { ids, rank: 0 };
     const sums = new Int32Array(this.nameCount);
@@ -132,7 +127,7 @@ export class Canonicalizer {
     return { ids: out, rank: this.canonicalize(ids, sums, 0, out) };
   }
 
-  /** Renamings that leave a state as it is: all others are made of these. */
+  /** Returns generators of the group of permutations that leave a state unchanged. */
   automorphisms(ids: Int32Array, arena: Int32Array): Permutation[] {
     const { names } = this.#parts;
     const sums = new Int32Array(this.nameCount);
@@ -159,14 +154,13 @@ export class Canonicalizer {
     return found;
   }
 
-  /** The state with all model values renamed. */
   permute(ids: Int32Array, permutation: Permutation): Int32Array {
     const out = new Int32Array(ids.length);
     this.#permute(ids, this.withSlots(permutation), out);
     return out;
   }
 
-  /** The renaming that gives all names their places in an order, set after set. */
+  /** Returns the permutation that moves each scalarset member to its position in `order`. */
   permutationOf(order: Int32Array): CachedPermutation {
     const to = this.#to;
     for (let s = 0; s < this.#starts.length; s++) {
@@ -177,12 +171,12 @@ export class Canonicalizer {
     return this.#permutations.get(rank) ?? this.withSlots({ rank, to: to.slice() });
   }
 
-  /** Returns a renaming together with the location that it moves each part to. */
+  /** Returns a permutation together with its mapping of slots. */
   withSlots(permutation: Permutation): CachedPermutation {
     const known = this.#permutations.get(permutation.rank);
     if (known !== undefined) return known;
     if (this.#permutations.size * this.#model.slotCount > PERMUTED_PLACES_MAX) this.#permutations.clear();
-    // Written out: renamings of other kinds come here, too, and the search is faster when all have one shape.
+    // Copy the fields: callers pass objects of several classes, and the search is faster if all have one V8 shape.
     const { rank, to } = permutation;
     const made = { rank, to, slots: this.#slotsUnder(permutation) };
     this.#permutations.set(permutation.rank, made);
@@ -207,7 +201,6 @@ export class Canonicalizer {
     }
   }
 
-  /** The part with its names renamed. */
   rename(kind: number, id: number, permutation: Permutation): number {
     const { order } = this.#parts.names;
     let known = this.renamed[kind];
@@ -252,14 +245,14 @@ export class Canonicalizer {
     return swap;
   }
 
-  /** Whether swapping two names leaves the state as it is. */
+  /** Whether swapping two scalarset members leaves the state unchanged. */
   #interchangeable(ids: Int32Array, a: number, b: number): boolean {
     const swap = a < b ? this.#swap(a, b) : this.#swap(b, a);
     const { slots } = swap;
     const { kindAt } = this.#parts;
     const { namelessUpTo } = this;
     for (let at = 0; at < slots.length; at++) {
-      // A swap is its own inverse, so two locations that it exchanges are compared once.
+      // A swap is its own inverse, so each pair of exchanged slots is compared only once.
       const other = slots[at];
       if (other < at) continue;
       const id = ids[at];
@@ -312,7 +305,7 @@ export class Canonicalizer {
     );
   }
 
-  /** The names as they are ordered, those with equal signatures together. */
+  /** Returns the scalarset members in sorted order, grouped into classes of equal signature. */
   #tied(sums: Int32Array, at: number): number[][] {
     const order = this.#order;
     const classes: number[][] = [];

@@ -1,12 +1,12 @@
-/** A worker's cache of what parts add to the signatures of names under a colouring. Ties ask for the same ones again and again. */
+/** A worker's cache of the signatures of parts under a colouring. Tie breaking needs the same ones many times. */
 import type { PartStore } from "../parts/part-store.ts";
 
-/** Everything is forgotten when so many numbers are kept. */
+/** The cache is emptied when it holds more than this many numbers. */
 const CACHED_MAX = 2 ** 21;
 
 export class ColouredSignatures {
   readonly #parts: PartStore;
-  /** By the colours, and by part and location: where its numbers begin in `#cached`. */
+  /** By colouring, then by part and slot: the offset of the signatures in `#cached`. */
   readonly #starts = new Map<string, Map<number, number>>();
   readonly #cached: number[] = [];
 
@@ -14,7 +14,7 @@ export class ColouredSignatures {
     this.#parts = parts;
   }
 
-  /** Adds to `sums` how each name occurs in a state. */
+  /** Adds the signatures of all scalarset members in a state to `sums`. */
   add(ids: Int32Array, colours: Int32Array, sums: Int32Array): void {
     const cached = this.#cached;
     if (cached.length > CACHED_MAX) {

@@ -1,8 +1,6 @@
 /**
- * Permutations of model values, for symmetry.
- *
- * The members of all permuted scalarsets are numbered 0..nameCount-1, set after set. A permutation maps
- * each name to its new position in the same set; its rank is one number below the order of the group.
+ * Permutations of scalarset members. The members of all permuted sets are numbered from 0, set after set; the code
+ * calls such a number a "name". A permutation's rank is a unique number below the order of the group.
  */
 import { SpecError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -10,23 +8,23 @@ import { type Id, type IdSet, indexOfId } from "../../spec/values/ids.ts";
 
 export interface Permutation {
   readonly rank: number;
-  /** New position within its set, for each name. */
+  /** By member: its new position within its set. */
   readonly to: Int32Array;
 }
 
-/** The largest group whose ranks fit a memo key. */
+/** The limit on the order of the group: ranks must fit a memo key. */
 const ORDER_MAX = 2 ** 31;
 
 export class ScalarsetMembers {
-  /** The permuted scalarsets: more than one member, symmetry on. */
+  /** The permuted scalarsets: those with more than one member, if symmetry is on. */
   readonly sets: readonly IdSet[];
   readonly nameCount: number;
-  /** First name of each id set by ordinal; -1 for sets that are not permuted. */
+  /** By ordinal of an id set: the number of its first member; -1 if the set is not permuted. */
   readonly firstName: Int32Array;
-  /** For each name: index into `sets`, and position in its set. */
+  /** By member: the index of its set in `sets`, and its position in that set. */
   readonly setOf: Int32Array;
   readonly positionOf: Int32Array;
-  /** First name of each permuted set, and how many it has. */
+  /** By permuted set: the number of its first member, and its size. */
   readonly starts: Int32Array;
   readonly sizes: Int32Array;
   readonly order: number;
@@ -60,13 +58,13 @@ export class ScalarsetMembers {
     this.order = order;
   }
 
-  /** The name of a member of a permuted set. */
+  /** Returns the number of a member of a permuted set. */
   nameOf(id: Id): number {
     const set = this.sets.findIndex(({ name }) => name === id.set);
     return this.starts[set] + indexOfId(id);
   }
 
-  /** Lehmer rank of a permutation, set after set in mixed radix. */
+  /** Returns the Lehmer rank of a permutation, set after set in mixed radix. */
   rank(to: Int32Array): number {
     let rank = 0;
     const { starts, sizes } = this;
@@ -82,7 +80,7 @@ export class ScalarsetMembers {
     return rank;
   }
 
-  /** Returns the permutation that has a rank. */
+  /** The inverse of `rank`. */
   permutationOf(rank: number): Permutation {
     const to = new Int32Array(this.nameCount);
     let rest = rank;
@@ -99,7 +97,7 @@ export class ScalarsetMembers {
     return { rank, to };
   }
 
-  /** The permutation that swaps two names of one set. */
+  /** Returns the permutation that swaps two members of one set. */
   swap(a: number, b: number): Permutation {
     const to = this.positionOf.slice();
     to[a] = this.positionOf[b];
@@ -114,13 +112,13 @@ export class ScalarsetMembers {
     return { rank: this.rank(back), to: back };
   }
 
-  /** Returns the permutation that does `first`, then `second`. */
+  /** Returns the permutation that applies `first`, then `second`. */
   composed(first: Permutation, second: Permutation): Permutation {
     const to = first.to.map((position, name) => second.to[this.starts[this.setOf[name]] + position]);
     return { rank: this.rank(to), to };
   }
 
-  /** Returns the new location of the part at each location, under a permutation of names. */
+  /** Returns, for each slot, the slot to which a permutation moves its part. */
   slotsUnder(variables: readonly StateVariable[], permutation: Permutation): Int32Array {
     const slots: number[] = [];
     for (const variable of variables)

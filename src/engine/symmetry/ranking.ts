@@ -1,10 +1,10 @@
 /**
- * Decides what counts most in the signatures by which names are sorted. Every choice gives the same orbits. A good one
- * makes representatives alike, so that what is remembered or stored of one is found again for the next.
+ * Weights the signatures by which scalarset members are sorted. Every weighting gives the same orbits. A good one makes
+ * representatives similar, so that they share cached results and stored pairs.
  *
- * Names are sorted first by the part that says most about them, as a leader's record does about its followers. That record
- * then occurs in one arrangement of names, not in 120. Next come all variables, and last the messages. A part adds too
- * little to a signature to overturn what comes before it, unless a state has very many parts.
+ * The part that distinguishes members most weighs most, such as a leader's record about its followers. That record then
+ * occurs in one arrangement instead of 120. Other variables come next, and messages last. A lighter part cannot
+ * overturn the order, unless a state has very many parts.
  */
 import type { ScalarsetMembers } from "./permutation.ts";
 
@@ -12,14 +12,14 @@ import type { ScalarsetMembers } from "./permutation.ts";
 export const VARIABLE_MASK = 2 ** 19 - 1;
 export const LINK_MASK = 2 ** 11 - 1;
 
-/** A rank is shifted by so many bits, by the number of fields that tell names apart. */
+/** The left shift of a rank, indexed by the number of fields that distinguish members. */
 const SHIFTS = [0, 21, 23, 25, 27];
 
-/** Ranks the names in one part by those of its fields that hold several names and tell them apart. */
+/** Ranks the scalarset members in one part, by the fields that hold several members and distinguish them. */
 export class Ranking {
   readonly #names: ScalarsetMembers;
   readonly #owners: readonly number[];
-  /** For each such field, the signatures of all names in it. */
+  /** For each distinguishing field: the signatures of all members in it. */
   readonly #fields: Int32Array[] = [];
 
   constructor(names: ScalarsetMembers, owners: readonly number[]) {
@@ -27,7 +27,7 @@ export class Ranking {
     this.#owners = owners;
   }
 
-  /** `held`: the names in the field, as bits. Their signatures stand in `arena` from `at` on. */
+  /** `held`: the members in the field, as bits. Their signatures are in `arena` from `at` on. */
   addField(held: number, arena: Int32Array, at: number): void {
     if ((held & (held - 1)) === 0) return;
     const row = arena.subarray(at, at + this.#names.nameCount);
@@ -35,7 +35,7 @@ export class Ranking {
       this.#fields.push(row);
   }
 
-  /** Returns what the rank of a name adds to its signature. The owner of the part comes last. */
+  /** Returns the amount that a member's rank adds to its signature. The owner of the part ranks last. */
   of(name: number): number {
     const fields = this.#fields;
     if (fields.length === 0) return 0;
@@ -43,7 +43,7 @@ export class Ranking {
     return rank << SHIFTS[Math.min(fields.length, SHIFTS.length - 1)];
   }
 
-  /** Counts the names of the same set, without the owners, that these fields put before a name. */
+  /** Counts the members of the same set, owners excluded, that `fields` sort before the member `name`. */
   #countBefore(name: number, fields: readonly Int32Array[]): number {
     const { nameCount, setOf } = this.#names;
     let count = 0;

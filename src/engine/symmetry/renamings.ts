@@ -1,6 +1,4 @@
-/**
- * Renamings of interchangeable ids: what they do to the locations of a state, and to instances of actions and checks.
- */
+/** Applies permutations of scalarset members to the slots of a state, and to instances of actions and checks. */
 import { Set as ImmutableSet, List } from "immutable";
 import { RuleError, ValueError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -11,7 +9,7 @@ import type { Permutation, ScalarsetMembers } from "./permutation.ts";
 export class Renaming implements Permutation {
   readonly rank: number;
   readonly to: Int32Array;
-  /** The new location of the part at each location. */
+  /** By slot: the slot to which its part moves. */
   readonly slots: Int32Array;
   readonly #model: Model;
   readonly #names: ScalarsetMembers;
@@ -31,7 +29,7 @@ export class Renaming implements Permutation {
   }
 }
 
-/** Returns the exchanges of two names. `nearest`: only of neighbours, which generate all renamings. */
+/** Returns all swaps of two members. `nearest`: only swaps of neighbours, which suffice to generate the group. */
 export function swapsOf(model: Model, names: ScalarsetMembers, nearest: boolean): Renaming[] {
   const swaps: Renaming[] = [];
   names.sets.forEach((set, s) => {
@@ -44,7 +42,7 @@ export function swapsOf(model: Model, names: ScalarsetMembers, nearest: boolean)
   return swaps;
 }
 
-/** Returns all renamings; the first one changes nothing. */
+/** Returns all renamings, the identity first. */
 export function allRenamingsOf(model: Model, names: ScalarsetMembers): Renaming[] {
   let all: number[][] = [[]];
   for (const { size } of names.sets)
@@ -55,7 +53,7 @@ export function allRenamingsOf(model: Model, names: ScalarsetMembers): Renaming[
   });
 }
 
-/** Returns all orders of the numbers below a count, in lexical order. */
+/** Returns all permutations of the numbers below `count`, in lexicographic order. */
 function ordersOf(count: number): number[][] {
   const extend = (order: readonly number[]): number[][] =>
     order.length === count
@@ -66,22 +64,21 @@ function ordersOf(count: number): number[][] {
   return extend([]);
 }
 
-/** An instance with values for its parameters. */
 interface Bound {
   readonly ordinal: number;
   readonly bound: Readonly<Record<string, unknown>>;
   readonly bucket?: unknown;
 }
 
-/** Finds the instance of an action or check that another one becomes under other names. */
+/** Maps an instance of an action or check to the instance that it becomes under a permutation. */
 export class RenamedInstances<Instance extends Bound> {
   readonly #name: string;
   readonly #instances: readonly Instance[];
   readonly #parts: PartStore;
-  /** By rank of the renaming and ordinal of the instance; null if there is no such instance. */
+  /** By rank of the permutation and ordinal of the instance; null if there is no such instance. */
   readonly #known = new Map<number, Map<number, Instance | null>>();
   readonly #byBinding = new Map<unknown, Map<string, Instance>>();
-  /** Functions that are members of ranges. A key has their position here. */
+  /** The functions that occur in ranges. A key identifies a function by its index here. */
   readonly #functions: unknown[] = [];
 
   constructor(name: string, instances: readonly Instance[], parts: PartStore) {
@@ -90,9 +87,7 @@ export class RenamedInstances<Instance extends Bound> {
     this.#parts = parts;
   }
 
-  /**
-   * Returns the instance whose parameters are the renamed ones of `instance`; null if the ranges have no such values.
-   */
+  /** Returns the instance with the renamed parameters of `instance`; null if the ranges have no such values. */
   of(instance: Instance, permutation: Permutation): Instance | null {
     if (permutation.rank === 0) return instance;
     let known = this.#known.get(permutation.rank);
@@ -102,8 +97,7 @@ export class RenamedInstances<Instance extends Bound> {
     }
     let renamed = known.get(instance.ordinal);
     if (renamed === undefined) {
-      // An array may stand for a subset, whose members come in another order under other names. So arrays are compared
-      // as lists first, then as sets.
+      // An array may stand for a subset, whose order changes under renaming. So compare as lists first, then as sets.
       renamed =
         this.#boundTo(instance, permutation, List) ??
         this.#boundTo(instance, permutation, ImmutableSet) ??
@@ -126,10 +120,7 @@ export class RenamedInstances<Instance extends Bound> {
     return byBinding.get(this.#keyOf(instance, ofArray, permutation));
   }
 
-  /**
-   * Returns the same text for equal bindings only. It uses the encoding, because Immutable.js calls some different
-   * values equal.
-   */
+  /** Returns a unique key for the bindings. It uses encodings, as Immutable.js equates some different values. */
   #keyOf(
     { bound, bucket }: Bound,
     ofArray: typeof List | typeof ImmutableSet,
@@ -156,10 +147,7 @@ export class RenamedInstances<Instance extends Bound> {
   }
 }
 
-/**
- * Returns a text with one character for each byte, to be used as a key. It is built in pieces, because a call takes a
- * limited number of arguments.
- */
+/** Returns a string with one character per byte. It is built in chunks, because a call takes limited arguments. */
 function textOf(bytes: Uint8Array): string {
   let text = "";
   for (let at = 0; at < bytes.length; at += 4096)

@@ -1,32 +1,27 @@
 /**
- * Breaks ties between names that signatures do not tell apart, so that all renamings of a state give one
- * representative.
+ * Breaks ties between scalarset members ("names") with equal signatures, by individualization and refinement.
  *
- * One name of a class is told apart from the others, and what follows from that for the rest is worked out by
- * refining again; and so on, until only interchangeable names are left together. The orders at which this ends are the
- * leaves of a tree, and of their states the least by content is the representative. Which class is split, and what
- * refinement makes of it, depends on how names occur in the state, never on how they are called: renaming a state renames
- * its tree, and leaves the set of states at the leaves as it is.
+ * One member of a class is singled out and the classes are refined, until each class has only interchangeable members.
+ * The resulting orders are the leaves of a search tree, and the least of their states by content is the representative.
+ * Every choice depends only on how members occur, so renaming a state leaves the set of leaf states unchanged.
  *
- * Two leaves with equal states show a renaming that changes nothing. Branches that such renamings take to branches
- * tried before have the same leaves and are left out, so that a ring of 12 needs 2 leaves, not 12!. Signatures are
- * hashes: equal ones by accident cost leaves, nothing else.
+ * Two leaves with equal states reveal an automorphism. Branches that automorphisms map to earlier branches are pruned,
+ * so a ring of 12 needs 2 leaves, not 12!. A collision of signature hashes costs only extra leaves.
  *
  * Source: McKay, "Practical graph isomorphism", Congressus Numerantium 30, 1981; McKay, Piperno, "Practical graph
- * isomorphism, II", Journal of Symbolic Computation 60, 2014. Left out of theirs: comparing inner nodes of the tree.
+ * isomorphism, II", Journal of Symbolic Computation 60, 2014. Unlike these, this code does not compare inner nodes.
  */
 
-/** The tie breaker asks these of a state whose names are tied. */
 export interface TiedState {
-  /** Adds to `sums` for each name how it occurs in the state, in which names are known by their colours. */
+  /** Adds each member's signature to `sums`. Other members are identified only by their colours. */
   sign(colours: Int32Array, sums: Int32Array): void;
-  /** Whether swapping two names leaves the state as it is. */
+  /** Whether swapping two members leaves the state unchanged. */
   isInterchangeable(a: number, b: number): boolean;
-  /** The state with its names renamed to their places in an order of all names, set after set. */
+  /** Returns the state with each member renamed to its position in `order`. */
   arranged(order: Int32Array): Int32Array;
 }
 
-/** Names that are not told apart; of one set. */
+/** Members of one scalarset that are not distinguished yet. */
 type Class = readonly number[];
 
 interface Leaf {
@@ -34,26 +29,26 @@ interface Leaf {
   readonly path: readonly number[];
 }
 
-/** No branch above has to be given up. */
+/** Returned by #visit if the search need not jump back to an ancestor. */
 const NOWHERE = Number.POSITIVE_INFINITY;
 
 export class TieBreaker {
   readonly #state: TiedState;
   readonly #compare: (a: Int32Array, b: Int32Array) => number;
   readonly #nameCount: number;
-  /** Interchangeable names are one kind, named by one of them. No class ever has only a part of a kind. */
+  /** By member: its "kind", the first member that it is interchangeable with. A class never splits a kind. */
   readonly #kindOf: Int32Array;
-  /** By the ids of the parts of their states. */
+  /** Keyed by the part ids of the leaf's state. */
   readonly #leaves = new Map<string, Leaf>();
-  /** Renamings that leave the state as it is, by kinds. */
+  /** The automorphisms found so far, as maps from kind to kind. */
   readonly #automorphisms: Int32Array[] = [];
   #least: Int32Array | null = null;
-  /** The order that gives the representative; of several the first that was found, which depends on the state alone. */
+  /** The order that gives the representative. If several do, the first found, which depends only on the state. */
   order: Int32Array = new Int32Array(0);
-  /** As many classes as can be told apart: all names as long as the kinds are not known. */
+  /** The largest possible number of classes. Until the kinds are known, it is the number of members. */
   #kindCount: number;
   leafCount = 0;
-  /** Pairs of orders that give the same state: what takes one to the other leaves the state as it is. */
+  /** Pairs of orders that give the same state. Mapping one order to the other is an automorphism. */
   readonly twins: (readonly [Int32Array, Int32Array])[] = [];
 
   /** `compare` orders states by content. */
@@ -65,7 +60,7 @@ export class TieBreaker {
     this.#kindCount = nameCount;
   }
 
-  /** The representative of the state. `classes` of all names, in an order that renaming does not change. */
+  /** Returns the representative. `classes` must cover all members, in an order that is invariant under renaming. */
   representative(classes: readonly Class[]): Int32Array {
     const refined = this.#refined(classes);
     for (const members of refined)
@@ -79,7 +74,7 @@ export class TieBreaker {
     return this.#least!;
   }
 
-  /** Splits classes by how their members occur in the state, until that tells no more of them apart. */
+  /** Splits classes by their members' signatures until no class splits any more. */
   #refined(classes: readonly Class[]): readonly Class[] {
     const colours = new Int32Array(this.#nameCount);
     const sums = new Int32Array(this.#nameCount);
@@ -97,10 +92,7 @@ export class TieBreaker {
     return known;
   }
 
-  /**
-   * Visits the leaves below a node of the tree; `path` are the kinds that were told apart on the way to it. Returns the
-   * depth of the node at which the search goes on, if that is not the one above.
-   */
+  /** Visits the leaves below a node. `path`: the kinds singled out so far. Returns the depth to jump back to. */
   #visit(classes: readonly Class[], path: readonly number[]): number {
     const at = classes.findIndex((members) =>
       members.some((name) => this.#kindOf[name] !== this.#kindOf[members[0]]),
@@ -120,7 +112,7 @@ export class TieBreaker {
     return NOWHERE;
   }
 
-  /** Whether renamings that change nothing, and nothing on the path, take a kind to one that was tried. */
+  /** Whether automorphisms that fix every kind on the path map `kind` to a kind that was already tried. */
   #isCovered(kind: number, tried: readonly number[], path: readonly number[]): boolean {
     const renamings = this.#automorphisms.filter((to) => path.every((fixed) => to[fixed] === fixed));
     const orbit = new Set([kind]);
@@ -147,7 +139,7 @@ export class TieBreaker {
       to[this.#kindOf[twin.order[n]]] = this.#kindOf[name];
     });
     this.#automorphisms.push(to);
-    // Where the two paths part, the renaming takes the branch that has been searched to the one that is being searched.
+    // Jump back to where the paths diverge: the automorphism maps the finished branch there to the current branch.
     return leaf.path.findIndex((kind, n) => kind !== twin.path[n]);
   }
 }

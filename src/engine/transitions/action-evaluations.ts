@@ -24,23 +24,20 @@ import { StateValues } from "../parts/state-values.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import { ActionGroups } from "./action-groups.ts";
 
-/**
- * Operations of an outcome: all of them may be left for the search to apply, each with a look at what is ignored, and an
- * effect counts those in 16 bits.
- */
+/** Limit per outcome. An effect counts its operations in 16 bits, and each may be followed by a DROP_IGNORED. */
 const OPERATIONS_MAX = 0x7fff;
 
-/** Types of messages that a worker keeps, twice. */
+/** Number of message types in each of the two generations of a worker's cache. */
 const TYPES_MAX = 2 ** 17;
 
-/** Stands for the messages of an action that receives none. */
+/** The message list of an action that receives no message. */
 const NO_MESSAGE: readonly number[] = [-1];
 
 export interface CompiledOutcome {
-  /** Pairs (location, code): an operation id, or -1 - part id to assign a part. */
+  /** Pairs (slot, code). The code is an operation id, or -1 - id for the assignment of a part. */
   readonly steps: Int32Array;
   readonly fault: FaultKind | null;
-  /** The action was called with this: bindings by name, or the message. */
+  /** The argument of the action: its bindings by name, or the message. */
   readonly argument: unknown;
 }
 
@@ -51,8 +48,8 @@ export interface Run extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
 }
 
 /**
- * How an action is given a state: with records that are observed by fields; the same with unordered collections filled in the
- * opposite order; or whole values so filled. The audit compares the three.
+ * How an action gets its state: with records observed by field, the same with unordered collections filled in reverse
+ * order, or as whole values filled in reverse order. The audit compares the three results.
  */
 export type ObservedValues = "observed" | "reversed" | "whole, reversed";
 
@@ -63,24 +60,23 @@ export class ActionEvaluations {
   readonly plain: PlainEvaluations | null;
   readonly instances: readonly Instance[];
   readonly groups: ActionGroups;
-  /** Bits of bounds and budgets in a bounds-hit mask. */
+  /** Returns the bit of a bound or a budget in a `boundsHit` mask. */
   readonly boundBit: (name: string) => number;
   readonly boundNames: readonly string[];
   readonly bitOfBudget: Int32Array;
-  /** Why actions were never enabled. */
   readonly refused: RefusedActions;
-  /** 1 for the locations of budgets. */
+  /** By slot: 1 for a budget. */
   readonly isBudget: Uint8Array;
   /**
-   * Given every run that is made, for the audit. It says what else the run is to be remembered under: reads of the same
-   * function under other names, as reads of this state.
+   * The audit's hook, called for every new evaluation. It returns further reads to memoize the evaluation under: the
+   * reads that the action makes in renamed states, mapped back to this state.
    */
   onEvaluation:
     | ((instance: Instance, message: number, ids: Int32Array, evaluation: Run) => readonly Read[])
     | null = null;
-  /** Given the ordinal of the action and the reads of every run that is made. */
+  /** Called with the action's ordinal for every new observed evaluation. */
   onReads: ((action: number, evaluation: Run) => void) | null = null;
-  /** Given what an action did that no spec may do; the search then goes on to the end of the level. */
+  /** Called when an action causes a spec error. If the hook returns, the search continues to the end of the level. */
   onSpecError: (action: number, error: RuleError) => void = (_, error) => {
     throw error;
   };
@@ -88,9 +84,9 @@ export class ActionEvaluations {
   protected readonly memory: SharedMemory;
   readonly #slotCount: number;
   readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
-  /** Of messages, by network. */
+  /** Caches the `type` field of each message. */
   readonly #types = new PartCache<string>(TYPES_MAX);
-  // The instances of one group ask for the messages of the same mailbox one after the other.
+  // Caches the last result of #messagesAt: the instances of a group ask for the same mailbox in turn.
   #asked: { slot: number; part: number; delivered: boolean; messages: readonly number[] } = {
     slot: -1,
     part: -1,
@@ -123,8 +119,8 @@ export class ActionEvaluations {
   }
 
   /**
-   * The id of what was read: `at` is a location; beyond the locations, the head of the channel at one; beyond those, a
-   * field of the record at one. What the audit read counts from BEYOND on.
+   * Returns the id that read number `at` finds in a state. With n slots, the numbers below n are whole parts, the next
+   * n are heads of channels, and each further n are one field position. The audit's reads have BEYOND added.
    */
   idAt(at: number, ids: Int32Array): number {
     const count = this.#slotCount;
@@ -137,15 +133,15 @@ export class ActionEvaluations {
       : this.parts.member(kind, ids[slot], Math.floor(at / count) - 2);
   }
 
-  /** A read as `idAt` takes it. */
+  /** Encodes a read as a number for `idAt`. */
   #numberOf({ slot, field }: Read, ids: Int32Array): number {
     const position = this.parts.positionOf(this.parts.kindAt[slot], ids[slot], field);
     const at = slot + (position + 2) * this.#slotCount;
-    // From BEYOND on numbers mean something else; the whole part says more than a field.
+    // Numbers from BEYOND on are reserved. A read of the whole part is a safe substitute for a read of a field.
     return position < 0 || at >= BEYOND - 1 ? slot : at;
   }
 
-  /** The messages that an instance may receive in a state, or the entries of its bucket; -1 for other instances. */
+  /** Returns the messages that an instance can receive, or the entries of its bucket; [-1] for other instances. */
   messagesFor(instance: Instance, ids: Int32Array): readonly number[] {
     const { receive } = instance.action;
     const { slot } = instance;
@@ -164,7 +160,7 @@ export class ActionEvaluations {
     return messages;
   }
 
-  /** The instances that may receive a message from its link, all but the losses and duplications of the network. */
+  /** Returns the instances that can receive a message from a link, except the network's loss and duplication. */
   receiversOf(link: number, message: number): readonly Instance[] {
     const kind = this.parts.kindAt[link];
     return this.instances.filter(({ slot, action: { receive, transport } }) => {
@@ -182,7 +178,7 @@ export class ActionEvaluations {
     return text;
   }
 
-  /** The position of a run in the record of #runs. */
+  /** Returns the position of an evaluation's row in `trees.rows`. Calls the action unless the row is memoized. */
   evaluate(instance: Instance, message: number, ids: Int32Array): number {
     const known = this.trees.find(instance.ordinal, message, ids, this.#idAt);
     if (known !== 0) return known;
@@ -204,7 +200,7 @@ export class ActionEvaluations {
     const rows = [outcomes.length, 0, 0, 0, reads.length];
     for (const read of reads) rows.push(read);
     for (const steps of outcomes) {
-      // Read when the search is over.
+      // The flag is read only after the search has ended.
       if (steps.length === 0) Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
       rows.push(0, steps.length / 2);
       for (const word of steps) rows.push(word);
@@ -239,7 +235,7 @@ export class ActionEvaluations {
     }
   }
 
-  /** The budgets that a run spends, as bits, whether they have enough left or not. */
+  /** Returns the budgets that an evaluation tries to spend, as bits, whether or not they have enough left. */
   #spentBy({ outcomes }: Run): number {
     let spent = 0;
     for (const { steps } of outcomes)
@@ -248,12 +244,12 @@ export class ActionEvaluations {
     return spent;
   }
 
-  /** All runs of an instance in a state: one, or one for each message that it may receive. */
+  /** Evaluates an instance without memoization: once, or once for each message that it can receive. */
   runsOf(instance: Instance, ids: Int32Array): Run[] {
     return this.messagesFor(instance, ids).map((message) => this.observe(instance, message, ids));
   }
 
-  /** Runs the spec's function, observing it. */
+  /** Calls the action and records its reads, without memoization. */
   observe(instance: Instance, message: number, ids: Int32Array, values: ObservedValues = "observed"): Run {
     const isReversed = values !== "observed";
     const observed =
@@ -261,7 +257,7 @@ export class ActionEvaluations {
     return this.observeGiven(instance, message, ids, observed, isReversed);
   }
 
-  /** The same where the function is given other values than those of the state. */
+  /** Like `observe`, but the action reads the values in `observed` instead of the values of `ids`. */
   observeGiven(
     instance: Instance,
     message: number,
@@ -283,7 +279,7 @@ export class ActionEvaluations {
     );
     let boundsHit = 0;
     for (const bound of evaluation.boundsHit) boundsHit |= this.boundBit(bound.name);
-    // The result of several events may depend on their order, and on the variable's value before them.
+    // The result of several events may depend on their order and on the variable's old value, so count it as read.
     if (evaluation.readsOrder)
       for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
@@ -303,7 +299,7 @@ export class ActionEvaluations {
     };
   }
 
-  /** Where an outcome records several different events. */
+  /** Returns the slots in which an outcome records several different events. */
   recordedOften(steps: Int32Array): Set<number> {
     const first = new Map<number, number>();
     const often = new Set<number>();
@@ -329,10 +325,10 @@ export class ActionEvaluations {
       action.name,
       () => this.values.writesOf(withoutOverwritten(all), source),
     );
-    // Read when the search is over.
+    // The flag is read only after the search has ended.
     if (all.length === 0 && action.receive === null)
       Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
-    // A change of each member of a split collection is one change of the whole value, and that search decides.
+    // Unsplit, these changes would be one assignment. The RuleError leaves the decision to an unsplit search.
     if (operations.length > OPERATIONS_MAX && this.values.isSplit)
       throw new RuleError(
         `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
@@ -363,8 +359,8 @@ export class ActionEvaluations {
 }
 
 /**
- * The operations without what a later assignment to the same variable replaces: what an action made of a record is told
- * by the fields that it changed of the record in the state.
+ * Drops the operations that a later assignment to the same slot overwrites. This is required: an assigned record is
+ * stored as its changes to the record in the state, not to an intermediate value.
  */
 function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
   const assigned = new Set<number>();

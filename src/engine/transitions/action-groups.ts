@@ -1,13 +1,12 @@
 /**
- * Groups of action instances: which are looked up together, and under what.
+ * Groups action instances, so that one look-up finds the cached transitions ("entries") of a whole group.
  *
- * Which locations an instance reads is observed and noted in shared memory. Instances are grouped by the nodes whose parts they
- * read; when an instance turns out to read more, groups are formed anew at a barrier. All workers form them from the same
- * copy of the notes, and so have the same.
+ * Workers record the slots that each instance reads in shared memory, the "notes". Instances that read parts of the
+ * same nodes form a group. When an instance reads a new slot, all workers regroup at the next barrier, from the same
+ * copy of the notes. The key of a group is everything that its instances have ever read.
  *
- * The key of a group is everything that its instances have ever read. Where parts are so many that they are often new together,
- * though what is read of them is not, it has the fields that are read. Where even those are often new together, each
- * instance is looked up alone. Where whole parts are read, only those instances then stay together that read the same ones.
+ * A key starts with whole parts. If the group misses often, the key holds only the fields that are read. If it still
+ * misses often, each instance is looked up alone. Instances that read only whole parts are regrouped by those parts.
  */
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -19,47 +18,41 @@ import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
 
-/** Groups that are hardly ever found remembered are computed in scratch memory, without storing. */
+/** A group whose hit rate over a trial of look-ups is below the minimum is no longer cached. */
 const TRIAL_LOOKUPS = 20_000;
 const HIT_RATE_MIN = 0.1;
 
-/** `noteMiss` tests after so many misses whether the trial of a group is decided. */
+/** During a trial, `noteMiss` tests the miss rate once per this many misses. */
 const MISSES_PER_LOOK = 1024;
 
-/** Where more look-ups than that find nothing, a group is keyed by the fields that it reads, if it reads no whole parts. */
+/** Above this miss rate, a group is keyed by the fields that it reads instead of whole parts. */
 const MISS_RATE_MAX = 0.05;
 
-/**
- * Where more find nothing even so, its instances are looked up one by one: much of what one of them reads of a server the
- * others do not, and the key of all has every combination of it.
- */
+/** Above this miss rate, a group keyed by fields is split: its key multiplies the fields that each instance reads. */
 const MISS_RATE_TOGETHER_MAX = 0.2;
 
 /**
- * As what an instance is bound to the owner of a part that it reads: its first parameter, its second, a later one, or none
- * (Restart(i) reads much of server i, and of the others whether one leads).
+ * Field reads are recorded separately for parts owned by an instance's first parameter, its second, a later one, or
+ * none. For example, Restart(i) reads much of server i, but of the other servers only whether they lead.
  */
 const PLACES = 4;
 
-/**
- * How finely instances are keyed: with others by whole parts, with others by fields, each alone by fields, or with those
- * that read the same parts.
- */
+/** How an instance is keyed: in a group by parts, in a group by fields, alone by fields, or grouped by its reads. */
 const KEYED = { byParts: 0, byFields: 1, alone: 2, byReads: 3 } as const;
 
 export interface ActionGroup {
   readonly ordinal: number;
   readonly instances: readonly Instance[];
-  /** The link that all of them receive from, or -1: there is nothing to look up while it is empty. */
+  /** The link from which all the instances receive, or -1. The group needs no look-up while its link is empty. */
   readonly link: number;
-  /** The key consists of these locations; location + slotCount for the head of a channel. */
+  /** The slots in the key. The number slot + slotCount stands for the head of a channel. */
   readonly key: Int32Array;
-  /** By position in the key: what it holds of a part, or null for all. */
+  /** By position in the key: the projection of the part, or null for the whole part. */
   readonly projections: readonly (PartViews | null)[];
-  // Sets, as there may be as many groups as locations, and each reads of few.
-  /** By location: the fields that are in the key, as bits; all bits for a whole part. Beyond them 1 for a head. */
+  // The next two are sparse, because there can be as many groups as slots and each group reads few slots.
+  /** By slot: the mask of the fields in the key; -1 for a whole part. By slot + slotCount: nonzero for a head. */
   readonly known: ReadonlyMap<number, number>;
-  /** Locations whose whole part is in the key. */
+  /** The slots whose whole part is in the key. */
   readonly whole: ReadonlySet<number>;
   lookups: number;
   misses: number;
@@ -68,27 +61,23 @@ export interface ActionGroup {
 
 export class ActionGroups {
   all: readonly ActionGroup[] = [];
-  /** Which of them need not be looked up in a state. */
   disabled: DisabledGroups = new DisabledGroups(0, 0);
   readonly #model: Model;
   readonly #parts: PartStore;
   readonly #instances: readonly Instance[];
   readonly #memory: SharedMemory;
   readonly #slotCount: number;
-  /**
-   * Notes of an instance: a bitmap of the locations that it has read, by kind and place the fields that it has read there,
-   * as bits, and how it is keyed.
-   */
+  /** Words per instance: a bitmap of the slots read, a field mask for each kind and place, and a KEYED value. */
   readonly #noteWords: number;
-  /** By location: the last of those that its part belongs to. */
+  /** By slot: its last owner, if it has any. */
   readonly #ownerAt: readonly unknown[];
   /** By instance: the values of its parameters; none for a delivery. */
   readonly #boundTo: readonly (readonly unknown[])[];
   readonly #readsAt: number;
-  /** The notes as of the last regrouping. */
+  /** Offset of the copy of the notes that was made at the last regrouping. */
   readonly #publishedAt: number;
 
-  /** Words of the shared tables: what is noted of each instance, and a copy of it. */
+  /** Returns the size of the notes and of their published copy. */
   static tableWords(model: Model): number {
     return 2 * instancesOf(model.actions).length * noteWords(model);
   }
@@ -114,13 +103,12 @@ export class ActionGroups {
     this.#publishedAt = tablesAt + instances.length * this.#noteWords;
   }
 
-  /** Returns the words that a process needs to resume the search; by instance. */
   get persisted(): NamedWords[] {
     const length = this.#instances.length * this.#noteWords;
     return [{ name: "action reads", at: this.#readsAt, length }];
   }
 
-  /** Serial: has all workers form groups anew, from all that instances were seen to read. */
+  /** Publishes the current notes, so that all workers regroup. Runs in the serial section. */
   publish(): void {
     const { control, tables } = this.#memory;
     control[CONTROL.groupsGrew] = 0;
@@ -128,7 +116,7 @@ export class ActionGroups {
     tables.copyWithin(this.#publishedAt, this.#readsAt, this.#publishedAt);
   }
 
-  /** Returns for each earlier group the present one with the same instances and the same key, or null. */
+  /** Returns, for each earlier group, the current group with the same instances and key, or null. */
   sameAs(earlier: readonly ActionGroup[]): (ActionGroup | null)[] {
     const byFirst = new Map(this.all.map((group) => [group.instances[0], group]));
     return earlier.map(({ instances, key, projections }) => {
@@ -142,7 +130,7 @@ export class ActionGroups {
     });
   }
 
-  /** After a barrier, from the notes that were published there. */
+  /** Forms the groups from the published notes. Called after a barrier. */
   form(): void {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
@@ -161,7 +149,7 @@ export class ActionGroups {
     this.all = [...byNodes.values()].map((instances, ordinal) => {
       const union = new Set<number>();
       for (const instance of instances) for (const slot of this.#readsOf(instance)) union.add(slot);
-      // A channel that is read whole need not be in the key by its head as well.
+      // If the key has a whole channel, it does not need the channel's head.
       const key = Int32Array.from(
         [...union]
           .filter((at) => at < this.#slotCount || !union.has(at - this.#slotCount))
@@ -204,18 +192,18 @@ export class ActionGroups {
     this.disabled = new DisabledGroups(this.all.length, this.#slotCount);
   }
 
-  /** Whether an action was seen to read a variable of the model. */
+  /** Whether any action has read a state variable so far. */
   isRead({ firstSlot, slotCount }: StateVariable): boolean {
     for (let n = 0; n < this.#instances.length; n++) {
       const base = this.#readsAt + n * this.#noteWords;
-      // As a part, or as the head of a channel.
+      // Test the reads of whole parts, then the reads of channel heads.
       for (const first of [firstSlot, firstSlot + this.#slotCount])
         if (this.#hasBit(base, first, first + slotCount)) return true;
     }
     return false;
   }
 
-  /** Whether a bitmap has one of the bits from `first` to before `end`. */
+  /** Whether the bitmap at `base` has a bit set in the range [first, end). */
   #hasBit(base: number, first: number, end: number): boolean {
     const { tables } = this.#memory;
     for (let at = first; at < end; ) {
@@ -237,16 +225,16 @@ export class ActionGroups {
     return reads;
   }
 
-  /** The nodes and links whose parts an instance reads, as a text: instances with the same text form a group. */
+  /** Returns a string that names the nodes and links that an instance reads. Equal strings form a group. */
   #nodesReadBy(instance: Instance): string {
-    // Deliveries depend on the messages of their link, and mostly there are none.
+    // Deliveries are grouped by link, because most links are empty and their groups can be skipped.
     const nodes = new Set<string>(instance.slot < 0 ? [] : [`link ${instance.slot}`]);
     for (const at of this.#readsOf(instance)) {
       const slot = at % this.#slotCount;
       const variable = this.#model.variables[this.#parts.kindAt[slot]];
       const owners = variable.ownersAt(slot);
       const last = owners.length - 1;
-      // All instances for one bucket stay together, whichever other buckets they ask.
+      // All instances of one bucket stay together, even if they read different other buckets.
       if (variable.isBucket && last > 0)
         nodes.add(`link ${instance.slot < 0 ? `read ${slot}` : instance.slot}`);
       else if (last >= 0) nodes.add(`${variable.owners[last].ordinal}:${owners[last]}`);
@@ -254,7 +242,7 @@ export class ActionGroups {
     return [...nodes].sort().join(" ");
   }
 
-  /** Notes what a run of an instance has read, as Transitions.idAt takes it. */
+  /** Records the reads of an evaluation. They are numbered as for `ActionEvaluations.idAt`. */
   noteReads(instance: Instance, reads: readonly number[]): void {
     const { tables } = this.#memory;
     const base = this.#readsAt + instance.ordinal * this.#noteWords;
@@ -270,8 +258,8 @@ export class ActionGroups {
   }
 
   /**
-   * Has a run that reads of no node, and gives a variable of one node a simple value, join the group of that node. Its effect
-   * is then bits to flip, and no operation. `steps`: those of its one outcome.
+   * Moves an instance into a node's group if it reads no node and only assigns a primitive to that node's variable. The
+   * effect then becomes a bit flip instead of an operation. `steps`: the steps of its only outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
     if (steps.length !== 2 || steps[1] >= 0 || instance.slot >= 0) return;
@@ -285,28 +273,27 @@ export class ActionGroups {
     this.#memory.control[CONTROL.groupsGrew] = 1;
   }
 
-  /** Returns the place that a key must hold for a read: the head of a channel, else the whole part. */
+  /** Returns the key element that a read needs: the head of a channel, or else the slot. */
   #partRead(at: number): number {
     if (at >= BEYOND) return this.#partRead(at - BEYOND);
     return at < 2 * this.#slotCount ? at : at % this.#slotCount;
   }
 
-  /** The field that is read, as a bit; the last for the whole part, which also stands for fields that have none. */
   #fieldBit(read: number): number {
     return fieldBit(Math.floor((read & (BEYOND - 1)) / this.#slotCount) - 2);
   }
 
-  /** Whether what is read is in the key of a group, or follows from it. */
+  /** Whether the key of a group determines the result of a read. */
   isKnown(group: ActionGroup, read: number): boolean {
     const at = this.#partRead(read);
     return ((group.known.get(at) ?? 0) & (at < this.#slotCount ? this.#fieldBit(read) : 1)) !== 0;
   }
 
-  /** Notes that nothing was found; now and then decides whether entries are worth remembering, and under what. */
+  /** Counts a cache miss. From time to time, decides whether to cache the group and how to key it. */
   noteMiss(group: ActionGroup): void {
     group.misses++;
     if (group.lookups < TRIAL_LOOKUPS) {
-      // With so many misses the trial is decided, whatever the rest of its look-ups find.
+      // A lower bound on the trial's miss rate: it holds even if all remaining look-ups hit.
       const least = group.misses / TRIAL_LOOKUPS;
       if (group.misses % MISSES_PER_LOOK === 0 && least > MISS_RATE_MAX && this.#keyFinely(group, least))
         group.lookups = group.misses = 0;
@@ -319,8 +306,8 @@ export class ActionGroups {
   }
 
   /**
-   * Has a group keyed more finely from the next barrier on; false if it cannot be. Deliveries stay together: a channel has
-   * one head, and only one of them receives it.
+   * Requests a finer key for a group from the next barrier on. Returns false if there is no finer key. Deliveries stay
+   * together, because a channel has one head and only one of them receives it.
    */
   #keyFinely({ instances, key, link }: ActionGroup, missed: number): boolean {
     const { tables, control } = this.#memory;
@@ -330,22 +317,19 @@ export class ActionGroups {
     const hasFields = key.some((at) => this.#fieldsReadBy(instances, at, this.#readsAt) >= 0);
     if (!hasFields && (link >= 0 || instances.every((one) => this.#readsOf(one).length >= key.length)))
       return false;
-    // Workers may write different words here. Each keying is exact, and all read the copy that is made at the barrier.
+    // Workers may race to write different values. Every keying is correct, and all read the copy made at the barrier.
     for (const { ordinal } of instances)
       tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = hasFields ? keying + 1 : KEYED.byReads;
     control[CONTROL.groupsGrew] = 1;
     return true;
   }
 
-  /** The last of the notes of an instance; `notesAt`: where those of the first begin. */
+  /** Returns the KEYED value of an instance. `notesAt`: the offset of the current or of the published notes. */
   #keyingOf({ ordinal }: Instance, notesAt: number): number {
     return this.#memory.tables[notesAt + (ordinal + 1) * this.#noteWords - 1];
   }
 
-  /**
-   * The fields of the part at a location that instances may have read, as bits, by the notes that begin at `notesAt`; -1
-   * for the whole part, and for the head of a channel.
-   */
+  /** Returns the mask of the fields that instances may have read in a slot; -1 for a whole part or a head. */
   #fieldsReadBy(instances: readonly Instance[], slot: number, notesAt: number): number {
     if (slot >= this.#slotCount || this.#model.frontEnd !== null) return -1;
     const { tables } = this.#memory;
@@ -354,7 +338,7 @@ export class ActionGroups {
     return fields < 0 ? -1 : fields;
   }
 
-  /** Where, from the notes of the first instance on, the fields are noted that an instance reads at a location. */
+  /** Returns the offset, within the notes, of the mask of the fields that an instance reads in a slot. */
   #fieldsAt(instance: Instance, slot: number): number {
     const kind = this.#parts.kindAt[slot];
     const owner = this.#ownerAt[slot];
@@ -369,7 +353,6 @@ function areSame<T>(some: ArrayLike<T>, others: ArrayLike<T>): boolean {
   return some.length === others.length;
 }
 
-/** See ActionGroups.#noteWords. */
 function noteWords({ slotCount, variables }: Model): number {
   return Math.floor((2 * slotCount) / 32) + 1 + PLACES * variables.length + 1;
 }

@@ -1,23 +1,21 @@
 /**
- * Tells from a single part of a state which groups of instances do nothing there.
+ * Finds the groups of action instances that a single part of a state disables, so that the search can skip them.
  *
- * Most guards fail at the first thing that they look at: a server that does not lead sends no entries, whatever else
- * the state has. If the runs of a group have read a single part and changed nothing, the group does nothing in any
- * state with that part at that location, and the search need not look it up there. Each worker has its own table, and
- * learns it from the entries that it finds empty.
+ * Most guards fail at their first read: a server that is not the leader sends no entries. If a group's evaluations read
+ * only one part and had no outcome, the group is disabled in every state with that part in that slot. Each worker has
+ * its own table, and fills it from the empty cached transitions that it finds.
  */
 
-/** Largest number of words for one location. For parts beyond that, all groups are looked up. */
+/** Limit on the words for one slot. A part with a higher id disables no group. */
 const WORDS_MAX = 2 ** 18;
 
 export class DisabledGroups {
-  /** Words of a mask: a bit for each group. */
   readonly #width: number;
-  /** The groups that do nothing in any state, and the bits of the last word that stand for no group. */
+  /** The groups that are disabled in every state, and the unused bits of the last word. */
   readonly #always: Int32Array;
-  /** By location: a mask for each part. */
+  /** By slot: for each part, a mask of the groups that it disables. */
   readonly #masks: Int32Array[];
-  /** Locations of which some part disables a group. */
+  /** The slots in which some part disables a group. */
   readonly #slots: number[] = [];
 
   constructor(groupCount: number, slotCount: number) {
@@ -31,7 +29,6 @@ export class DisabledGroups {
     this.#always[group >>> 5] |= 1 << (group & 31);
   }
 
-  /** Notes that a group does nothing where a location has this part. */
   note(slot: number, part: number, group: number): void {
     const first = part * this.#width;
     let masks = this.#masks[slot];
@@ -46,8 +43,8 @@ export class DisabledGroups {
   }
 
   /**
-   * Writes for each of `count` states, whose parts stand in `ids` one state after the other, which of the 32 groups from
-   * `32 * word` on do nothing there, as bits. Returns those that do nothing in all of the states.
+   * For each of the `count` states in `ids`, writes to `found` which of the 32 groups from `32 * word` on are disabled,
+   * as bits. Returns the groups that are disabled in all of these states.
    */
   inAll(ids: Int32Array, count: number, word: number, found: Int32Array): number {
     const width = this.#width;

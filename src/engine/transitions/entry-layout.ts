@@ -1,43 +1,43 @@
 /**
- * How an entry, the effects of a group of instances under one key, stands in shared memory. transitions.ts writes entries, and
- * the loop reads them. Positions are plain numbers, not fields of an object, as V8 would load those at each use in a loop.
+ * The memory layout of a cached transition ("entry"): the effects of a group of action instances under one key.
+ * transitions.ts writes entries and the loop reads them. Offsets are constants, as V8 reloads object fields in loops.
  */
 
-// An entry: its group, the number of effects, the bounds that were hit, and for an empty entry what alone makes it so (a
-// location plus 1; 0 for more than one, -1 for none); the key; the effects.
+// An entry: its group, the number of effects, the bounds that were hit, the slot that disables it, the key, the
+// effects. The disabling slot is stored plus 1; 0 means that no single slot does, -1 that the group is always disabled.
 export const ENTRY_GROUP = 0;
 export const ENTRY_EFFECTS = 1;
 export const ENTRY_BOUNDS_HIT = 2;
 export const ENTRY_DISABLED_BY = 3;
 export const ENTRY_KEY = 4;
 
-// An effect: flags and action; the numbers of changed words and of operations, 16 bits each; the checks that it concerns;
-// pairs of a word and the bits to flip in it; pairs of a location and an operation, budgets first and DROP_IGNORED last; and,
-// under symmetry, what it adds to the signature of each name.
+// An effect: flags and action; the counts of changed words and of operations, 16 bits each; the affected checks; pairs
+// (word, bits to flip); pairs (slot, operation), with budgets first and DROP_IGNORED last; and, under symmetry, the
+// change of each scalarset member's signature.
 export const EFFECT_FLAGS = 0;
 export const EFFECT_COUNTS = 1;
 export const EFFECT_CHECKS = 2;
 export const EFFECT_CHANGES = 3;
 
-/** Bits of an effect's flags: the action's ordinal is below them. */
+/** The low bits of an effect's flags hold the action's ordinal. The flag bits follow. */
 export const ACTION_MASK = 0xffff;
 export const FAULT_FLAG = 1 << 16;
-/** The instance threw: there is no successor, and the search has found a violation. */
+/** The action threw: there is no successor, and the search has found a violation. */
 export const ERROR_FLAG = 1 << 17;
-/** There is no successor, but the budgets among the operations may be short of it all the same. */
+/** There is no successor. The effect remains only to find out which of its budgets are exhausted. */
 export const REFUSED_FLAG = 1 << 18;
-/** The first operation spends of a budget, and no other does. */
+/** The first operation spends a budget, and no other operation does. */
 export const ONE_BUDGET_FLAG = 1 << 19;
 
-/** In place of an operation: what is ignored leaves the links of this location (see ignored.ts). */
+/** A pseudo-operation that removes ignored messages from the links affected by the slot; see ignored.ts. */
 export const DROP_IGNORED = -1;
 
-/** Values of an operation's memo entry: the part it gives, the checks concerned, then signature changes. */
+/** Offsets in a memoized operation result: the new part, the affected checks, then the signature changes. */
 export const OPERATION_RESULT = 0;
 export const OPERATION_CHECKS = 1;
 export const OPERATION_DELTAS = 2;
 
-/** Adds a word to the hash of a key; `finish` ends it. */
+/** Adds a word to the hash of a key. Call `finish` after the last word. */
 export function mix(hash: number, word: number): number {
   return Math.imul(hash ^ word, 0x9e3779b1) ^ (hash >>> 15);
 }

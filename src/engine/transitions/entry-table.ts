@@ -4,7 +4,7 @@ import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../store/memory.ts";
 import type { ActionGroup } from "./action-groups.ts";
 import { ENTRY_EFFECTS, ENTRY_GROUP, ENTRY_KEY, finish, mix } from "./entry-layout.ts";
 
-/** The header of the table of entries holds: words used, slots in use, entries, and whether there should be more room. */
+/** Header: words used, index slots, entries, and 1 if the table needs resizing. */
 const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3 } as const;
 
 /** Returned in place of a position: the entry does not fit until the next barrier has emptied the table. */
@@ -33,7 +33,7 @@ export class EntryTable {
     return this.#header[HEADER.needsResizing] === 1;
   }
 
-  /** Serial, before the search and whenever remembered transitions are forgotten. */
+  /** Empties the table. Runs in the serial section. */
   reset(slots = this.slots || 2 ** 14): void {
     const { effectIndex } = this.#memory;
     effectIndex.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]));
@@ -43,12 +43,12 @@ export class EntryTable {
     this.#header[HEADER.needsResizing] = 0;
   }
 
-  /** After a barrier. */
+  /** Gives up the rest of this worker's allocation. Called after a barrier. */
   refresh(): void {
     this.#next = this.#end = 0;
   }
 
-  /** Serial: makes room for more entries, or forgets them all. */
+  /** Grows the index, or empties the table if it cannot grow. Runs in the serial section. */
   makeRoom(groups: readonly ActionGroup[]): void {
     const { effectIndex, effects } = this.#memory;
     const { slots } = this;
@@ -61,7 +61,7 @@ export class EntryTable {
     if (this.#header[HEADER.entries] > slots * 0.4) this.reindex(groups, slots * 4);
   }
 
-  /** Makes the index anew. `groups`: by the ordinal that an entry has, its group from now on; null to forget it. */
+  /** Rebuilds the index. `groups` maps each old group ordinal to the new group, or to null to drop its entries. */
   reindex(groups: readonly (ActionGroup | null)[], slots = this.slots): void {
     const { effectIndex, effects } = this.#memory;
     const old = effectIndex.slice(0, this.#header[HEADER.slots]);
@@ -84,7 +84,7 @@ export class EntryTable {
     this.#header[HEADER.entries] = count;
   }
 
-  /** Writes the entry under construction where it will be found, or in scratch memory when it may not be. */
+  /** Stores an entry and returns its position, or NO_ROOM. An entry that cannot be cached goes to scratch memory. */
   add(words: readonly number[], hash: number, mask: number, isCacheable: boolean): number {
     const { effectIndex, effects } = this.#memory;
     const entries = this.#header[HEADER.entries];
@@ -99,13 +99,13 @@ export class EntryTable {
     const entry = this.#write(words);
     for (let at = hash & mask; ; at = (at + 1) & mask)
       if (Atomics.compareExchange(effectIndex, at, 0, entry) === 0) {
-        // A second worker may have stored the same entry before; both are right.
+        // Another worker may have stored the same entry already. The duplicate is harmless.
         Atomics.add(this.#header, HEADER.entries, 1);
         return entry;
       }
   }
 
-  /** An entry that is too large for scratch memory takes room among the remembered ones, and is not entered in the index. */
+  /** Stores an uncached entry that is too large for scratch memory among the cached entries, without indexing it. */
   #placeApart(words: readonly number[]): number {
     if (words.length > (this.#memory.effects.length - this.#arenaBase) / 2)
       throw new EvaluationError(
@@ -115,7 +115,6 @@ export class EntryTable {
     return this.#allocate(words.length) ? this.#write(words) : NO_ROOM;
   }
 
-  /** Writes the entry under construction where room was allocated for it. */
   #write(words: readonly number[]): number {
     const entry = this.#next;
     this.#next += words.length;

@@ -5,7 +5,7 @@ import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
 import type { ActionEvaluations, CompiledOutcome, Run } from "./action-evaluations.ts";
 
-/** Runs that a worker keeps with the arguments of their outcomes. */
+/** Number of evaluations that a worker caches together with the arguments of their outcomes. */
 const OBSERVED_MAX = 2 ** 16;
 
 type Limit = "nothing" | "faults" | "bounds";
@@ -13,13 +13,13 @@ type Limit = "nothing" | "faults" | "bounds";
 export class Replay {
   readonly #actions: ActionEvaluations;
   readonly #ignored: IgnoredMessages;
-  /** Bits in a bounds-hit mask that stand for bounds alone, and those that stand for budgets of faults alone. */
+  /** The bits of a `boundsHit` mask that stand only for bounds, and the bits that stand only for fault budgets. */
   readonly #bitsOfBounds: number;
   readonly #bitsOfFaults: number;
-  /** The instance that `cutBy` asks first: what cut off one state mostly cuts off the next. */
+  /** The instance that `cutBy` tries first: the instance that was blocked in one state usually is in the next. */
   #lastCut = 0;
   readonly #after: Int32Array;
-  /** By the position of the record of a run. */
+  /** By the position of the evaluation's row in the decision tree. */
   readonly #observed = new Map<number, Run>();
   #observedVersion = -1;
 
@@ -36,7 +36,7 @@ export class Replay {
     this.#bitsOfFaults = bitsOf(budgets) & ~bitsOf([...model.bounds, ...others]);
   }
 
-  /** The same, observed once where they are remembered: by one worker, for long. */
+  /** Evaluates an instance for each of its messages. This worker caches the results of memoized evaluations. */
   knownRunsOf(instance: Instance, ids: Int32Array): Run[] {
     const version = this.#actions.trees.version;
     if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
@@ -49,7 +49,7 @@ export class Replay {
     });
   }
 
-  /** The successors by an instance that receives nothing, from its remembered run; null if it throws. */
+  /** Returns the successors by an instance that receives no message, using memoization; null if it throws. */
   knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
     const evaluation = this.#actions.evaluate(instance, -1, ids);
     const { rows } = this.#actions.trees;
@@ -65,7 +65,7 @@ export class Replay {
     return found;
   }
 
-  /** Every successor of a state with what made it, in no particular order. */
+  /** Returns every successor of a state with its instance and outcome, in no particular order. */
   successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
     const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
     for (const instance of this.#actions.instances)
@@ -77,7 +77,7 @@ export class Replay {
     return found;
   }
 
-  /** The state after the steps of an outcome, or null if one is disabled. */
+  /** Returns the state after the steps of an outcome, or null if a step is disabled. */
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
     for (let n = 0; n < steps.length; n += 2) {
@@ -96,8 +96,8 @@ export class Replay {
   }
 
   /**
-   * Returns the limit that alone keeps a state from having a successor: with more of it there would be one. A bound or a budget, if any does;
-   * else budgets of faults; else nothing. `boundsHit`: which bounds and budgets its successors ran into, where that is known.
+   * Returns which limit keeps a state from having a successor: "bounds" for a bound or an ordinary budget, else
+   * "faults" for a fault budget, else "nothing". `boundsHit`: the limits that its expansion hit, if known.
    */
   cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
     if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";
@@ -125,7 +125,7 @@ export class Replay {
     return byFaults ? "faults" : "nothing";
   }
 
-  /** The bits of the budgets that alone keep an outcome from being possible. */
+  /** Returns the exhausted budgets that block an outcome, as bits; 0 if the outcome is impossible anyway. */
   refusalOf(steps: Int32Array, ids: Int32Array): number {
     const to = ids.slice();
     let refused = 0;
@@ -139,7 +139,7 @@ export class Replay {
     return refused;
   }
 
-  /** Which budgets an outcome needs more of, if it is possible but for them; faults, if any of them is one of faults. */
+  /** Returns which budgets block an otherwise possible outcome: "faults" if any of them is a fault budget. */
   #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
     const to = this.#after;
     let short: Limit = "nothing";

@@ -1,18 +1,15 @@
 /**
- * Remembered transitions: what every action does, as tables of integers.
+ * Cached transitions: the effects of every action, as tables of integers. There are three shared, exact caches:
+ * - evaluations of actions, in one decision tree for each instance and message (action-evaluations.ts);
+ * - operations on parts: (operation, part) -> part;
+ * - cached transitions ("entries"): all effects of a group of instances, keyed by the parts that the group reads. The
+ *   search makes one look-up per group and state. This file compiles entries from the other two caches.
  *
- * Three layers, each a memory of the one below, all exact:
- * - runs of spec functions, one decision tree for each static instance (and message), shared (run-tree.ts);
- * - operations on parts: (operation, part) -> part, shared;
- * - entries, shared: for a group of instances that read the same parts, the whole list of their effects
- *   under the ids of those parts. The search makes one look-up per group and state.
+ * action-groups.ts chooses the groups and their keys. If an evaluation reads more than its key holds, its entry is used
+ * once and not cached. The next barrier regroups, and groups that change lose their entries. Older entries stay correct
+ * until then, because their evaluations read no more than their keys hold.
  *
- * Which instances form a group, and what its key holds, is decided in action-groups.ts. When an instance turns out to read
- * more than the key has, groups are formed anew at a barrier, and those that change lose their entries. An entry made before is still right
- * (its runs read no more than its key holds); a run that reads more is used once and not remembered until then.
- *
- * A key of whole parts gives the fastest effects: bits to flip. Where it has only the fields that are read, an effect on
- * a part is an operation, remembered for each part alone.
+ * If the key holds a whole part, a change of that part is a bit flip, the fastest effect. Otherwise it is an operation.
  */
 
 import type { Model } from "../../spec/model/model.ts";
@@ -50,7 +47,7 @@ import {
 import { EntryTable, NO_ROOM } from "./entry-table.ts";
 import { Replay } from "./replay.ts";
 
-/** In place of the only location that was read. */
+/** Special values of #onlyRead. */
 const SEVERAL_READ = -1;
 const NOTHING_READ = -2;
 
@@ -60,21 +57,21 @@ export class Transitions extends ActionEvaluations {
   readonly operations: Memo;
   readonly effects: Int32Array;
   layout: Layout;
-  /** See layout.ts. */
+  /** The bit widths of part ids, indexed by `bitsAt`; see layout.ts. */
   readonly bits: Int32Array;
-  /** 1 for the numbers of bits that are needed at all. */
+  /** Parallel to `bits`: 1 if the width is in use. */
   readonly bitsUsed: Int32Array;
-  /** The layout as words, for a thread without the model; see placesOf. */
+  /** The layout as words, for a thread that has not loaded the model; see `placesOf`. */
   readonly places: Int32Array;
-  /** Set when a part's id did not fit the layout: the caller asks for a barrier and starts the state again. */
+  /** Set when a part id or an entry does not fit. The caller then requests a barrier and expands the state again. */
   overflow = false;
-  /** Given every event that is appended to a history, and the history that it gives, for the audit. */
+  /** The audit's hook, called for every event that is appended to a history. `result` is the new history. */
   onAppend: ((operation: number, slot: number, part: number, result: number) => void) | null = null;
-  /** Called when a part is changed by an effect, or by an operation (then without the action), for the audit. */
+  /** The audit's hook, called when an effect or an operation changes a part. `action` is null for an operation. */
   onChange:
     | ((slot: number, before: number, after: number, ids: Int32Array, action: string | null) => void)
     | null = null;
-  /** A state in which operations are applied. */
+  /** The state of the last computed entry. `operate` passes it to `onChange`. */
   #lastIds: Int32Array = new Int32Array(0);
   readonly #checks: Checks;
   readonly #ignored: IgnoredMessages;
@@ -88,14 +85,14 @@ export class Transitions extends ActionEvaluations {
   #words: number[] = [];
   /** Whether the entry under construction depends on more than its key holds. */
   #incomplete = false;
-  /** The only location that the runs of the entry under construction have read of, or one of the constants. */
+  /** The only slot that the entry under construction has read, or SEVERAL_READ, or NOTHING_READ. */
   #onlyRead = NOTHING_READ;
-  // The effect under construction: changed locations with their new parts.
+  // The effect under construction: the changed slots and, by slot, their new parts.
   #changed: number[] = [];
   readonly #after: Int32Array;
   readonly #operationValues: Int32Array;
 
-  /** Words of the shared tables: bits of kinds, the notes of the groups and of actions that are refused, and the layout. */
+  /** Returns the words needed in `memory.tables`: bit widths, action groups, refused actions and the layout. */
   static tableWords(model: Model): number {
     return (
       2 * bitsCount(model) +
@@ -140,7 +137,6 @@ export class Transitions extends ActionEvaluations {
     this.layout = layoutFor(model, this.bits);
   }
 
-  /** Returns the words that a process needs to resume the search. */
   get persisted(): NamedWords[] {
     const count = bitsCount(this.model);
     return [
@@ -152,7 +148,7 @@ export class Transitions extends ActionEvaluations {
     ];
   }
 
-  /** The id of the part at a location does not fit the layout: all workers must have another. */
+  /** Requests a new layout for all workers, because the id of the part in a slot does not fit. */
   noteOverflow(slot: number): void {
     const variable = this.model.variables[this.parts.kindAt[slot]];
     this.bitsUsed[bitsAt(variable, slot)] = 1;
@@ -160,11 +156,11 @@ export class Transitions extends ActionEvaluations {
   }
 
   resetOperations(): void {
-    // A fifth of the slots is left for all workers that remember something at the same moment.
+    // Large enough that the free fifth of the memo covers all workers inserting at the same moment.
     this.operations.reset(2 ** 13);
   }
 
-  /** After a barrier. */
+  /** Reloads the table sizes, the layout and the groups after a barrier. */
   refresh(): void {
     const { control } = this.memory;
     this.#indexMask = this.entries.slots - 1;
@@ -184,7 +180,7 @@ export class Transitions extends ActionEvaluations {
     }
   }
 
-  /** Whether the workers should meet: to make room, or for other groups or another layout. */
+  /** Whether a barrier is needed to grow a table, to regroup, or to change the layout. */
   get needsResizing(): boolean {
     const { control } = this.memory;
     return (
@@ -196,13 +192,13 @@ export class Transitions extends ActionEvaluations {
     );
   }
 
-  /** Serial: makes room for more entries, or forgets them all. */
+  /** Grows or empties the caches that are filling up. Runs in the serial section. */
   makeRoom(): void {
     if (this.operations.needsResizing) this.operations.makeRoom();
     this.entries.makeRoom(this.groups.all);
   }
 
-  /** Serial: forms groups anew if that is due. A group that stays the same keeps its entries. */
+  /** Regroups if that was requested. An unchanged group keeps its entries. Runs in the serial section. */
   regroup(): void {
     if (this.memory.control[CONTROL.groupsGrew] === 0) return;
     this.refresh();
@@ -212,7 +208,7 @@ export class Transitions extends ActionEvaluations {
     this.entries.reindex(this.groups.sameAs(before));
   }
 
-  /** The entry under construction depends on what its key does not hold. That has been noted: keys will, after a barrier. */
+  /** Marks the entry under construction as depending on more than its key. The next barrier widens the key. */
   #noteIncomplete(): void {
     this.#incomplete = true;
     this.memory.control[CONTROL.groupsGrew] = 1;
@@ -226,22 +222,18 @@ export class Transitions extends ActionEvaluations {
     return projection === null ? ids[at] : projection.of(ids[at]);
   }
 
-  /** The slots of the index of entries, less one. */
   get entryMask(): number {
     return this.#indexMask;
   }
 
-  /** Has the group of an empty entry passed over wherever that part stands which alone makes it empty, if one does. */
+  /** If a single part makes an entry empty, lets the search skip the group in all states with that part. */
   noteEmpty(group: ActionGroup, entry: number, ids: Int32Array): void {
     const by = this.effects[entry + ENTRY_DISABLED_BY];
     if (by > 0) this.groups.disabled.note(by - 1, ids[by - 1], group.ordinal);
     else if (by < 0) this.groups.disabled.noteAlways(group.ordinal);
   }
 
-  /**
-   * Position of the entry of a group for a state whose parts are `ids`, with their hash; check `overflow`
-   * after it.
-   */
+  /** Returns the position of a group's entry for a state, given the hash of its key. Check `overflow` afterwards. */
   entryFor(group: ActionGroup, ids: Int32Array, hash: number): number {
     const { effects } = this;
     const { effectIndex } = this.memory;
@@ -249,7 +241,7 @@ export class Transitions extends ActionEvaluations {
     group.lookups++;
     if (!group.direct) {
       for (let at = hash & this.#indexMask; ; at = (at + 1) & this.#indexMask) {
-        // Pairs with the compareExchange in #remember: the entry has been written.
+        // Pairs with the compareExchange in EntryTable.add: the entry is complete.
         const entry = Atomics.load(effectIndex, at);
         if (entry === 0) break;
         if (effects[entry] !== group.ordinal) continue;
@@ -295,13 +287,13 @@ export class Transitions extends ActionEvaluations {
     else if (this.#onlyRead !== slot) this.#onlyRead = SEVERAL_READ;
   }
 
-  /** Appends the effects of a run, whose record was found or made last, to the entry under construction. */
+  /** Appends the effects of the evaluation that `evaluate` returned last to the entry under construction. */
   #addEvaluation(group: ActionGroup, instance: Instance, evaluation: number, ids: Int32Array): void {
     const words = this.#words;
     const { rows } = this.trees;
     let at = evaluation + EVALUATION.reads;
     const readsEnd = at + rows[evaluation + EVALUATION.readCount];
-    // Whether an outcome is possible depends on what it changes, too.
+    // Whether an outcome is possible also depends on the parts that it changes.
     if (rows[evaluation + EVALUATION.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
       this.#noteOnlyRead((rows[read] & (BEYOND - 1)) % this.#slotCount);
@@ -324,14 +316,14 @@ export class Transitions extends ActionEvaluations {
     }
   }
 
-  /** Returns the place that a delivery reads of the network: the mailbox, or the head of the channel; -1 for other actions. */
+  /** Returns the read number (see `idAt`) of an instance's mailbox, bucket or channel head; -1 if it has none. */
   #queueOf(instance: Instance): number {
     const { receive } = instance.action;
     if (receive === null) return instance.slot;
     return receive.network.role === "channel" ? instance.slot + this.#slotCount : instance.slot;
   }
 
-  /** Appends the effect of the outcome that stands in `rows` from `at` on to the entry under construction. */
+  /** Appends the effect of the outcome in `rows[at..end)` to the entry under construction. */
   #addEffect(
     group: ActionGroup,
     instance: Instance,
@@ -391,7 +383,7 @@ export class Transitions extends ActionEvaluations {
     for (let name = 0; name < this.#nameCount; name++) words.push(0);
   }
 
-  /** Writes an effect: `ids` before it, #after at the locations in #changed, and what is left to apply. */
+  /** Writes an effect that changes `ids` to #after in the slots of #changed, then applies `pending`. */
   #writeEffect(instance: Instance, flags: number, ids: Int32Array, pending: readonly number[]): void {
     const words = this.#words;
     const { layout } = this;
@@ -445,7 +437,7 @@ export class Transitions extends ActionEvaluations {
       sums[base + name] = (sums[base + name] + arena[to + name] - arena[from + name]) | 0;
   }
 
-  /** Computes and remembers what an operation makes of a part; the values as in the memo's entry. */
+  /** Applies an operation to a part and memoizes the result. Returns it in the layout of OPERATION_RESULT. */
   operate(operation: number, slot: number, part: number): Int32Array {
     const result = this.#applied(operation, slot, part);
     if (result >= 0) this.onChange?.(slot, part, result, this.#lastIds, null);
@@ -454,7 +446,7 @@ export class Transitions extends ActionEvaluations {
     return values;
   }
 
-  /** Returns the part after an operation. The audit is told if a function of the spec made it. */
+  /** Returns the part after an operation. Calls `onAppend` if a spec function computed it. */
   #applied(operation: number, slot: number, part: number): number {
     const result = this.parts.operations.apply(operation, part);
     if (this.onAppend !== null && this.parts.operations.isRecording(operation))
@@ -462,7 +454,7 @@ export class Transitions extends ActionEvaluations {
     return result;
   }
 
-  /** As `operate`: what is left of a link when its receiver, whose variable has this part, ignores messages. */
+  /** Like `operate`, for removing a link's ignored messages. `receiver`: the part of the receiver's variable. */
   dropIgnored(link: number, part: number, receiver: number): Int32Array {
     const result = this.#ignored.without(link, part, receiver);
     const values = this.#valuesOf(link, part, result, result !== part);
