@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEYOND, DecisionTree, NotDeterministicError } from "../../src/engine/evaluation/decision-tree.ts";
-import { EVALUATION, EvaluationTree } from "../../src/engine/evaluation/evaluation-tree.ts";
+import { EvaluationTree, ROW } from "../../src/engine/evaluation/evaluation-tree.ts";
 import { CONTROL_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
 
 const LOCATIONS = 4;
@@ -52,7 +52,7 @@ function run(instance: number, message: number, ids: Int32Array): number[] {
 }
 
 const readsOf = (record: Int32Array, at: number): number[] => [
-  ...record.subarray(at + EVALUATION.reads, at + EVALUATION.reads + record[at + EVALUATION.readCount]!),
+  ...record.subarray(at + ROW.reads, at + ROW.reads + record[at + ROW.readCount]!),
 ];
 
 describe("remembered runs", () => {
@@ -72,7 +72,7 @@ describe("remembered runs", () => {
           const message = instance === INSTANCES - 1 ? received : -1;
           const ids = Int32Array.from(given);
           const expected = run(instance, message, ids);
-          const reads = expected.slice(EVALUATION.reads);
+          const reads = expected.slice(ROW.reads);
           const key = [instance, message, ...reads.map((at) => `${at}=${idAt(at, ids)}`)].join();
           const { runs } = workers[worker]!;
           let at = runs.find(instance, message, ids, idAt);
@@ -82,7 +82,7 @@ describe("remembered runs", () => {
             kept.add(key);
           }
           expect(readsOf(runs.rows, at)).toEqual(reads);
-          expect(runs.rows[at + EVALUATION.boundsHit]).toBe(expected[EVALUATION.boundsHit]);
+          expect(runs.rows[at + ROW.boundsHit]).toBe(expected[ROW.boundsHit]);
         }
       }),
     );
@@ -105,7 +105,7 @@ describe("remembered runs", () => {
     const idOf = (at: number, ids: Int32Array): number => idAt(at % BEYOND, ids);
     const found = (...ids: number[]): number => {
       const at = other.find(0, -1, Int32Array.from(ids), idOf);
-      return at === 0 ? 0 : other.rows[at + EVALUATION.boundsHit]!;
+      return at === 0 ? 0 : other.rows[at + ROW.boundsHit]!;
     };
     const add = (ids: readonly number[], reads: readonly number[], bounds: number): number =>
       runs.add(0, -1, (at) => idOf(at, Int32Array.from(ids)), [0, bounds, 0, 0, reads.length, ...reads]);

@@ -11,14 +11,7 @@ import type { DecisionTree } from "./decision-tree.ts";
  * the group version, plus 1, whose key is known to cover the reads. The reads are followed by the outcomes: each has 1
  * if it is a fault, the number of its steps, and pairs (slot, code).
  */
-export const EVALUATION = {
-  outcomes: 0,
-  boundsHit: 1,
-  error: 2,
-  knownAt: 3,
-  readCount: 4,
-  reads: 5,
-} as const;
+export const ROW = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
 
 export class EvaluationTree {
   /** The array that the position last returned refers to: shared memory, or a buffer with one unmemoized row. */
@@ -77,10 +70,7 @@ export class EvaluationTree {
     tree.words.set(rows, position);
     let root = this.#firstRoot + instance;
     if (message >= 0) root = tree.grow(root, message);
-    const reads = mapped(
-      rows.slice(EVALUATION.reads, EVALUATION.reads + rows[EVALUATION.readCount]),
-      (at) => at + 1,
-    );
+    const reads = mapped(rows.slice(ROW.reads, ROW.reads + rows[ROW.readCount]), (at) => at + 1);
     tree.memoize(root, reads, (read) => idAt(read - 1), -position);
     this.rows = tree.words;
     return position;

@@ -81,7 +81,7 @@ export class Copies {
   }
 
   /**
-   * Returns a state with copied values. The two states of a step share whatever has the same content at the same path.
+   * Returns a state with copied values. The two states of a step share each value that is equal at the same path.
    * Fields are observed if `given` observes them, or if `byFields` is set.
    */
   parts(given: PartAt | ObservedParts, byFields: boolean): ObservedParts {

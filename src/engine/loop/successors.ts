@@ -191,7 +191,7 @@ export function createSuccessors(
     return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
   }
 
-  /** Applies operations to the successor whose words begin at `base`. Returns the checks that they concern, or DISABLED. */
+  /** Applies operations to the successor whose words begin at `base`. Returns the affected checks, or DISABLED. */
   function operate(first: number, end: number, base: number, ownSums: number): number {
     const { effects, isBudget, bitOfBudget } = own;
     const { words: resultWords } = results;

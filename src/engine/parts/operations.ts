@@ -75,11 +75,7 @@ export class Operations {
     return this.#parts.internOperationWords(slot, CHANGE, id);
   }
 
-  wordsOf(operation: number): {
-    readonly slot: number;
-    readonly code: number;
-    readonly operand: number;
-  } {
+  wordsOf(operation: number): { readonly slot: number; readonly code: number; readonly operand: number } {
     const { arena } = this.#parts.memory;
     const start = this.#parts.rowOf(this.#parts.operationKind, operation) + ROW.signatures;
     return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };

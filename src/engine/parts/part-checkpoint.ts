@@ -38,15 +38,13 @@ export function persistedKinds(parts: PartTable): PersistedKind[] {
   const depthOf = ({ members }: StoredKind): number => (members < 0 ? 0 : 1 + depthOf(parts.kinds[members]));
   return parts.kinds
     .filter(({ ordinal }) => ordinal !== parts.changesKind)
+    .sort((a, b) => depthOf(a) - depthOf(b))
     .map((stored) => ({
       kind: stored.ordinal,
       form: stored.ordinal === parts.notesKind ? ("note" as const) : stored.form,
       members: stored.members,
       contentAt: parts.contentOffset(stored),
-      depth: depthOf(stored),
-    }))
-    .sort((a, b) => a.depth - b.depth)
-    .map(({ depth: _, ...kind }) => kind);
+    }));
 }
 
 /**
@@ -107,10 +105,8 @@ export function restoreParts(
         continue;
       }
       stored.freeIds.push(id);
-      if (
-        internContent(parts, stored, words, length, restored++ < ENCODED_AGAIN) !== id ||
-        stored.freeIds.length > 0
-      )
+      const isSampled = restored++ < ENCODED_AGAIN;
+      if (internContent(parts, stored, words, length, isSampled) !== id || stored.freeIds.length > 0)
         throw new Error(`part ${id} of kind ${kind} is there already`);
       used = id;
       parts.resizeIfNeeded();

@@ -202,7 +202,7 @@ export class Checks {
       if (what < 0) return what === ANSWER.error ? THREW : what === ANSWER.true;
       node = tree.next(node, this.#found(this.#readOf(what), before, after));
     }
-    return this.#evaluateOrReport(check, instance, before, after);
+    return this.#evaluateMiss(check, instance, before, after);
   }
 
   /**
@@ -232,12 +232,7 @@ export class Checks {
     return position < 0 ? part : this.#parts.member(kind, part, position);
   }
 
-  #evaluateOrReport(
-    check: Check,
-    instance: CheckInstance,
-    before: Int32Array,
-    after: Int32Array,
-  ): CheckAnswer {
+  #evaluateMiss(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     try {
       return this.#evaluateAnew(check, instance, before, after);
     } catch (error) {
@@ -261,23 +256,17 @@ export class Checks {
     this.onReads?.(check, reads, listed);
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
+    const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
     // The reads of an abandoned plain evaluation come first, because they determine that it is abandoned.
-    return [
-      answer,
-      [...path, ...mapped(reads, numberOf), ...mapped(beyond, (read) => BEYOND + numberOf(read))],
-    ];
+    return [answer, [...path, ...mapped(reads, numberOf), ...audited]];
   }
 
   #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const [answer, path] = this.#observedPath(check, instance, before, after);
     // Record the reads first: other workers can use the answer as soon as it is memoized. Final tests are never
     // skipped, so they need no read sets.
-    if (check.kind !== "final" && !this.#knowsChanges(check))
-      this.reads.note(
-        check,
-        instance,
-        mapped(path, (what) => this.#readOf(what)),
-      );
+    const reads = mapped(path, (what) => this.#readOf(what));
+    if (check.kind !== "final" && !this.#knowsChanges(check)) this.reads.note(check, instance, reads);
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);
     if (this.#tree.memoizeAnswer(this.#rootOf(check, instance, before, after), path, found, end))

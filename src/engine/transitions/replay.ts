@@ -1,5 +1,5 @@
 /** Computes the successors of single states without cached transitions: for traces, liveness and terminal states. */
-import { EVALUATION } from "../evaluation/evaluation-tree.ts";
+import { ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
@@ -53,10 +53,10 @@ export class Replay {
   knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
     const evaluation = this.#actions.evaluate(instance, -1, ids);
     const { rows } = this.#actions.trees;
-    if (rows[evaluation + EVALUATION.error] !== 0) return null;
+    if (rows[evaluation + ROW.error] !== 0) return null;
     const found: Int32Array[] = [];
-    let at = evaluation + EVALUATION.reads + rows[evaluation + EVALUATION.readCount];
-    for (let left = rows[evaluation + EVALUATION.outcomes]; left > 0; left--) {
+    let at = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
+    for (let left = rows[evaluation + ROW.outcomes]; left > 0; left--) {
       const end = at + 2 + 2 * rows[at + 1];
       const to = this.applyTo(rows.subarray(at + 2, end), ids);
       if (to !== null) found.push(to);
@@ -81,10 +81,9 @@ export class Replay {
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
     for (let n = 0; n < steps.length; n += 2) {
-      const slot = steps[n];
-      const result = this.#applyStep(steps[n + 1], to[slot]);
+      const result = this.#applyStep(steps[n + 1], to[steps[n]]);
       if (result < 0) return null;
-      to[slot] = result;
+      to[steps[n]] = result;
     }
     this.#ignored.settle(to);
     return to;
@@ -110,9 +109,9 @@ export class Replay {
       for (const message of this.#actions.messagesFor(instance, ids)) {
         const evaluation = this.#actions.evaluate(instance, message, ids);
         const { rows } = this.#actions.trees;
-        if (rows[evaluation + EVALUATION.boundsHit] !== 0) return "bounds";
-        let next = evaluation + EVALUATION.reads + rows[evaluation + EVALUATION.readCount];
-        for (let n = rows[evaluation + EVALUATION.outcomes]; n > 0; n--) {
+        if (rows[evaluation + ROW.boundsHit] !== 0) return "bounds";
+        let next = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
+        for (let n = rows[evaluation + ROW.outcomes]; n > 0; n--) {
           const stepsEnd = next + 2 + 2 * rows[next + 1];
           const short = this.#budgetsShort(rows, next + 2, stepsEnd, ids);
           if (short === "bounds") return short;
@@ -141,6 +140,7 @@ export class Replay {
 
   /** Returns which budgets block an otherwise possible outcome: "faults" if any of them is a fault budget. */
   #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
+    const { model, parts, isBudget } = this.#actions;
     const to = this.#after;
     let short: Limit = "nothing";
     let mayRefuse = false;
@@ -148,19 +148,18 @@ export class Replay {
     for (let n = start; n < end; n += 2) {
       const slot = rows[n];
       const code = rows[n + 1];
-      if (this.#actions.isBudget[slot] === 0) {
-        mayRefuse ||= code >= 0 && this.#actions.parts.operations.mayRefuse(code);
+      if (isBudget[slot] === 0) {
+        mayRefuse ||= code >= 0 && parts.operations.mayRefuse(code);
         continue;
       }
-      const result = this.#actions.parts.operations.apply(code, to[slot]);
+      const result = parts.operations.apply(code, to[slot]);
       if (result >= 0) to[slot] = result;
-      else if (short !== "faults")
-        short = this.#actions.model.variables[this.#actions.parts.kindAt[slot]].fault ? "faults" : "bounds";
+      else if (short !== "faults") short = model.variables[parts.kindAt[slot]].fault ? "faults" : "bounds";
     }
     if (short === "nothing" || !mayRefuse) return short;
     for (let n = start; n < end; n += 2) {
       const slot = rows[n];
-      if (this.#actions.isBudget[slot] === 1) continue;
+      if (isBudget[slot] === 1) continue;
       const result = this.#applyStep(rows[n + 1], to[slot]);
       if (result === NOT_POSSIBLE) return "nothing";
       to[slot] = result;

@@ -14,7 +14,7 @@
 
 import type { Model } from "../../spec/model/model.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
-import { EVALUATION, type EvaluationTree } from "../evaluation/evaluation-tree.ts";
+import { type EvaluationTree, ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
@@ -291,25 +291,25 @@ export class Transitions extends ActionEvaluations {
   #addEvaluation(group: ActionGroup, instance: Instance, evaluation: number, ids: Int32Array): void {
     const words = this.#words;
     const { rows } = this.trees;
-    let at = evaluation + EVALUATION.reads;
-    const readsEnd = at + rows[evaluation + EVALUATION.readCount];
+    let at = evaluation + ROW.reads;
+    const readsEnd = at + rows[evaluation + ROW.readCount];
     // Whether an outcome is possible also depends on the parts that it changes.
-    if (rows[evaluation + EVALUATION.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
+    if (rows[evaluation + ROW.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
       this.#noteOnlyRead((rows[read] & (BEYOND - 1)) % this.#slotCount);
-    if (rows[evaluation + EVALUATION.knownAt] !== this.#groupVersion + 1) {
+    if (rows[evaluation + ROW.knownAt] !== this.#groupVersion + 1) {
       while (at < readsEnd && this.groups.isKnown(group, rows[at])) at++;
       // Every worker writes the same word here.
-      if (at === readsEnd) rows[evaluation + EVALUATION.knownAt] = this.#groupVersion + 1;
+      if (at === readsEnd) rows[evaluation + ROW.knownAt] = this.#groupVersion + 1;
       else this.#noteIncomplete();
     }
-    words[ENTRY_BOUNDS_HIT] |= rows[evaluation + EVALUATION.boundsHit];
-    if (rows[evaluation + EVALUATION.error] === 1) {
+    words[ENTRY_BOUNDS_HIT] |= rows[evaluation + ROW.boundsHit];
+    if (rows[evaluation + ROW.error] === 1) {
       this.#writeWithoutSuccessor(instance.action.ordinal | ERROR_FLAG, []);
       return;
     }
     at = readsEnd;
-    for (let n = rows[evaluation + EVALUATION.outcomes]; n > 0; n--) {
+    for (let n = rows[evaluation + ROW.outcomes]; n > 0; n--) {
       const stepsEnd = at + 2 + 2 * rows[at + 1];
       this.#addEffect(group, instance, rows, at, stepsEnd, ids);
       at = stepsEnd;
