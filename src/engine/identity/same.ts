@@ -40,8 +40,8 @@ export function haveSameContent(a: unknown, b: unknown): boolean {
 }
 
 /**
- * Whether two values have the same content: `same(me.accepted, NONE)`. Use it in place of `===` for records, collections and
- * value objects. It reads only the fields that it needs, and records of different types are never the same.
+ * Whether two values have the same content: `same(me.accepted, NONE)`. Use it in place of `===` for records,
+ * collections and value objects. It reads only the fields that it needs. Records of different types are never the same.
  */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
