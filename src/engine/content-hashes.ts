@@ -6,7 +6,7 @@
  */
 import type { Engine } from "./engine.ts";
 import { PartHashes } from "./parts/part-hashes.ts";
-import { avalanche } from "./parts/part-store.ts";
+import { avalanche } from "./parts/words.ts";
 import type { StateTable } from "./state-table.ts";
 
 const SLOT_BITS = 16;

@@ -14,7 +14,8 @@ import type { SearchOptions } from "../../search/result.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { LevelTables } from "./level-tables.ts";
+import type { Counted } from "./counts.ts";
+import { type Found, LevelTables } from "./level-tables.ts";
 
 /** The maximum number of states to expand before their successors are emitted. */
 const STATES_MAX = 2 ** 17;

@@ -5,8 +5,10 @@
 import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { PartHashes } from "../../engine/parts/part-hashes.ts";
-import { avalanche, CapacityError, PartStore } from "../../engine/parts/part-store.ts";
+import { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { Findings } from "../../engine/properties/findings.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { reserve } from "../../search/reserve.ts";
@@ -87,7 +89,7 @@ export class LevelTables {
       control[CONTROL.layoutOverflow] = 0;
       if (growBits(model, transitions.bits, transitions.bitsUsed, (kind) => parts.countOf(kind))) {
         control[CONTROL.layoutVersion]++;
-        transitions.reset();
+        transitions.entries.reset();
       }
     }
     this.engine.refresh();

@@ -3,7 +3,7 @@
  * then removes all known states. States are compared by content, not by hash, so the result is exact. Parts that occur
  * only in known states are not stored.
  */
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { encodeBlock, keyOf, type PartContent, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 10;

@@ -1,6 +1,6 @@
 /** Runs functions of a spec on a state that need not be reachable, while a search goes on. */
 
-import { CapacityError } from "../parts/part-store.ts";
+import { CapacityError } from "../parts/capacity-error.ts";
 import { supposing } from "./evaluate-spec.ts";
 
 /** As `supposing`; but that there is no more room for values says nothing of the spec, and ends the search. */

@@ -1,26 +1,20 @@
 /**
- * Calls of a spec's functions: actions with their computed ranges, initial states, questions (properties, premises,
- * constraints, final tests) and functions that append to a history. They are called nowhere else, so a run means the
- * same to the search and to the stepper.
+ * The only place that calls a spec's functions: actions and their computed ranges, initializers, questions (properties,
+ * premises, constraints, final tests) and history appends. So the search and the stepper evaluate a spec alike.
  *
- * A call computes all that the function returns, closes the states that it was given, and refuses a result that is no
- * outcome or no answer. If the spec broke a rule (see errors.ts), that is thrown even if a `try` in the spec caught it.
- * An error that the function throws itself is part of the result.
- *
- * This file knows values and operations on them. It knows neither ids of parts nor remembered results.
+ * A call forces lazy results, closes the states that the function was given, and refuses a result of the wrong type. A
+ * spec error (errors.ts) is thrown even if a `try` in the spec caught it. Any other error is part of the result. This
+ * file works on values: it knows neither part ids nor memoization.
  */
 import { is } from "immutable";
-import { callSite, type SourceLocation } from "../../spec/call-site.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import {
   AssertionFailure,
   EvaluationError,
   messageOf,
   RuleError,
   SpecError,
-  takeFailedAssertion,
   takeSpecError,
-  UnsupportedError,
-  withoutHooks,
 } from "../../spec/errors.ts";
 import type {
   IgnoreDefinition,
@@ -30,189 +24,40 @@ import type {
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
-import { Disabled, type OperationCode, type StateVariable } from "../../spec/state/state-variable.ts";
+import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
-import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf } from "../../spec/values/value.ts";
-import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
-import { haveSameContent } from "../identity/same.ts";
-import {
-  type Calls,
-  type Made,
-  placeThrownAway,
-  placeUndefined,
-  type RunOutcome,
-  type Store,
-  storeAll,
-} from "./error-places.ts";
+import { call, evaluate, evaluateValue, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
+import { type Calls, checked, type Made, type RunOutcome, type Store } from "./error-places.ts";
 import type { Instance } from "./instances.ts";
-import { type ObservedParts, ObservedSource, type PartAt, type Recorder } from "./observe.ts";
+import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
+import { asAnswer, forced, isSeveral } from "./returned.ts";
 
-/** The parts of a state, as values; or so that one field can be read without the rest (see observe.ts). */
-export type PartSource = PartAt | ObservedParts;
-
-/** A function of the spec that answers true or false. */
+/** A function of the spec that returns true or false. */
 export type Question =
   | { readonly kind: PropertyKind | "premise"; readonly of: PropertyDefinition }
   | { readonly kind: "constraint" | "final"; readonly of: PredicateDefinition };
 
-export type FunctionKind = "action" | "initial" | "history" | "change" | "ignore" | Question["kind"];
-
-/**
- * Called when a function of the spec begins to run, with its kind and the name that it was declared by, and when it
- * ends. So the search can name a function that does not return.
- */
-export interface CallWatcher {
-  readonly begins: (kind: FunctionKind, name: string) => void;
-  readonly ends: () => void;
-}
-
-let watcher: CallWatcher | null = null;
-
-/** Sets the watcher for all further calls in this thread; null for none. */
-export function watchCalls(next: CallWatcher | null): void {
-  watcher = next;
-}
-
-let hasReadOrder = false;
-
-/**
- * Whether the spec's function that ended last in this thread went through an unordered collection in the order that it
- * happened to have (see spec/values/order-reads.ts).
- */
-export function readsOrder(): boolean {
-  return hasReadOrder;
-}
-
-let callCount = 0;
-let traversingCallCount = 0;
-
-/** Calls `run`. `isFreeOfOrder`: it called functions of the spec, and none of them went through a Set or Map. */
-export function watchingOrder<T>(run: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
-  const [calls, traversingCalls] = [callCount, traversingCallCount];
-  const made = run();
-  return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
-}
-
-class Thrown {
-  readonly error: Error;
-  constructor(thrown: unknown) {
-    this.error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
-  }
-}
-
-function call<T>(
-  kind: FunctionKind,
-  name: string,
-  sources: readonly ObservedSource[],
-  run: () => T,
-): T | Thrown {
-  takeSpecError();
-  takeOrderRead();
-  takeFailedAssertion();
-  let made: T | Thrown;
-  const traversalsBefore = traversals();
-  watcher?.begins(kind, name);
-  try {
-    made = run();
-  } catch (thrown) {
-    made = new Thrown(thrown);
-  }
-  hasReadOrder = takeOrderRead();
-  callCount++;
-  if (traversals() !== traversalsBefore) traversingCallCount++;
-  watcher?.ends();
-  const failed = takeFailedAssertion();
-  // A false assertion counts even if a `try` in the spec caught it.
-  if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
-  for (const source of sources) source.close();
-  const broken = takeSpecError();
-  if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
-  if (broken !== null) throw new RuleError(`${nameOf(kind, name)} ${broken.message}`, name, callSite(broken));
-  return made;
-}
-
-/** Evaluates a function so that the result does not depend on the identity of values (see identity/comparisons.ts). */
-function evaluate<T>(
-  kind: FunctionKind,
-  name: string,
-  states: readonly PartSource[],
-  { attempt, agree, drop }: Pick<Evaluation<T>, "attempt" | "agree" | "drop">,
-): T {
-  let readsOrder = false;
-  const made = unambiguous({
-    attempt(copies) {
-      const one = attempt(copies);
-      // An attempt on shared objects is either the only one, or dropped. What it read counts in both cases.
-      readsOrder ||= hasReadOrder;
-      return one;
-    },
-    agree,
-    drop,
-    canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
-    refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
-  });
-  hasReadOrder = readsOrder;
-  return made;
-}
-
-/** The same for a function that returns a value or an answer. */
-function evaluateValue<T>(
-  kind: FunctionKind,
-  name: string,
-  states: readonly PartSource[],
-  attempt: (copies: Copies | null) => T | Thrown,
-): T | Thrown {
-  return evaluate(kind, name, states, { attempt, agree: areSameValues, drop: ignore });
-}
-
-function areSameValues(one: unknown, other: unknown): boolean {
-  if (one instanceof Thrown && other instanceof Thrown) return one.error.message === other.error.message;
-  if (one instanceof Disabled && other instanceof Disabled) return true;
-  return haveSameContent(one, other);
-}
-
-function ignore(): void {}
-
 const dropMade = ({ source }: Made): void => source.drop();
 
-/** Calls a function for plain-runs.ts. Returns null if it threw, or if its result may depend on the order of ids. */
-export function plainly<T>(kind: FunctionKind, name: string, run: () => T): T | null {
-  const made = call(kind, name, [], run);
-  return made instanceof Thrown || (hasReadOrder && kind !== "initial") ? null : made;
+/** Calls a function for plain-evaluations.ts. Returns null if it threw or may depend on the order of ids. */
+export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
+  const made = call(kind, name, [], body);
+  return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
 }
 
-/** Returns the state that a function is given within `plainly`. */
+/** Returns the state to pass to a function inside `plainly`. */
 export function stateOver(source: Source): State {
   return new State(source);
 }
 
-function nameOf(kind: FunctionKind, name: string): string {
-  switch (kind) {
-    case "initial":
-      return "initial state:";
-    case "history":
-      return `history ${name}: append`;
-    case "change":
-      return `change of ${name}:`;
-    case "ignore":
-      return `ignore(${name})`;
-    case "action":
-    case "final":
-      return `${kind} ${name}:`;
-    default:
-      return `${name}:`;
-  }
-}
-
 /**
- * Stores a value that the spec made, or makes it canonical. If it cannot be part of a state, the error begins with the
- * place that the value is from: `action Fill: box`.
+ * Calls `store`, which encodes a value that the spec made. If the value cannot be part of a state, the error message is
+ * prefixed with its origin, as in `action Fill: box`.
  */
 export function storing<T>(
   from: () => string,
@@ -229,48 +74,38 @@ export function storing<T>(
   }
 }
 
-/**
- * Returns the rule that a spec broke while it was loaded, or null. It is returned once, even if a `try` in the spec
- * caught it.
- */
+/** Returns and clears the spec error raised during loading, even if a `try` in the spec caught it; or null. */
 export function specErrorWhileLoading(): RuleError | null {
   return takeSpecError();
 }
 
-// --- actions -------------------------------------------------------------------------------------------------
-
-export interface ActionRun<Stored = RunOutcome> {
-  /** In the order in which the action returns them; none if it threw. */
+export interface ActionResult<Stored = RunOutcome> {
+  /** In the order in which the action returned them. Empty if the action threw. */
   readonly outcomes: readonly Stored[];
   readonly boundsHit: readonly Bound[];
   /** The arguments for which a bound was hit. */
   readonly bounded: readonly unknown[];
   /** Whether a computed range hit a bound, so that arguments may be missing. */
   readonly isRangeBounded: boolean;
-  /** The error that the action threw, or null. */
   readonly error: Error | null;
   /** The argument of the last call of the action. */
   readonly argument: unknown;
-  /** See `readsOrder`. */
+  /** Whether the action depended on the order of an unordered collection. */
   readonly readsOrder: boolean;
-  /**
-   * Whether the action looks into the network for the message that it handles, and would do something else if the
-   * message were still there.
-   */
+  /** Whether the action looks for its own message in the network, and would act differently if it were there. */
   readonly missesMessage: boolean;
 }
 
-/** Runs an action for all values of its computed ranges, or for one message if it receives any (see `messagesFor`). */
+/** Evaluates an action for all values of its computed ranges or, if it is a delivery, for one message. */
 export function runAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder?: Recorder | null,
-): ActionRun;
+): ActionResult;
 /**
- * The same, with `store` called on each outcome while the state can still be read. Callers that observe an action by
- * fields need it: a record that was given to the action may be part of another value now, and is read when that is
- * stored.
+ * Also calls `store` on each outcome while the state can still be read. Callers that observe fields need this: an
+ * outcome may contain the proxy of a record, and storing the outcome reads that proxy.
  */
 export function runAction<Stored>(
   instance: Instance,
@@ -278,34 +113,26 @@ export function runAction<Stored>(
   parts: PartSource,
   recorder: Recorder | null,
   store: Store<Stored>,
-): ActionRun<Stored>;
+): ActionResult<Stored>;
 export function runAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null = null,
   store: Store<unknown> = (outcome) => outcome,
-): ActionRun<unknown> {
-  const run = (calls: Calls | null) =>
+): ActionResult<unknown> {
+  const attemptWith = (calls: Calls | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
-  const made = run(null);
+  const made = attemptWith(null);
   const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
-  const outcomes = error === null ? checked("action", instance.action.name, made, store, run) : [];
+  const outcomes = error === null ? checked("action", instance.action.name, made, store, attemptWith) : [];
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
-  return {
-    outcomes,
-    boundsHit: source.boundsHit,
-    bounded,
-    isRangeBounded,
-    error,
-    argument,
-    readsOrder,
-    missesMessage,
-  };
+  const { boundsHit } = source;
+  return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder, missesMessage };
 }
 
-/** Whether a delivery does something else if the message stays in the network. */
+/** Whether a delivery acts differently if its message stays in the network. */
 function needsMessage(instance: Instance, message: unknown, parts: PartSource): boolean {
   const { action } = instance;
   const keeping = { ...instance, action: { ...action, receive: { ...action.receive!, keep: true } } };
@@ -317,7 +144,7 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
     }),
   );
   if (taken == null || kept == null) return false;
-  // The first operation of each takes the message out.
+  // The first operation of each outcome in `taken` removes the message.
   return (
     taken.length !== kept.length || taken.some((operations, at) => !areSame(operations.slice(1), kept[at]))
   );
@@ -333,8 +160,7 @@ function areSame(some: readonly Operation[], others: readonly Operation[]): bool
   );
 }
 
-/** The result of one run of an action. */
-interface Performed extends Made, Pick<ActionRun, "bounded" | "isRangeBounded" | "readsOrder"> {
+interface Performed extends Made, Pick<ActionResult, "bounded" | "isRangeBounded" | "readsOrder"> {
   readonly source: ObservedSource;
   readonly error: Error | null;
   readonly argument: unknown;
@@ -360,7 +186,7 @@ function perform(
         : one.error?.message === other.error?.message,
     drop: dropMade,
   });
-  return made.readsOrder === hasReadOrder ? made : { ...made, readsOrder: hasReadOrder };
+  return made.readsOrder === readsOrder() ? made : { ...made, readsOrder: readsOrder() };
 }
 
 function performOnce(
@@ -392,40 +218,12 @@ function performOnce(
     }
   });
   const error = made instanceof Thrown ? made.error : null;
-  return { source, outcomes, error, argument, bounded, isRangeBounded, readsOrder: hasReadOrder };
+  return { source, outcomes, error, argument, bounded, isRangeBounded, readsOrder: readsOrder() };
 }
 
 /**
- * Stores the outcomes of a function that made states. Throws if it threw a state away, or set a variable to `undefined`
- * by accident.
- */
-function checked<Stored>(
-  kind: FunctionKind,
-  name: string,
-  made: Made,
-  store: Store<Stored>,
-  again: (calls: Calls) => Made,
-): Stored[] {
-  const place = placeThrownAway(made);
-  if (place !== null)
-    throw new RuleError(
-      `${nameOf(kind, name)} makes a state and throws it away; states do not change, so return the new one or continue with it`,
-      name,
-      place,
-    );
-  const unset = placeUndefined(made, again);
-  if (unset !== null)
-    throw new RuleError(
-      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which it never starts as; did a function forget return? For no value use null`,
-      name,
-      unset.place,
-    );
-  return storeAll(made, store, again);
-}
-
-/**
- * Returns all bindings of an instance in a state: the static ones, with each combination of members of computed ranges.
- * An instance for a bucket ranges over one `entry` of it.
+ * Returns the static bindings of an instance, extended with each combination of members of its computed ranges. The
+ * instance of a bucket ranges over only one `entry` of that bucket.
  */
 function computedBindings(
   { action, bound }: Instance,
@@ -447,7 +245,7 @@ function computedBindings(
   return rows;
 }
 
-/** Returns the state that an action is given. A message that it receives has left the network. */
+/** Returns the state to pass to an action. A received message has already left the network in that state. */
 function stateFor({ action, slot }: Instance, message: unknown, source: ObservedSource): State {
   const { receive } = action;
   if (receive === null || receive.keep) return new State(source);
@@ -455,36 +253,10 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
   return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
 }
 
-/** Returns the states that an action or initializer returned. A generator runs to its end here. */
-function forced(outcome: Outcome, source: ObservedSource): State[] {
-  if (outcome === null || outcome === undefined || outcome === false) return [];
-  if (outcome instanceof State) {
-    if (State.sourceOfReturned(outcome) === source) return [outcome];
-    throw new RuleError("returned a state of another run; keep no states between runs");
-  }
-  if (!isSeveral(outcome)) {
-    const what =
-      typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : `a ${typeof outcome}`;
-    throw new RuleError(`returned ${what}; an action returns the states it leads to, or nothing`);
-  }
-  const states: State[] = [];
-  for (const one of Unordered.itemsOf(outcome)) for (const state of forced(one, source)) states.push(state);
-  return states;
-}
-
-function isSeveral<T>(given: unknown): given is Iterable<T> | Unordered<T> {
-  return (
-    given instanceof Unordered || (typeof given === "object" && given !== null && Symbol.iterator in given)
-  );
-}
-
-/**
- * Runs functions of a spec on a state that need not be reachable. If they throw or break a rule there, that says
- * nothing about the spec, and the result is null.
- */
-export function supposing<T>(run: () => T): T | null {
+/** Evaluates spec functions on a state that may be unreachable, where an error proves nothing. Null on error. */
+export function supposing<T>(body: () => T): T | null {
   try {
-    return run();
+    return body();
   } catch {
     return null;
   } finally {
@@ -492,16 +264,14 @@ export function supposing<T>(run: () => T): T | null {
   }
 }
 
-/** Runs a range of an action on parts that stand for any state. Null if it throws, breaks a rule or hits a bound. */
+/** Evaluates an action's range on placeholder parts. Returns null if it throws or hits a bound. */
 export function supposedRange<T>(action: string, partAt: PartAt, range: (state: State) => T): T | null {
   const source = new ObservedSource(partAt, null, false);
   const made = supposing(() => call("action", action, [source], () => range(new State(source))));
   return made instanceof Thrown || source.boundsHit.length > 0 ? null : made;
 }
 
-// --- initial states ------------------------------------------------------------------------------------------
-
-/** Returns the part at a location before `m.initial` changes it. */
+/** Returns the value of a slot before `m.initial` changes it. */
 export function initialPart(variable: StateVariable, slot: number): unknown {
   const made = evaluateValue("initial", variable.name, [], () =>
     call("initial", variable.name, [], () => variable.initial(variable.ownerIds(slot))),
@@ -509,7 +279,7 @@ export function initialPart(variable: StateVariable, slot: number): unknown {
   return made instanceof Thrown ? throwInitial(made.error) : made;
 }
 
-/** Runs a function given to `m.initial` on a state. Returns what `store` returns for each state that it makes. */
+/** Evaluates a function given to `m.initial`. Returns the result of `store` for each state that it returns. */
 export function runInitializer<Stored>(
   make: (state: State) => Outcome,
   partAt: PartAt,
@@ -526,14 +296,14 @@ export function runInitializer<Stored>(
       outcomes: operations.map((each) => ({ operations: each, fault: null, argument: null })),
     };
   };
-  const run = (calls: Calls | null): Made =>
+  const attemptWith = (calls: Calls | null): Made =>
     evaluate("initial", "m.initial", [partAt], {
       attempt: (copies) => attempt(calls, copies),
       agree: haveSameOutcomes,
       drop: dropMade,
     });
-  const made = run(null);
-  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), run);
+  const made = attemptWith(null);
+  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), attemptWith);
   made.source.close();
   return stored;
 }
@@ -543,20 +313,12 @@ function throwInitial(error: Error): never {
   throw new EvaluationError("action", `initial state: ${error.message}`, error);
 }
 
-/**
- * Returns the error for an operation that is refused in an initial state. In an action a refused operation is no error:
- * the successor does not exist.
- */
+/** Returns the error for a refused operation in an initial state. In an action, a refusal only disables the step. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
   return new RuleError(`initial state: ${kind.describe(slot)} refuses ${code}`);
 }
 
-// --- questions -----------------------------------------------------------------------------------------------
-
-/**
- * Returns the answer to a question about a state or, for a step property, about a step; or the error that the function
- * threw.
- */
+/** Evaluates a question on a state, or a step property on a step. Returns the answer or the thrown error. */
 export function ask(
   question: Question,
   bound: Record<string, unknown>,
@@ -593,38 +355,19 @@ function answerOf(
   }
 }
 
-/**
- * Answers a question that a user asks about a state, on the view of it that a property gets. Errors are thrown.
- * Functions of the spec are not called this way.
- */
+/** Evaluates a user's query, not a spec function, on the StateView that a property gets. Errors are thrown. */
 export function look<T>(parts: PartSource, question: (state: StateView) => T): T {
   const source = new ObservedSource(parts, null, true);
   try {
     return withNames(true, () => question(new State(source)));
   } finally {
     source.close();
-    // If the user's question breaks a rule, that says nothing about the spec.
+    // A spec error that the user's query caused must not be blamed on the spec.
     takeSpecError();
   }
 }
 
-/**
- * Returns the answer if it is true or false, else throws: an object or a promise must not count as true, nor a missing
- * answer as false.
- */
-function asAnswer(given: unknown): boolean {
-  if (typeof given === "boolean") return given;
-  throw new RuleError(`gave ${describe(given)}, not true or false`);
-}
-
-function describe(given: unknown): string {
-  if (given === undefined) return "nothing";
-  if (given === null) return "null";
-  if (given instanceof Promise) return "a promise";
-  return typeof given === "object" ? "an object" : `a ${typeof given}`;
-}
-
-/** Whether a node ignores a message from now on, by one of the rules. `slot`: of the node's variable. */
+/** Whether any of the rules makes a node ignore a message. `slot`: the slot of the node's variable. */
 export function ignores(
   rules: readonly IgnoreDefinition[],
   message: unknown,
@@ -645,7 +388,7 @@ export function ignores(
   throw new EvaluationError("action", `ignore(${name}) threw: ${answer.error.message}`, answer.error);
 }
 
-/** Whether a `final` test of the spec accepts a state without successors as an end. */
+/** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
 export function isFinal(model: Model, partAt: PartAt): boolean {
   return model.finals.some((of) => {
     const answer = ask({ kind: "final", of }, {}, partAt);
@@ -659,9 +402,7 @@ export function finalThrew(name: string, error: Error): EvaluationError {
   return new EvaluationError("property", `final ${name} threw: ${error.message}`, error);
 }
 
-// --- operations ----------------------------------------------------------------------------------------------
-
-/** Applies an operation to a part, both as values. Returns the new part, or Disabled. */
+/** Applies an operation to the value of a part. Returns the new value, or Disabled. */
 export function applied(
   variable: StateVariable,
   part: unknown,

@@ -1,28 +1,27 @@
 /**
- * The meaning of `a === b` for two records, collections or value objects in a function of a spec.
+ * Defines `a === b` for two records, collections or value objects inside a spec function.
  *
- * It may mean "equal" or "the same place", and a state keeps no identity. So the answer is false if the contents differ, and
- * true if the two are known to be one value. Otherwise it is ambiguous: the function is evaluated with both answers, and is
- * refused unless the result is the same.
+ * The author may mean "equal" or "the same place", and a state keeps no identity. The answer is false if the contents
+ * differ, and true if both are known to be one value. Otherwise it is ambiguous: the function is evaluated with both
+ * answers, and is refused unless the results agree. Outside of evaluations, `===` keeps its JavaScript meaning.
  *
- * The first attempt at an evaluation uses the engine's shared objects, and ends the matter if it compares no equal values.
- * Otherwise its result is dropped, and further attempts use copies (copies.ts), one attempt for each sequence of answers. So
- * nothing depends on which objects a worker shares. Outside of evaluations, `===` is JavaScript's.
+ * The first attempt uses the engine's shared objects, and is final if it compares no equal values. Otherwise each
+ * sequence of answers gets an attempt on copies (copies.ts), so no result depends on which objects a worker shares.
  */
 import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
 import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { requirePatches } from "../../spec/patch-hooks.ts";
-import { viewOf } from "../evaluation/record-view.ts";
+import { proxyOf } from "../evaluation/record-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
-/** An evaluation is refused if its ambiguous comparisons need more attempts, or if one attempt has more of them. */
+/** An evaluation is refused if it needs more attempts, or if one attempt has more ambiguous comparisons. */
 const ATTEMPTS_MAX = 1024;
 const CHOICES_MAX = 200;
 
-/** An ambiguous comparison, and the answer that the attempt gives it. The error has the stack of the call. */
+/** An ambiguous comparison: the answer that the attempt gives, and an Error that holds the call stack. */
 interface Choice {
   readonly answer: boolean;
   readonly stack: Error;
@@ -33,25 +32,25 @@ export class Attempt {
   readonly copies: Copies | null;
   /** Set by the first attempt if its result may depend on identity. */
   cause: Error | null = null;
-  /** Whether it has compared equal values at all, and whether any two of them were different objects. */
+  /** Whether the attempt has compared equal values, and whether any such pair were two different objects. */
   hasCompared = false;
   hasComparedCopies = false;
   readonly choices: Choice[];
   #used = 0;
   #answers: Map<object, Map<object, boolean>> | null = null;
 
-  /** `choices`: the first answers; all later ones are true. */
+  /** `choices`: the answers to the first ambiguous comparisons. All later answers are true. */
   constructor(copies: Copies | null, choices: Choice[]) {
     this.copies = copies;
     this.choices = choices;
   }
 
-  /** False if a comparison of the attempt before did not come again, because the spec has cached its answer. */
+  /** False if a comparison of the previous attempt did not recur, because the spec has cached its answer. */
   get hasUsedAll(): boolean {
     return this.#used === this.choices.length;
   }
 
-  /** Returns the answer for two equal values, the same one whenever the attempt compares them. */
+  /** Returns the answer for two equal values. The same pair gets the same answer throughout the attempt. */
   choose(a: object, b: object): boolean {
     this.#answers ??= new Map();
     const known = this.#answers.get(a)?.get(b) ?? this.#answers.get(b)?.get(a);
@@ -80,25 +79,25 @@ function requireCopies(): void {
   if (current !== null && current.copies === null) current.cause ??= new Error();
 }
 
-// Whether `update` adds a key depends on identity inside the library.
+// Whether Immutable's `update` adds a key depends on an identity comparison inside the library.
 watchEqualDefaults(requireCopies);
 
-/** Whether an object has no identity in an evaluation. A collection inside `withMutations` changes, so it has one. */
+/** Whether an object is an immutable value without identity. A collection inside `withMutations` is not. */
 export function isValue(value: unknown): value is object {
   if (!isCompound(value)) return false;
-  if (viewOf(value) !== undefined || !isImmutable(value)) return true;
-  // A prototype has the marks of its instances.
+  if (proxyOf(value) !== undefined || !isImmutable(value)) return true;
+  // Exclude prototypes, which pass the same type tests as their instances.
   return (
     (value as { readonly __ownerID?: object }).__ownerID === undefined && !Object.hasOwn(value, "constructor")
   );
 }
 
-/** Returns the answer to `a === b`. `isMoot`: whether the caller would continue alike after both answers. */
+/** Returns the answer to `a === b`. `isMoot`: whether the caller would behave the same after either answer. */
 export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boolean {
   const attempt = current;
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
-  if (isUpdatedView(a, b) || isUpdatedView(b, a)) return true;
+  if (isUpdatedProxy(a, b) || isUpdatedProxy(b, a)) return true;
   attempt.hasCompared = true;
   attempt.hasComparedCopies ||= a !== b;
   if (attempt.copies !== null)
@@ -107,29 +106,28 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   return true;
 }
 
-/** A view belongs to one place, so this needs no copies. */
-function isUpdatedView(value: object, original: object): boolean {
-  for (let view = viewOf(value); view !== undefined; view = viewOf(view.parent))
-    if (view.record === original) return true;
+/** Whether `value` is an update of the proxy `original`. A proxy belongs to one slot, so no copies are needed. */
+function isUpdatedProxy(value: object, original: object): boolean {
+  for (let proxy = proxyOf(value); proxy !== undefined; proxy = proxyOf(proxy.parent))
+    if (proxy.record === original) return true;
   return false;
 }
 
 export interface Evaluation<T> {
   /** Calls the function once, on the given copies if there are any. */
   readonly attempt: (copies: Copies | null) => T;
-  /** Whether two results mean the same. */
   readonly agree: (one: T, other: T) => boolean;
   /** Releases a result that is not returned. */
   readonly drop: (result: T) => void;
   /** False if the state cannot be copied, because its variables are split. */
   readonly canCopy: boolean;
-  /** Returns the error that names the function. */
+  /** Builds the error that refuses the function. */
   readonly refusal: (message: string, stack: Error) => Error;
 }
 
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
 export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
-  const run = (one: Attempt): T => {
+  const perform = (one: Attempt): T => {
     const outer = current;
     current = one;
     try {
@@ -139,13 +137,13 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     }
   };
   const first = new Attempt(null, []);
-  const shared = run(first);
+  const shared = perform(first);
   if (first.cause === null) return shared;
   drop(shared);
   if (!canCopy) throw refusal("depends on the identity of two equal values; use same(a, b)", first.cause);
   requirePatches().watchUpdates();
   let last = new Attempt(new Copies(), []);
-  const result = run(last);
+  const result = perform(last);
   if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
   for (let count = 1; ; count++) {
     const at = last.choices.findLastIndex(({ answer }) => answer);
@@ -153,13 +151,13 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     const { stack } = last.choices[at];
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
     last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
-    const other = run(last);
+    const other = perform(last);
     if (!last.hasUsedAll || !agree(result, other)) throw refusal(AMBIGUOUS, stack);
     drop(other);
   }
 }
 
-/** Returns the `refusal` of a function. `name`: how messages name it. */
+/** Builds an `Evaluation.refusal`. `name`: the function as messages name it. */
 export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
   return new RuleError(`${name} ${message}`, culprit, callSite(stack));
 }

@@ -1,7 +1,7 @@
 /** The audit's adapter for an evaluation of a property, a premise, a constraint or a final-state test. */
 
 import type { Read } from "../../engine/evaluation/observe.ts";
-import { avalanche } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { CheckAnswer, CheckRun } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { IMPURITY } from "../../spec/errors.ts";

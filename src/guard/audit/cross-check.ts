@@ -12,7 +12,8 @@
 
 import { ContentHashes } from "../../engine/content-hashes.ts";
 import type { Engine } from "../../engine/engine.ts";
-import { avalanche, CapacityError } from "../../engine/parts/part-store.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";

@@ -23,7 +23,8 @@ import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import { type Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
-import type { Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -131,7 +132,7 @@ export class IgnoredAudit {
     for (let n = 0; n < steps.length; n += 2) {
       const [slot, operation] = [steps[n], steps[n + 1]];
       if (operation < 0 || this.#ignored.receiverAt[slot] < 0 || this.#sentOnce.has(operation)) continue;
-      const message = this.#parts.messageSentOnce(operation);
+      const message = this.#parts.operations.messageSentOnce(operation);
       if (message < 0) continue;
       this.#sentOnce.add(operation);
       this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[slot], message]);

@@ -41,7 +41,7 @@ export function sentOn(
   parts.closeMessages(network.ordinal, swaps);
   const notes = [...parts.notes()].filter(([, kind]) => kind === network.ordinal);
   const isLookedInto = notes.some(([about]) => about === NOTE.network);
-  const sentOnce = parts.messagesSentOnce(network.ordinal);
+  const sentOnce = parts.operations.messagesSentOnce(network.ordinal);
   const sentOnceWithMore = new Set(
     notes.flatMap(([about, , message]) => (about === NOTE.sentOnce ? [message] : [])),
   );

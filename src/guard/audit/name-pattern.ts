@@ -4,7 +4,9 @@
  * It summarizes how each scalarset member occurs in the whole input, so two votes for one node differ from votes for
  * two nodes. Different inputs can still collide, so no result is ever looked up by this hash.
  */
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+
+import type { PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 
 export class NamePattern {

@@ -1,0 +1,97 @@
+/**
+ * The kinds of parts. A kind is a space of ids: every state variable is a kind, under its own ordinal. Further kinds
+ * hold the values of fields, the messages of networks, the events of histories, operations and notes.
+ */
+import type { Model } from "../../spec/model/model.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
+import type { RecordType } from "../../spec/values/record-types.ts";
+
+/**
+ * How the content of a part is stored. `value`: encoded bytes. `fields`: the ids of a shape and of its fields.
+ * `unordered`: pairs (message, count). `ordered`: messages in order. `operation`: slot, code and operand. `changes`:
+ * pairs (position of a field, value).
+ */
+export type Form = "value" | "fields" | "unordered" | "ordered" | "operation" | "changes";
+
+/** The type and the field names of a part's value. */
+export interface Shape {
+  /** Null for value objects and for values without fields. */
+  readonly type: RecordType | null;
+  readonly fields: readonly string[] | null;
+  readonly positions: ReadonlyMap<string, number>;
+}
+
+interface KindForm {
+  readonly form: Form;
+  readonly declared: StateVariable | null;
+  /** The kind of the part's members (fields or messages); -1 if the part has no members. */
+  readonly members: number;
+  /** Signature lists per part: one for each slot that can hold it. A message names its link, so it needs one list. */
+  readonly signatureLists: number;
+}
+
+export interface StoredKind extends KindForm {
+  readonly ordinal: number;
+  /** Caches the ids of objects that this worker decoded, which a spec cannot mutate, and of small primitives. */
+  readonly objects: WeakMap<object, number>;
+  readonly primitives: Map<unknown, number>;
+  /** By id: the offset of the content in the arena; 0 if not cached yet. */
+  starts: Int32Array;
+  /** By shape id. */
+  readonly shapes: (Shape | undefined)[];
+  /** Shape ids, by record type or by array of field names. */
+  readonly shapeIds: WeakMap<object, number>;
+  readonly freeIds: number[];
+}
+
+/** Returns the kinds of a model, and the ordinals of the special kinds. Every worker gets the same ordinals. */
+export function kindsOf(model: Model, hasSymmetry: boolean) {
+  const eventKind = new Int32Array(model.variables.length).fill(-1);
+  const others: KindForm[] = [];
+  const add = (kind: KindForm): number => model.variables.length + others.push(kind) - 1;
+  // Variables with the same owners share one kind for their field values. Each bucket variable has its own kind.
+  const valueKinds = new Map<string, number>();
+  const valuesFor = ({ owners, slotCount, isBucket, ordinal: own }: StateVariable): number => {
+    const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();
+    const known = valueKinds.get(key);
+    if (known !== undefined) return known;
+    const made = add({ form: "value", members: -1, declared: null, signatureLists: slotCount });
+    valueKinds.set(key, made);
+    return made;
+  };
+  const declared = model.variables.map((variable): KindForm => {
+    const { role, rules, slotCount, ordinal } = variable;
+    if (role === "budget")
+      return { form: "value", members: -1, declared: variable, signatureLists: slotCount };
+    if (rules !== null) {
+      const form = rules.order === "fifo" ? "ordered" : "unordered";
+      const members = add({
+        form: "fields",
+        members: valuesFor(variable),
+        declared: null,
+        signatureLists: 1,
+      });
+      return { form, members, declared: variable, signatureLists: 1 };
+    }
+    if (variable.takesEvents)
+      eventKind[ordinal] = add({ form: "value", members: -1, declared: null, signatureLists: 0 });
+    return { form: "fields", members: valuesFor(variable), declared: variable, signatureLists: slotCount };
+  });
+  const operationKind = add({ form: "operation", members: -1, declared: null, signatureLists: 0 });
+  const changesKind = add({ form: "changes", members: -1, declared: null, signatureLists: 0 });
+  const notesKind = add({ form: "changes", members: -1, declared: null, signatureLists: 0 });
+  const kinds = [...declared, ...others].map(
+    (kind, ordinal): StoredKind => ({
+      ...kind,
+      ordinal,
+      signatureLists: hasSymmetry ? kind.signatureLists : 0,
+      objects: new WeakMap(),
+      primitives: new Map(),
+      starts: new Int32Array(1024),
+      shapes: [],
+      shapeIds: new WeakMap(),
+      freeIds: [],
+    }),
+  );
+  return { kinds, eventKind, operationKind, changesKind, notesKind };
+}

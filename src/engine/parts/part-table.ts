@@ -1,0 +1,462 @@
+/**
+ * The shared table of parts: every distinct value of a kind (part-kinds.ts) has a dense id, the same in all workers.
+ * This class handles words only. PartValues extends it with values, and PartStore with symmetry.
+ *
+ * A part is stored once, as a row in a shared arena. A record, mailbox or channel is a list of the ids of its members,
+ * so changing a field or sending a message touches only a few integers. Any other value is stored as its encoding. A
+ * row also caches the part's signatures and renamings, which depend on its content, never on the order of discovery.
+ *
+ * Threads: a worker writes a row, enters it in the directory of its kind, and publishes it by swapping an index slot
+ * from 0 to the row's offset. A worker that loses the swap reuses the id for its next part of that kind.
+ *
+ * The index grows at barriers. Until then, parts that do not fit spill into overflow tables behind the index. Each
+ * overflow table is as large as the index and all earlier overflow tables together.
+ */
+import type { Model } from "../../spec/model/model.ts";
+import { KEY_OF_ENTRY, KEY_POSITION, SIZE_POSITION } from "../split/key-reads.ts";
+import { Memo } from "../store/memo.ts";
+import { headerOf, PART_CHUNK, PART_CHUNKS_MAX, type SharedMemory } from "../store/memory.ts";
+import type { ScalarsetMembers } from "../symmetry/permutation.ts";
+import { CapacityError } from "./capacity-error.ts";
+import { Codec } from "./codec.ts";
+import { kindsOf, type StoredKind } from "./part-kinds.ts";
+import { Probe } from "./probe.ts";
+import { avalanche, equalWords, hashWords, withRoomFor } from "./words.ts";
+
+/** Header: arena words used, index slots, index entries, and the end of the last overflow table in use (or 0). */
+const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
+
+/** Word offsets in a part's row. The signatures are followed by the renamings, then by the content. */
+export const ROW = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, signatures: 6 } as const;
+
+/** As a kind, marks a row that lost the race to another worker. As a length in a checkpoint, marks an unused id. */
+export const UNUSED = -1;
+
+/** If there are at most this many permutations, a part's row caches its renamings. Otherwise a shared memo does. */
+const DENSE_ORDER_MAX = 24;
+
+const WHOLE_PART = -1;
+
+export class PartTable {
+  readonly codec: Codec;
+  readonly names: ScalarsetMembers;
+  /** By slot: the ordinal of its state variable, which is also its kind. */
+  readonly kindAt: Int32Array;
+  readonly memory: SharedMemory;
+  readonly kinds: readonly StoredKind[];
+  readonly operationKind: number;
+  readonly changesKind: number;
+  readonly notesKind: number;
+  /** By kind of a history: the kind of its events. */
+  readonly eventKind: Int32Array;
+  protected readonly denseOrder: number;
+  protected readonly renames: Memo;
+  readonly #header: Int32Array;
+  protected readonly listWords: number;
+  #indexMask = 0;
+  #arenaNext = 0;
+  #arenaEnd = 0;
+  #bytes = new Uint8Array(4096);
+  #contentWords = new Int32Array(this.#bytes.buffer);
+  readonly #probe = new Probe();
+
+  constructor(model: Model, names: ScalarsetMembers, memory: SharedMemory) {
+    this.codec = new Codec(model.idSets);
+    this.names = names;
+    this.memory = memory;
+    this.#header = headerOf(memory, "parts");
+    this.listWords = names.nameCount;
+    this.denseOrder = names.nameCount > 0 && names.order <= DENSE_ORDER_MAX ? names.order : 0;
+    this.kindAt = new Int32Array(model.slotCount);
+    for (const { ordinal, firstSlot, slotCount } of model.variables)
+      this.kindAt.fill(ordinal, firstSlot, firstSlot + slotCount);
+    const all = kindsOf(model, names.nameCount > 0);
+    this.kinds = all.kinds;
+    this.operationKind = all.operationKind;
+    this.changesKind = all.changesKind;
+    this.notesKind = all.notesKind;
+    this.eventKind = all.eventKind;
+    this.renames = new Memo(memory.renames, 3, headerOf(memory, "renames"));
+    this.refresh();
+  }
+
+  /** Zeroes the memory of a finished search, so that the next search can reuse it. Runs in the serial section. */
+  static wipe(memory: SharedMemory): void {
+    const header = headerOf(memory, "parts");
+    const { arena, partIndex, partCounts, partChunks } = memory;
+    arena.fill(0, 0, header[HEADER.top]);
+    partIndex.fill(0, 0, Math.max(header[HEADER.slots], header[HEADER.spilled]));
+    for (const [kind, count] of partCounts.entries()) {
+      const first = kind * PART_CHUNKS_MAX;
+      partChunks.fill(0, first, first + Math.ceil(count / PART_CHUNK));
+    }
+    partCounts.fill(0);
+  }
+
+  /** Returns an upper bound on the number of kinds, for reserving memory. */
+  static kindCount(model: Model): number {
+    return 3 * model.variables.length + 3;
+  }
+
+  beginEmpty(): void {
+    this.#header[HEADER.top] = 64;
+    this.#header[HEADER.slots] = 2 ** 16;
+    this.renames.reset(2 ** 14);
+    this.refresh();
+  }
+
+  /** Drops this worker's spare ids before a barrier, so that no id in a savepoint can change its meaning later. */
+  release(): void {
+    for (const { freeIds } of this.kinds) freeIds.length = 0;
+  }
+
+  /** Reloads the table sizes after a barrier. */
+  refresh(): void {
+    this.#indexMask = this.#header[HEADER.slots] - 1;
+    this.renames.refresh();
+  }
+
+  /** Grows the index and the memo of renamings if they are filling up. Runs in the serial section. */
+  makeRoom(): void {
+    const { partIndex, arena } = this.memory;
+    if (this.renames.needsResizing) this.renames.makeRoom();
+    const before = this.#header[HEADER.slots];
+    let slots = before;
+    while (this.#header[HEADER.entries] >= slots * 0.4 && slots * 4 <= partIndex.length) slots *= 4;
+    if (slots === before) return;
+    const old = partIndex.slice(0, Math.max(before, this.#header[HEADER.spilled]));
+    partIndex.fill(0, 0, old.length);
+    this.#header[HEADER.slots] = slots;
+    this.#header[HEADER.spilled] = 0;
+    const probe = this.#probe;
+    for (const row of old) {
+      if (row === 0) continue;
+      probe.begin(this.#indexHash(arena, row), slots, partIndex.length);
+      while (partIndex[probe.at] !== 0) probe.next();
+      partIndex[probe.at] = row;
+      this.#noteSpill(probe);
+    }
+  }
+
+  /** Grows the tables in serial code that has no barriers, such as the enumeration of initial states. */
+  resizeIfNeeded(): void {
+    if (!this.needsResizing) return;
+    this.makeRoom();
+    this.refresh();
+  }
+
+  #noteSpill({ tableEnd }: Probe): void {
+    if (tableEnd <= this.#header[HEADER.slots]) return;
+    for (;;) {
+      const noted = Atomics.load(this.#header, HEADER.spilled);
+      if (noted >= tableEnd) return;
+      Atomics.compareExchange(this.#header, HEADER.spilled, noted, tableEnd);
+    }
+  }
+
+  get needsResizing(): boolean {
+    return this.renames.needsResizing || this.#header[HEADER.entries] > this.#header[HEADER.slots] * 0.5;
+  }
+
+  get isIndexFull(): boolean {
+    return this.#header[HEADER.entries] > this.memory.partIndex.length * 0.8;
+  }
+
+  get full(): boolean {
+    return this.#header[HEADER.top] > this.memory.arena.length - 2 ** 20 || this.isIndexFull;
+  }
+
+  countOf(kind: number): number {
+    return this.memory.partCounts[kind];
+  }
+
+  /** Returns the id of the member at a position of a part. Position 0 of a record is its shape. */
+  member(kind: number, id: number, position: number): number {
+    const stored = this.kinds[kind];
+    const start = (id < stored.starts.length && stored.starts[id]) || this.#startOf(stored, id);
+    if (position >= SIZE_POSITION && this.isBucket(kind)) return this.#inBucket(stored, start, position);
+    return this.memory.arena[start + position];
+  }
+
+  isBucket(kind: number): boolean {
+    return this.kinds[kind].declared?.isBucket === true;
+  }
+
+  /** Returns the kind of the keys and values that a kind of buckets holds. */
+  keyKindOf(buckets: number): number {
+    return this.kinds[this.kinds[buckets].members].members;
+  }
+
+  /** Returns a bucket's size, or the entry id + 1 of a key (0 if the key is absent); see split/key-reads.ts. */
+  #inBucket(stored: StoredKind, start: number, position: number): number {
+    const { arena } = this.memory;
+    const length = arena[start - this.contentOffset(stored) + ROW.length];
+    if (position === SIZE_POSITION) return length >> 1;
+    for (let at = start; at < start + length; at += 2)
+      if (this.member(stored.members, arena[at], KEY_OF_ENTRY) === position - KEY_POSITION)
+        return arena[at] + 1;
+    return 0;
+  }
+
+  #startOf(stored: StoredKind, id: number): number {
+    stored.starts = withRoomFor(stored.starts, id);
+    const start = this.rowOf(stored.ordinal, id) + this.contentOffset(stored);
+    stored.starts[id] = start;
+    return start;
+  }
+
+  content(stored: StoredKind, id: number): number[] {
+    const row = this.rowOf(stored.ordinal, id);
+    const start = row + this.contentOffset(stored);
+    const length = this.memory.arena[row + ROW.length];
+    const { arena } = this.memory;
+    const words: number[] = [];
+    for (let at = 0; at < length; at++) words.push(arena[start + at]);
+    return words;
+  }
+
+  protected bytesAt(word: number, length: number): Uint8Array {
+    return new Uint8Array(this.memory.arena.buffer, word * 4, length).slice();
+  }
+
+  /**
+   * Returns an id for the members of a part at `positions`, or for the whole part if `positions` is null. Two ids are
+   * equal only if the kind, the positions and the members there are all equal.
+   */
+  internProjection(kind: number, id: number, positions: readonly number[] | null): number {
+    const count = positions === null ? 1 : positions.length;
+    this.#reserveContent(2 * count + 2);
+    const words = this.#contentWords;
+    words[0] = kind;
+    for (let n = 0; n < count; n++) {
+      words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
+      words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
+    }
+    // The length is odd, so the content cannot collide with the pairs of a field change, which share this kind.
+    return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
+  }
+
+  /** Saves some words in the table, so that they are part of a checkpoint. */
+  keepNote(words: readonly number[]): void {
+    this.internWords(this.kinds[this.notesKind], words);
+  }
+
+  /** Yields the notes saved by `keepNote`. */
+  *notes(): Generator<readonly number[]> {
+    const stored = this.kinds[this.notesKind];
+    for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);
+  }
+
+  internOperationWords(slot: number, code: number, operand: number): number {
+    const stored = this.kinds[this.operationKind];
+    const words = this.#contentWords;
+    words[0] = slot;
+    words[1] = code;
+    words[2] = operand;
+    return this.#store(stored, hashWords(words, 3), 3, 3, 0, 0, 0);
+  }
+
+  /** Interns words that are not the members of a value, so the part gets no content hash. */
+  internWords(stored: StoredKind, words: readonly number[]): number {
+    this.#reserveContent(words.length + 1);
+    for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at];
+    return this.#internContent(stored, words.length);
+  }
+
+  /** Returns the id of the part whose content is the first `count` words of #contentWords. */
+  #internContent(stored: StoredKind, count: number): number {
+    return this.#store(stored, hashWords(this.#contentWords, count), count, count, 0, 0, 0);
+  }
+
+  internBytes(stored: StoredKind, bytes: Uint8Array): number {
+    const wordCount = (bytes.length + 3) >>> 2;
+    this.#reserveContent(wordCount);
+    this.#contentWords[wordCount - 1] = 0;
+    this.#bytes.set(bytes);
+    let low = 0x811c9dc5 ^ bytes.length;
+    let high = 0x2c1b3c6d;
+    for (let at = 0; at < bytes.length; at++) {
+      const byte = bytes[at];
+      low = Math.imul(low ^ byte, 0x01000193);
+      high = Math.imul((high << 5) ^ (high >>> 27) ^ byte, 0x85ebca6b);
+    }
+    low = avalanche(low);
+    return this.#store(stored, low ^ stored.ordinal, wordCount, bytes.length, low, avalanche(high ^ low), -2);
+  }
+
+  /** `words`: the ids of the members in order, or sorted pairs (message, count). */
+  internCollection(stored: StoredKind, words: readonly number[]): number {
+    this.#reserveContent(words.length + 1);
+    const content = this.#contentWords;
+    for (let at = 0; at < words.length; at++) content[at] = words[at];
+    const hash = hashWords(content, words.length) ^ stored.ordinal;
+    const known = this.#peek(stored, hash, words.length);
+    return known >= 0 ? known : this.#storeCollection(stored, hash, words);
+  }
+
+  /**
+   * Returns the id of the collection in #contentWords if it is in the first index slot for its hash; else -1. A plain
+   * load suffices: a row is written before its index slot, and is read through that slot.
+   */
+  #peek(stored: StoredKind, hash: number, length: number): number {
+    const { arena, partIndex } = this.memory;
+    const row = partIndex[hash & this.#indexMask];
+    const isFound =
+      row !== 0 &&
+      arena[row + ROW.kind] === stored.ordinal &&
+      arena[row + ROW.length] === length &&
+      equalWords(arena, row + this.contentOffset(stored), this.#contentWords, length);
+    return isFound ? arena[row + ROW.id] : -1;
+  }
+
+  #storeCollection(stored: StoredKind, hash: number, words: readonly number[]): number {
+    const { members } = stored;
+    const paired = stored.form === "unordered";
+    let low = 0x51ed270b;
+    let high = 0x2127599b;
+    let names = 0;
+    for (let at = 0; at < words.length; at += paired ? 2 : 1) {
+      const row = this.rowOf(members, words[at]);
+      const { arena } = this.memory;
+      names |= arena[row + ROW.names];
+      if (!paired) {
+        low = avalanche(Math.imul(low, 31) ^ arena[row + ROW.hashLow]);
+        high = avalanche(Math.imul(high, 37) ^ arena[row + ROW.hashHigh]);
+      } else {
+        low = (low + avalanche(arena[row + ROW.hashLow] ^ Math.imul(words[at + 1], 0x9e3779b1))) | 0;
+        high = (high + avalanche(arena[row + ROW.hashHigh] ^ Math.imul(words[at + 1], 0x85ebca6b))) | 0;
+      }
+    }
+    return this.#store(stored, hash, words.length, words.length, avalanche(low), avalanche(high), names);
+  }
+
+  #reserveContent(wordCount: number): void {
+    if (wordCount <= this.#contentWords.length) return;
+    this.#bytes = new Uint8Array(2 ** Math.ceil(Math.log2(wordCount * 4)));
+    this.#contentWords = new Int32Array(this.#bytes.buffer);
+  }
+
+  #indexHash(arena: Int32Array, row: number): number {
+    const stored = this.kinds[arena[row + ROW.kind]];
+    if (stored.form === "value") return arena[row + ROW.hashLow] ^ stored.ordinal;
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
+    const hash = hashWords(arena.subarray(start, start + length), length);
+    return stored.form === "operation" || stored.form === "changes" ? hash : hash ^ stored.ordinal;
+  }
+
+  contentOffset(stored: StoredKind): number {
+    return (
+      ROW.signatures +
+      stored.signatureLists * (1 + this.listWords) +
+      (stored.signatureLists > 0 ? this.denseOrder : 0)
+    );
+  }
+
+  /** Returns the id of the content in #contentWords, and stores it if it is new. `names` -2: compute the mask. */
+  #store(
+    stored: StoredKind,
+    hash: number,
+    wordCount: number,
+    length: number,
+    low: number,
+    high: number,
+    names: number,
+  ): number {
+    const { arena, partIndex } = this.memory;
+    const content = this.#contentWords;
+    const offset = this.contentOffset(stored);
+    let ours = 0;
+    let id = -1;
+    const probe = this.#probe;
+    for (probe.begin(hash, this.#indexMask + 1, partIndex.length); ; probe.next()) {
+      const { at } = probe;
+      // Pairs with the compareExchange below: the row at a nonzero offset is complete.
+      let row = Atomics.load(partIndex, at);
+      if (row === 0) {
+        if (ours === 0) {
+          const made = content.slice(0, wordCount);
+          const mask = names === -2 ? this.#namesIn(made, length) : names;
+          ours = this.#allocate(offset + wordCount);
+          id = stored.freeIds.pop() ?? Atomics.add(this.memory.partCounts, stored.ordinal, 1);
+          if (id >= PART_CHUNK * PART_CHUNKS_MAX) throw new CapacityError("values of one variable");
+          arena[ours + ROW.kind] = stored.ordinal;
+          arena[ours + ROW.id] = id;
+          arena[ours + ROW.hashLow] = low;
+          arena[ours + ROW.hashHigh] = high;
+          arena[ours + ROW.length] = length;
+          arena[ours + ROW.names] = mask;
+          arena.set(made, ours + offset);
+          this.enter(stored.ordinal, id, ours);
+          // #namesIn may have overwritten the content buffer.
+          content.set(made);
+        }
+        row = Atomics.compareExchange(partIndex, at, 0, ours);
+        if (row === 0) {
+          Atomics.add(this.#header, HEADER.entries, 1);
+          this.#noteSpill(probe);
+          return id;
+        }
+      }
+      if (
+        arena[row + ROW.kind] === stored.ordinal &&
+        arena[row + ROW.length] === length &&
+        equalWords(arena, row + offset, content, wordCount)
+      ) {
+        if (id >= 0) {
+          arena[ours + ROW.kind] = UNUSED;
+          stored.freeIds.push(id);
+        }
+        return arena[row + ROW.id];
+      }
+    }
+  }
+
+  /** Returns the scalarset members in an encoded value, as bits; all bits if the model has more than 31 members. */
+  #namesIn(words: Int32Array, length: number): number {
+    const { nameCount, firstName } = this.names;
+    if (nameCount === 0) return 0;
+    if (nameCount > 31) return -1;
+    let mask = 0;
+    const bytes = new Uint8Array(words.buffer, words.byteOffset, length);
+    this.codec.encode(this.codec.decode(bytes), (set, index) => {
+      const first = firstName[set];
+      if (first >= 0) mask |= 1 << (first + index);
+      return index;
+    });
+    return mask;
+  }
+
+  #allocate(wordCount: number): number {
+    if (this.#arenaNext + wordCount > this.#arenaEnd) {
+      const size = Math.max(4096, wordCount);
+      this.#arenaNext = Atomics.add(this.#header, HEADER.top, size);
+      this.#arenaEnd = this.#arenaNext + size;
+      // In a very large arena, an offset past the end overflows the 32-bit counter and becomes negative.
+      if (this.#arenaNext < 0 || this.#arenaEnd > this.memory.arena.length) {
+        this.#arenaNext = this.#arenaEnd = 0;
+        throw new CapacityError("values");
+      }
+    }
+    const at = this.#arenaNext;
+    this.#arenaNext += wordCount;
+    return at;
+  }
+
+  enter(kind: number, id: number, row: number): void {
+    const { partChunks, arena } = this.memory;
+    const slot = kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK);
+    let chunk = Atomics.load(partChunks, slot);
+    if (chunk === 0) {
+      const made = this.#allocate(PART_CHUNK);
+      chunk = Atomics.compareExchange(partChunks, slot, 0, made);
+      if (chunk === 0) chunk = made;
+    }
+    arena[chunk + (id % PART_CHUNK)] = row;
+  }
+
+  rowOf(kind: number, id: number): number {
+    const chunk = this.memory.partChunks[kind * PART_CHUNKS_MAX + (id >>> 10)];
+    return this.memory.arena[chunk + (id & (PART_CHUNK - 1))];
+  }
+}

@@ -1,0 +1,312 @@
+/** Converts between values and the ids of parts. Each worker decodes lazily, into bounded caches of its own. */
+import { Map as ImmutableMap, isRecord, List } from "immutable";
+import { fieldNamesOf } from "../../spec/values/field-names.ts";
+import { findRecordType, type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
+import { type ObservedParts, SHAPE } from "../evaluation/observe.ts";
+import { KEY_POSITION, keyOfField, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
+import { atPath, compareBytes, STRING_LENGTH_MAX } from "./codec.ts";
+import { PartCache } from "./part-cache.ts";
+import type { Shape, StoredKind } from "./part-kinds.ts";
+import { PartTable, ROW } from "./part-table.ts";
+import { sortPairs } from "./words.ts";
+
+/** Content bytes in each of the two generations of the value cache. Decoded objects take about 4 times as much. */
+const DECODED_BYTES_MAX = 2 ** 24;
+/** The same limit for the cache of `valueReversed`. */
+const REVERSED_BYTES_MAX = 2 ** 20;
+
+/** Estimated overhead of a cached value, in bytes. */
+const VALUE_BYTES = 64;
+
+/** Number of small primitives whose ids a worker caches for each kind. */
+const PRIMITIVES_MAX = 10_000;
+
+/** The id of a link without messages. */
+export const EMPTY_LINK = 0;
+
+/** The shape of a value without fields. Its only member is the value itself. */
+const WHOLE = "whole";
+
+export class PartValues extends PartTable {
+  readonly #values = new PartCache<unknown>(DECODED_BYTES_MAX);
+  readonly #reversed = new PartCache<unknown>(REVERSED_BYTES_MAX);
+
+  /** Empties the table and interns the empty links. Runs in the serial section, before the search. */
+  reset(): void {
+    this.beginEmpty();
+    for (const { ordinal, declared } of this.kinds)
+      if (
+        declared !== null &&
+        declared.rules !== null &&
+        this.intern(ordinal, declared.initial([])) !== EMPTY_LINK
+      )
+        throw new Error(`an empty link of ${declared.name} is not part ${EMPTY_LINK}`);
+  }
+
+  intern(kind: number, value: unknown): number {
+    const stored = this.kinds[kind];
+    if (stored.form === "value") return this.#internValue(stored, value);
+    const known = this.#knownId(stored, value);
+    if (known !== undefined) return known;
+    const words: number[] = [];
+    if (stored.form === "fields") this.#fieldWords(stored, value, words);
+    else if (stored.form === "ordered")
+      for (const m of value as List<unknown>) words.push(this.intern(stored.members, m));
+    else
+      for (const [m, count] of value as ImmutableMap<unknown, number>)
+        words.push(this.intern(stored.members, m), count);
+    return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
+  }
+
+  /** Only objects decoded by this worker are cached by identity, because other objects may be mutable. */
+  #knownId(stored: StoredKind, value: unknown): number | undefined {
+    return typeof value === "object" && value !== null
+      ? stored.objects.get(value)
+      : stored.primitives.get(value);
+  }
+
+  #internValue(stored: StoredKind, value: unknown): number {
+    const known = this.#knownId(stored, value);
+    if (known !== undefined) return known;
+    const id = this.internBytes(stored, this.codec.encode(value));
+    if (isSmall(value) && stored.primitives.size < PRIMITIVES_MAX) stored.primitives.set(value, id);
+    return id;
+  }
+
+  /** Appends the ids of a value's shape and fields to `words`. */
+  #fieldWords(stored: StoredKind, value: unknown, words: number[]): void {
+    const members = this.kinds[stored.members];
+    if (isRecord(value)) {
+      const type = recordTypeOf(value as never);
+      words.push(this.#shapeId(members, type, type.fields));
+      for (const field of type.fields)
+        words.push(this.internField(members, field, value.get(field as never)));
+    } else if (isValueObject(value)) {
+      if (Object.getOwnPropertySymbols(value).length > 0) this.codec.encode(value);
+      const fields = fieldNamesOf(value);
+      words.push(this.#shapeId(members, null, fields));
+      for (const field of fields) words.push(this.internField(members, field, value[field]));
+    } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
+  }
+
+  /** Interns a shape among the field values, as a List of the record type's name (or null) and the field names. */
+  #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
+    const key = type ?? fields;
+    let id = members.shapeIds.get(key);
+    if (id === undefined) {
+      id = this.#internValue(members, List<string | null>([type === null ? null : type.name, ...fields]));
+      members.shapeIds.set(key, id);
+    }
+    return id;
+  }
+
+  /** Returns the shape with this id. A shape id is the first word of a part that has fields. */
+  #shapeOf(stored: StoredKind, id: number): Shape {
+    const known = stored.shapes[id];
+    if (known !== undefined) return known;
+    const described = this.value(stored.members, id) as string | List<string | null>;
+    const [name = null, ...fields] = described === WHOLE ? [] : described;
+    const names = fields as string[];
+    const shape: Shape = {
+      type: name === null ? null : findRecordType(name, names)!,
+      fields: described === WHOLE ? null : names,
+      positions: new Map(names.map((field, at) => [field, at + 1])),
+    };
+    stored.shapes[id] = shape;
+    return shape;
+  }
+
+  /** Returns the position of a field among the members of a part: 0 for SHAPE, -1 for the whole part. */
+  positionOf(kind: number, id: number, field: string | null): number {
+    if (field === null) return -1;
+    if (this.isBucket(kind)) return field === SIZE ? SIZE_POSITION : KEY_POSITION + keyOfField(field);
+    return field === SHAPE ? 0 : this.shapeAt(this.kinds[kind], id).positions.get(field)!;
+  }
+
+  shapeAt(stored: StoredKind, id: number): Shape {
+    return this.#shapeOf(stored, this.member(stored.ordinal, id, 0));
+  }
+
+  /** Returns a state for an observed evaluation. Reading one field does not decode the rest of its record. */
+  observed(ids: Int32Array, reversed = false): ObservedParts {
+    const { kindAt } = this;
+    const found = (kind: number, id: number): unknown =>
+      reversed ? this.valueReversed(kind, id) : this.value(kind, id);
+    return {
+      value: (at) => found(kindAt[at], ids[at]),
+      recordType: (at) => {
+        const stored = this.kinds[kindAt[at]];
+        return stored.form === "fields" ? this.shapeAt(stored, ids[at]).type : null;
+      },
+      field: (at, field) => {
+        const stored = this.kinds[kindAt[at]];
+        const position = this.positionOf(stored.ordinal, ids[at], field);
+        return found(stored.members, this.member(stored.ordinal, ids[at], position));
+      },
+    };
+  }
+
+  internField(members: StoredKind, field: string, value: unknown): number {
+    try {
+      return this.#internValue(members, value);
+    } catch (error) {
+      throw atPath(field, error);
+    }
+  }
+
+  messageCount(network: number): number {
+    return this.countOf(this.kinds[network].members);
+  }
+
+  internMessage(network: number, value: unknown): number {
+    return this.intern(this.kinds[network].members, value);
+  }
+
+  /** Returns the value of a part. A mailbox is a Map from message to count, and a channel is a List. */
+  value(kind: number, id: number): unknown {
+    const known = this.#values.get(kind, id);
+    if (known !== undefined) return known;
+    const stored = this.kinds[kind];
+    const made = this.#decode(stored, id, false);
+    this.#values.put(kind, id, made, this.#bytesTaken(stored, id));
+    if (typeof made === "object" && made !== null) stored.objects.set(made, id);
+    return made;
+  }
+
+  #bytesTaken({ form, ordinal }: StoredKind, id: number): number {
+    const length = this.memory.arena[this.rowOf(ordinal, id) + ROW.length];
+    return VALUE_BYTES + (form === "value" ? length : 4 * length);
+  }
+
+  /** Like `value`, but fills unordered collections in reverse order, for the audit. Equal parts are one object. */
+  valueReversed(kind: number, id: number): unknown {
+    const known = this.#reversed.get(kind, id);
+    if (known !== undefined) return known;
+    const stored = this.kinds[kind];
+    const made = this.#decode(stored, id, true);
+    this.#reversed.put(kind, id, made, this.#bytesTaken(stored, id));
+    return made;
+  }
+
+  message(network: number, id: number): unknown {
+    return this.value(this.kinds[network].members, id);
+  }
+
+  messageReversed(network: number, id: number): unknown {
+    return this.valueReversed(this.kinds[network].members, id);
+  }
+
+  #decode(stored: StoredKind, id: number, reversed: boolean): unknown {
+    const row = this.rowOf(stored.ordinal, id);
+    const { arena } = this.memory;
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
+    if (stored.form === "value") return this.codec.decode(this.bytesAt(start, length), reversed);
+    const { members } = stored;
+    const memberAt = (at: number): unknown => {
+      const member = arena[start + at];
+      return reversed ? this.valueReversed(members, member) : this.value(members, member);
+    };
+    if (stored.form === "fields") {
+      const { type, fields } = this.#shapeOf(stored, arena[start]);
+      if (fields === null) return memberAt(1);
+      // The object has no prototype, so that __proto__ is an ordinary field.
+      const made: Record<string, unknown> = type === null ? unfinishedValue() : Object.create(null);
+      for (let at = 0; at < fields.length; at++) made[fields[at]] = memberAt(at + 1);
+      return type === null ? Object.freeze(made) : type.make(made);
+    }
+    if (stored.form === "ordered") return List(Array.from({ length }, (_, at) => memberAt(at)));
+    const entries: { bytes: Uint8Array; entry: [unknown, number] }[] = [];
+    for (let at = 0; at < length; at += 2)
+      entries.push({
+        bytes: this.bytesOf(members, arena[start + at]),
+        entry: [memberAt(at), arena[start + at + 1]],
+      });
+    entries.sort((a, b) => (reversed ? compareBytes(b.bytes, a.bytes) : compareBytes(a.bytes, b.bytes)));
+    return ImmutableMap(entries.map(({ entry }) => entry));
+  }
+
+  /** Returns the canonical encoding of a part of any kind. */
+  bytesOf(kind: number, id: number): Uint8Array {
+    const stored = this.kinds[kind];
+    if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
+    const row = this.rowOf(kind, id);
+    const length = this.memory.arena[row + ROW.length];
+    return this.bytesAt(row + this.contentOffset(stored), length);
+  }
+
+  /** Returns all values of a variable, or all messages of a network, in any order; null if there are over `max`. */
+  valuesOf(kind: number, max: number): unknown[] | null {
+    const { form, members } = this.kinds[kind];
+    const of = form === "ordered" || form === "unordered" ? members : kind;
+    const count = this.countOf(of);
+    return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
+  }
+
+  /** Returns the head of a channel, or the messages in a mailbox. `delivered`: include those with count 0. */
+  messagesIn(kind: number, id: number, delivered: boolean): number[] {
+    const stored = this.kinds[kind];
+    const row = this.rowOf(kind, id);
+    const { arena } = this.memory;
+    const length = arena[row + ROW.length];
+    const start = row + this.contentOffset(stored);
+    if (stored.form === "ordered") return length === 0 ? [] : [arena[start]];
+    const ids: number[] = [];
+    for (let at = 0; at < length; at += 2)
+      if (delivered || arena[start + at + 1] > 0) ids.push(arena[start + at]);
+    return ids;
+  }
+
+  /** Returns the id + 1 of the first message of a channel; 0 if the channel is empty. */
+  head(kind: number, id: number): number {
+    const isEmpty = this.memory.arena[this.rowOf(kind, id) + ROW.length] === 0;
+    return isEmpty ? 0 : this.member(kind, id, 0) + 1;
+  }
+
+  /** Compares two parts of one kind by content: by hash, then by encoding. */
+  compare(kind: number, a: number, b: number): number {
+    if (a === b) return 0;
+    const { arena } = this.memory;
+    const ra = this.rowOf(kind, a);
+    const rb = this.rowOf(kind, b);
+    const low = arena[ra + ROW.hashLow] - arena[rb + ROW.hashLow];
+    if (low !== 0) return low;
+    const high = arena[ra + ROW.hashHigh] - arena[rb + ROW.hashHigh];
+    if (high !== 0) return high;
+    return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
+  }
+
+  /** Returns the id of a link without its ignored messages. */
+  filtered(kind: number, id: number, isIgnored: (message: number) => boolean): number {
+    const stored = this.kinds[kind];
+    const words = this.content(stored, id);
+    const step = stored.form === "unordered" ? 2 : 1;
+    const remaining: number[] = [];
+    for (let at = 0; at < words.length; at += step)
+      if (!isIgnored(words[at])) for (let n = 0; n < step; n++) remaining.push(words[at + n]);
+    return remaining.length === words.length ? id : this.internCollection(stored, remaining);
+  }
+
+  /** Returns the id of the part in a slot or, if `field` is not null, of that field's value. */
+  found(ids: Int32Array, slot: number, field: string | null): number {
+    const kind = this.kindAt[slot];
+    const id = ids[slot];
+    return field === null ? id : this.member(kind, id, this.positionOf(kind, id, field));
+  }
+
+  messageKindAt(link: number): number {
+    return this.kinds[this.kindAt[link]].members;
+  }
+
+  /** Returns the result of `found`, preceded by its kind. */
+  foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
+    const kind = this.kindAt[slot];
+    return [field === null ? kind : this.kinds[kind].members, this.found(ids, slot, field)];
+  }
+}
+
+function isSmall(value: unknown): boolean {
+  if (typeof value === "string") return value.length <= STRING_LENGTH_MAX;
+  return value === null || (typeof value !== "object" && typeof value !== "bigint");
+}

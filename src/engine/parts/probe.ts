@@ -1,0 +1,44 @@
+import { CapacityError } from "./capacity-error.ts";
+import { avalanche } from "./words.ts";
+
+/**
+ * Index slots probed in one table before the probe moves to the next overflow table. Index slots are never emptied
+ * between barriers, so all workers agree on when to move.
+ */
+const PROBES_MAX = 64;
+
+/** The probe sequence of a hash through the part index and its overflow tables. */
+export class Probe {
+  at = 0;
+  /** One past the last index slot of the current table. */
+  tableEnd = 0;
+  #hash = 0;
+  #start = 0;
+  #mask = 0;
+  #left = 0;
+  #slotsMax = 0;
+
+  begin(hash: number, slots: number, slotsMax: number): void {
+    this.at = hash & (slots - 1);
+    this.tableEnd = slots;
+    this.#hash = hash;
+    this.#start = 0;
+    this.#mask = slots - 1;
+    this.#left = PROBES_MAX;
+    this.#slotsMax = slotsMax;
+  }
+
+  next(): void {
+    if (--this.#left > 0) {
+      this.at = this.#start + ((this.at + 1) & this.#mask);
+      return;
+    }
+    const start = this.tableEnd;
+    if (start * 2 > this.#slotsMax) throw new CapacityError("values");
+    this.at = start + (avalanche(this.#hash ^ start) & (start - 1));
+    this.tableEnd = start * 2;
+    this.#start = start;
+    this.#mask = start - 1;
+    this.#left = PROBES_MAX;
+  }
+}

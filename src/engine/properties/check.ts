@@ -1,0 +1,36 @@
+/** A check is a function of the spec that the search evaluates: a property, a premise, a constraint or a final test. */
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { Question } from "../evaluation/evaluate-spec.ts";
+import type { RenamedInstances } from "../symmetry/renamings.ts";
+
+export type CheckKind = Question["kind"];
+
+export interface CheckInstance {
+  readonly ordinal: number;
+  readonly bound: Record<string, unknown>;
+  /** Offset in `memory.tables` of the bitmap of the slots that the instance has read. */
+  readonly slotsAt: number;
+  /** The root of the instance's decision tree. */
+  readonly root: number;
+}
+
+export interface Check {
+  readonly ordinal: number;
+  readonly kind: CheckKind;
+  readonly name: string;
+  readonly bit: number;
+  /** The property, or null for constraints and final tests. */
+  readonly property: PropertyDefinition | null;
+  readonly question: Question;
+  readonly instances: readonly CheckInstance[];
+  readonly renamed: RenamedInstances<CheckInstance>;
+  /** The ordinals of the actions whose steps the check exempts. */
+  readonly except: ReadonlySet<number>;
+  /** False once the check is decided: it was violated or reached, or it is a premise that was true. */
+  active: boolean;
+}
+
+export interface CheckMember {
+  readonly check: Check;
+  readonly instance: CheckInstance;
+}

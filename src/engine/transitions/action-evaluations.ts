@@ -1,0 +1,386 @@
+/** Evaluates action instances on states of part ids, and memoizes the evaluations in their decision trees. */
+import { EvaluationError, RuleError } from "../../spec/errors.ts";
+import type { FaultKind } from "../../spec/faults/kinds.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Operation } from "../../spec/state/state.ts";
+import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
+import type { RunOutcome } from "../evaluation/error-places.ts";
+import { type ActionResult, runAction, storing } from "../evaluation/evaluate-spec.ts";
+import type { EvaluationTree } from "../evaluation/evaluation-tree.ts";
+import { type Instance, instancesOf } from "../evaluation/instances.ts";
+import {
+  type ObservedParts,
+  type ObservedSource,
+  type PartAt,
+  type Read,
+  Recorder,
+} from "../evaluation/observe.ts";
+import { PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
+import { RefusedActions } from "../evaluation/refused-actions.ts";
+import { mapped } from "../mapped.ts";
+import { PartCache } from "../parts/part-cache.ts";
+import type { PartStore } from "../parts/part-store.ts";
+import { StateValues } from "../parts/state-values.ts";
+import { CONTROL, type SharedMemory } from "../store/memory.ts";
+import { ActionGroups } from "./action-groups.ts";
+
+/** Limit per outcome. An effect counts its operations in 16 bits, and each may be followed by a DROP_IGNORED. */
+const OPERATIONS_MAX = 0x7fff;
+
+/** Number of message types in each of the two generations of a worker's cache. */
+const TYPES_MAX = 2 ** 17;
+
+/** The message list of an action that receives no message. */
+const NO_MESSAGE: readonly number[] = [-1];
+
+export interface CompiledOutcome {
+  /** Pairs (slot, code). The code is an operation id, or -1 - id for the assignment of a part. */
+  readonly steps: Int32Array;
+  readonly fault: FaultKind | null;
+  /** The argument of the action: its bindings by name, or the message. */
+  readonly argument: unknown;
+}
+
+export interface Run extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
+  /** The bounds that the evaluation hit, as bits. */
+  readonly boundsHit: number;
+  readonly reads: readonly Read[];
+}
+
+/**
+ * How an action gets its state: with records observed by field, the same with unordered collections filled in reverse
+ * order, or as whole values filled in reverse order. The audit compares the three results.
+ */
+export type ObservedValues = "observed" | "reversed" | "whole, reversed";
+
+export class ActionEvaluations {
+  readonly model: Model;
+  readonly parts: PartStore;
+  readonly values: StateValues;
+  readonly plain: PlainEvaluations | null;
+  readonly instances: readonly Instance[];
+  readonly groups: ActionGroups;
+  /** Returns the bit of a bound or a budget in a `boundsHit` mask. */
+  readonly boundBit: (name: string) => number;
+  readonly boundNames: readonly string[];
+  readonly bitOfBudget: Int32Array;
+  readonly refused: RefusedActions;
+  /** By slot: 1 for a budget. */
+  readonly isBudget: Uint8Array;
+  /**
+   * The audit's hook, called for every new evaluation. It returns further reads to memoize the evaluation under: the
+   * reads that the action makes in renamed states, mapped back to this state.
+   */
+  onEvaluation:
+    | ((instance: Instance, message: number, ids: Int32Array, evaluation: Run) => readonly Read[])
+    | null = null;
+  /** Called with the action's ordinal for every new observed evaluation. */
+  onReads: ((action: number, evaluation: Run) => void) | null = null;
+  /** Called when an action causes a spec error. If the hook returns, the search continues to the end of the level. */
+  onSpecError: (action: number, error: RuleError) => void = (_, error) => {
+    throw error;
+  };
+  readonly trees: EvaluationTree;
+  protected readonly memory: SharedMemory;
+  readonly #slotCount: number;
+  readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
+  /** Caches the `type` field of each message. */
+  readonly #types = new PartCache<string>(TYPES_MAX);
+  // Caches the last result of #messagesAt: the instances of a group ask for the same mailbox in turn.
+  #asked: { slot: number; part: number; delivered: boolean; messages: readonly number[] } = {
+    slot: -1,
+    part: -1,
+    delivered: false,
+    messages: [],
+  };
+
+  /** `groupsAt`: the position in `memory.tables` of the words of ActionGroups; those of RefusedActions follow. */
+  constructor(model: Model, parts: PartStore, trees: EvaluationTree, memory: SharedMemory, groupsAt: number) {
+    this.model = model;
+    this.parts = parts;
+    this.plain = PlainEvaluations.of(model, parts);
+    this.values = new StateValues(model, parts);
+    this.memory = memory;
+    this.instances = instancesOf(model.actions);
+    this.#slotCount = model.slotCount;
+    this.groups = new ActionGroups(model, parts, this.instances, memory, groupsAt);
+    this.trees = trees;
+    const budgets = model.variables.filter((variable) => variable.role === "budget");
+    this.boundNames = [...model.bounds.map((b) => b.name), ...budgets.map((b) => b.name)];
+    this.boundBit = (name) => 1 << this.boundNames.indexOf(name);
+    this.bitOfBudget = new Int32Array(model.variables.length);
+    this.isBudget = new Uint8Array(model.slotCount);
+    for (const variable of budgets) {
+      this.bitOfBudget[variable.ordinal] = this.boundBit(variable.name);
+      this.isBudget[variable.firstSlot] = 1;
+    }
+    const refusedAt = groupsAt + ActionGroups.tableWords(model);
+    this.refused = new RefusedActions(model, this.boundNames, memory.tables, refusedAt);
+  }
+
+  /**
+   * Returns the id that read number `at` finds in a state. With n slots, the numbers below n are whole parts, the next
+   * n are heads of channels, and each further n are one field position. The audit's reads have BEYOND added.
+   */
+  idAt(at: number, ids: Int32Array): number {
+    const count = this.#slotCount;
+    if (at < count) return ids[at];
+    if (at >= BEYOND) return this.idAt(at - BEYOND, ids);
+    const slot = at % count;
+    const kind = this.parts.kindAt[slot];
+    return at < 2 * count
+      ? this.parts.head(kind, ids[slot])
+      : this.parts.member(kind, ids[slot], Math.floor(at / count) - 2);
+  }
+
+  /** Encodes a read as a number for `idAt`. */
+  #numberOf({ slot, field }: Read, ids: Int32Array): number {
+    const position = this.parts.positionOf(this.parts.kindAt[slot], ids[slot], field);
+    const at = slot + (position + 2) * this.#slotCount;
+    // Numbers from BEYOND on are reserved. A read of the whole part is a safe substitute for a read of a field.
+    return position < 0 || at >= BEYOND - 1 ? slot : at;
+  }
+
+  /** Returns the messages that an instance can receive, or the entries of its bucket; [-1] for other instances. */
+  messagesFor(instance: Instance, ids: Int32Array): readonly number[] {
+    const { receive } = instance.action;
+    const { slot } = instance;
+    if (slot < 0) return NO_MESSAGE;
+    const kind = this.parts.kindAt[slot];
+    const messages = this.#messagesAt(slot, kind, ids[slot], receive?.delivered ?? false);
+    const type = receive?.type ?? null;
+    return type === null ? messages : messages.filter((message) => this.#messageType(kind, message) === type);
+  }
+
+  #messagesAt(slot: number, kind: number, part: number, delivered: boolean): readonly number[] {
+    const asked = this.#asked;
+    if (asked.slot === slot && asked.part === part && asked.delivered === delivered) return asked.messages;
+    const messages = this.parts.messagesIn(kind, part, delivered);
+    this.#asked = { slot, part, delivered, messages };
+    return messages;
+  }
+
+  /** Returns the instances that can receive a message from a link, except the network's loss and duplication. */
+  receiversOf(link: number, message: number): readonly Instance[] {
+    const kind = this.parts.kindAt[link];
+    return this.instances.filter(({ slot, action: { receive, transport } }) => {
+      const isOfLink = slot === link && transport === null;
+      return isOfLink && (receive!.type === null || receive!.type === this.#messageType(kind, message));
+    });
+  }
+
+  #messageType(kind: number, message: number): string {
+    const known = this.#types.get(kind, message);
+    if (known !== undefined) return known;
+    const { type } = this.parts.message(kind, message) as { type?: unknown };
+    const text = typeof type === "string" ? type : "";
+    this.#types.put(kind, message, text, 1);
+    return text;
+  }
+
+  /** Returns the position of an evaluation's row in `trees.rows`. Calls the action unless the row is memoized. */
+  evaluate(instance: Instance, message: number, ids: Int32Array): number {
+    const known = this.trees.find(instance.ordinal, message, ids, this.#idAt);
+    if (known !== 0) return known;
+    try {
+      return this.#evaluatePlainly(instance, ids) ?? this.#evaluateObserved(instance, message, ids);
+    } catch (error) {
+      if (!(error instanceof RuleError)) throw error;
+      this.onSpecError(instance.action.ordinal, error);
+      return this.trees.addUnmemoized(rowOf({ outcomes: [], boundsHit: 0, error }, []));
+    }
+  }
+
+  #evaluatePlainly(instance: Instance, ids: Int32Array): number | null {
+    const reads: number[] = [];
+    const outcomes = this.plain?.action(instance, ids, reads) ?? null;
+    if (outcomes === null) return null;
+    this.refused.note(instance.action.ordinal, outcomes, 0, false);
+    this.groups.noteReads(instance, reads);
+    const rows = [outcomes.length, 0, 0, 0, reads.length];
+    for (const read of reads) rows.push(read);
+    for (const steps of outcomes) {
+      // The flag is read only after the search has ended.
+      if (steps.length === 0) Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
+      rows.push(0, steps.length / 2);
+      for (const word of steps) rows.push(word);
+    }
+    return this.trees.add(instance.ordinal, -1, (at) => ids[at], rows);
+  }
+
+  #evaluateObserved(instance: Instance, message: number, ids: Int32Array): number {
+    const evaluation = this.observe(instance, message, ids);
+    const steps = mapped(evaluation.outcomes, (outcome) => outcome.steps);
+    const limits = evaluation.boundsHit | this.#spentBy(evaluation);
+    this.refused.note(instance.action.ordinal, steps, limits, evaluation.missesMessage);
+    this.onReads?.(instance.action.ordinal, evaluation);
+    const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
+    const reads = [
+      ...mapped(this.plain === null ? evaluation.reads : wholeReads(evaluation.reads), (read) =>
+        this.#numberOf(read, ids),
+      ),
+      ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
+    ];
+    this.groups.noteReads(instance, reads);
+    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]);
+    try {
+      return this.trees.add(instance.ordinal, message, (at) => this.idAt(at, ids), rowOf(evaluation, reads));
+    } catch (error) {
+      if (error instanceof NotDeterministicError)
+        throw new RuleError(
+          `action ${instance.action.name} reads different parts of equal states; actions must not read time, Math.random or module variables`,
+          instance.action.name,
+        );
+      throw error;
+    }
+  }
+
+  /** Returns the budgets that an evaluation tries to spend, as bits, whether or not they have enough left. */
+  #spentBy({ outcomes }: Run): number {
+    let spent = 0;
+    for (const { steps } of outcomes)
+      for (let n = 0; n < steps.length; n += 2)
+        if (this.isBudget[steps[n]] === 1) spent |= this.bitOfBudget[this.parts.kindAt[steps[n]]];
+    return spent;
+  }
+
+  /** Evaluates an instance without memoization: once, or once for each message that it can receive. */
+  runsOf(instance: Instance, ids: Int32Array): Run[] {
+    return this.messagesFor(instance, ids).map((message) => this.observe(instance, message, ids));
+  }
+
+  /** Calls the action and records its reads, without memoization. */
+  observe(instance: Instance, message: number, ids: Int32Array, values: ObservedValues = "observed"): Run {
+    const isReversed = values !== "observed";
+    const observed =
+      values === "whole, reversed" ? this.values.whole(ids, true) : this.values.observed(ids, isReversed);
+    return this.observeGiven(instance, message, ids, observed, isReversed);
+  }
+
+  /** Like `observe`, but the action reads the values in `observed` instead of the values of `ids`. */
+  observeGiven(
+    instance: Instance,
+    message: number,
+    ids: Int32Array,
+    observed: ObservedParts | PartAt,
+    isReversed = false,
+  ): Run {
+    const recorder = new Recorder();
+    const { parts } = this;
+    const network = message < 0 ? -1 : parts.kindAt[instance.slot];
+    const received =
+      message < 0
+        ? null
+        : isReversed
+          ? parts.messageReversed(network, message)
+          : parts.message(network, message);
+    const evaluation = runAction(instance, received, observed, recorder, (outcome, source) =>
+      this.#compile(instance, outcome, source, ids),
+    );
+    let boundsHit = 0;
+    for (const bound of evaluation.boundsHit) boundsHit |= this.boundBit(bound.name);
+    // The result of several events may depend on their order and on the variable's old value, so count it as read.
+    if (evaluation.readsOrder)
+      for (const { steps } of evaluation.outcomes)
+        for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
+    // Spreading `evaluation` would take a tenth of the time of the whole call.
+    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = evaluation;
+    const { reads } = recorder;
+    return {
+      outcomes,
+      boundsHit,
+      bounded,
+      isRangeBounded,
+      error,
+      argument,
+      reads,
+      readsOrder,
+      missesMessage,
+    };
+  }
+
+  /** Returns the slots in which an outcome records several different events. */
+  recordedOften(steps: Int32Array): Set<number> {
+    const first = new Map<number, number>();
+    const often = new Set<number>();
+    for (let n = 0; n < steps.length; n += 2) {
+      const slot = steps[n];
+      const code = steps[n + 1];
+      if (code < 0 || !this.parts.operations.isRecording(code)) continue;
+      const known = first.get(slot);
+      if (known === undefined) first.set(slot, code);
+      else if (known !== code) often.add(slot);
+    }
+    return often;
+  }
+
+  #compile(
+    { action }: Instance,
+    { operations: all, fault, argument }: RunOutcome,
+    source: ObservedSource,
+    ids: Int32Array,
+  ): CompiledOutcome {
+    const operations = storing(
+      () => `action ${action.name}:`,
+      action.name,
+      () => this.values.writesOf(withoutOverwritten(all), source),
+    );
+    // The flag is read only after the search has ended.
+    if (all.length === 0 && action.receive === null)
+      Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
+    // Unsplit, these changes would be one assignment. The RuleError leaves the decision to an unsplit search.
+    if (operations.length > OPERATIONS_MAX && this.values.isSplit)
+      throw new RuleError(
+        `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
+        action.name,
+      );
+    if (operations.length > OPERATIONS_MAX)
+      throw new EvaluationError(
+        "action",
+        `action ${action.name} makes ${operations.length} changes in one step, more than ${OPERATIONS_MAX}; make it several steps`,
+      );
+    const steps = new Int32Array(operations.length * 2);
+    operations.forEach(({ slot, code, operand, kind }, n) => {
+      steps[2 * n] = slot;
+      steps[2 * n + 1] = storing(
+        () => `action ${action.name}: ${kind.describe(slot)}`,
+        action.name,
+        () => {
+          if (code !== "assign") return this.parts.operations.intern(slot, code, operand);
+          const changed = source.changesOf(operand, slot);
+          return changed === null
+            ? -1 - this.parts.intern(kind.ordinal, operand)
+            : this.parts.operations.internChange(slot, ids[slot], changed);
+        },
+      );
+    });
+    return { steps, fault, argument: this.values.withoutProxies(action, argument) };
+  }
+}
+
+/**
+ * Drops the operations that a later assignment to the same slot overwrites. This is required: an assigned record is
+ * stored as its changes to the record in the state, not to an intermediate value.
+ */
+function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
+  const assigned = new Set<number>();
+  const remaining: Operation[] = [];
+  for (const operation of [...operations].reverse()) {
+    if (assigned.has(operation.slot)) continue;
+    if (operation.code === "assign") assigned.add(operation.slot);
+    remaining.push(operation);
+  }
+  return remaining.reverse();
+}
+
+function rowOf(
+  { outcomes, boundsHit, error }: Pick<Run, "outcomes" | "boundsHit" | "error">,
+  reads: readonly number[],
+): number[] {
+  const rows = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];
+  for (const { steps, fault } of outcomes) {
+    rows.push(fault === null ? 0 : 1, steps.length / 2);
+    for (const word of steps) rows.push(word);
+  }
+  return rows;
+}

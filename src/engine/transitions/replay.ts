@@ -1,0 +1,169 @@
+/** Computes the successors of single states without cached transitions: for traces, liveness and terminal states. */
+import { ROW } from "../evaluation/evaluation-tree.ts";
+import type { Instance } from "../evaluation/instances.ts";
+import type { IgnoredMessages } from "../ignore/ignored.ts";
+import { NOT_POSSIBLE } from "../parts/operations.ts";
+import type { ActionEvaluations, CompiledOutcome, Run } from "./action-evaluations.ts";
+
+/** Number of evaluations that a worker caches together with the arguments of their outcomes. */
+const OBSERVED_MAX = 2 ** 16;
+
+type Limit = "nothing" | "faults" | "bounds";
+
+export class Replay {
+  readonly #actions: ActionEvaluations;
+  readonly #ignored: IgnoredMessages;
+  /** The bits of a `boundsHit` mask that stand only for bounds, and the bits that stand only for fault budgets. */
+  readonly #bitsOfBounds: number;
+  readonly #bitsOfFaults: number;
+  /** The instance that `cutBy` tries first: the instance that was blocked in one state usually is in the next. */
+  #lastCut = 0;
+  readonly #after: Int32Array;
+  /** By the position of the evaluation's row in the decision tree. */
+  readonly #observed = new Map<number, Run>();
+  #observedVersion = -1;
+
+  constructor(actions: ActionEvaluations, ignored: IgnoredMessages) {
+    const { model, boundBit } = actions;
+    this.#actions = actions;
+    this.#ignored = ignored;
+    this.#after = new Int32Array(model.slotCount);
+    const budgets = model.variables.filter((variable) => variable.role === "budget");
+    const bitsOf = (those: readonly { readonly name: string }[]): number =>
+      those.reduce((bits, { name }) => bits | boundBit(name), 0);
+    this.#bitsOfBounds = bitsOf(model.bounds) & ~bitsOf(budgets);
+    const others = budgets.filter(({ fault }) => !fault);
+    this.#bitsOfFaults = bitsOf(budgets) & ~bitsOf([...model.bounds, ...others]);
+  }
+
+  /** Evaluates an instance for each of its messages. This worker caches the results of memoized evaluations. */
+  knownRunsOf(instance: Instance, ids: Int32Array): Run[] {
+    const version = this.#actions.trees.version;
+    if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
+    this.#observedVersion = version;
+    return this.#actions.messagesFor(instance, ids).map((message) => {
+      const at = this.#actions.evaluate(instance, message, ids);
+      const known = this.#observed.get(at) ?? this.#actions.observe(instance, message, ids);
+      if (at !== 0) this.#observed.set(at, known);
+      return known;
+    });
+  }
+
+  /** Returns the successors by an instance that receives no message, using memoization; null if it throws. */
+  knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
+    const evaluation = this.#actions.evaluate(instance, -1, ids);
+    const { rows } = this.#actions.trees;
+    if (rows[evaluation + ROW.error] !== 0) return null;
+    const found: Int32Array[] = [];
+    let at = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
+    for (let left = rows[evaluation + ROW.outcomes]; left > 0; left--) {
+      const end = at + 2 + 2 * rows[at + 1];
+      const to = this.applyTo(rows.subarray(at + 2, end), ids);
+      if (to !== null) found.push(to);
+      at = end;
+    }
+    return found;
+  }
+
+  /** Returns every successor of a state with its instance and outcome, in no particular order. */
+  successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
+    const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
+    for (const instance of this.#actions.instances)
+      for (const evaluation of this.#actions.runsOf(instance, ids))
+        for (const outcome of evaluation.outcomes) {
+          const to = this.applyTo(outcome.steps, ids);
+          if (to !== null) found.push({ instance, outcome, to });
+        }
+    return found;
+  }
+
+  /** Returns the state after the steps of an outcome, or null if a step is disabled. */
+  applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
+    const to = ids.slice();
+    for (let n = 0; n < steps.length; n += 2) {
+      const result = this.#applyStep(steps[n + 1], to[steps[n]]);
+      if (result < 0) return null;
+      to[steps[n]] = result;
+    }
+    this.#ignored.settle(to);
+    return to;
+  }
+
+  /** Returns the part after one step of an outcome (see CompiledOutcome), or a negative result of Operations.apply. */
+  #applyStep(code: number, part: number): number {
+    return code < 0 ? -1 - code : this.#actions.parts.operations.apply(code, part);
+  }
+
+  /**
+   * Returns which limit keeps a state from having a successor: "bounds" for a bound or an ordinary budget, else
+   * "faults" for a fault budget, else "nothing". `boundsHit`: the limits that its expansion hit, if known.
+   */
+  cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
+    if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";
+    const isByFaultsAtMost = (boundsHit & ~this.#bitsOfFaults) === 0;
+    let byFaults = false;
+    const count = this.#actions.instances.length;
+    for (let asked = 0, at = this.#lastCut; asked < count; asked++, at = (at + 1) % count) {
+      this.#lastCut = at;
+      const instance = this.#actions.instances[at];
+      for (const message of this.#actions.messagesFor(instance, ids)) {
+        const evaluation = this.#actions.evaluate(instance, message, ids);
+        const { rows } = this.#actions.trees;
+        if (rows[evaluation + ROW.boundsHit] !== 0) return "bounds";
+        let next = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
+        for (let n = rows[evaluation + ROW.outcomes]; n > 0; n--) {
+          const stepsEnd = next + 2 + 2 * rows[next + 1];
+          const short = this.#budgetsShort(rows, next + 2, stepsEnd, ids);
+          if (short === "bounds") return short;
+          byFaults ||= short === "faults";
+          if (byFaults && isByFaultsAtMost) return "faults";
+          next = stepsEnd;
+        }
+      }
+    }
+    return byFaults ? "faults" : "nothing";
+  }
+
+  /** Returns the exhausted budgets that block an outcome, as bits; 0 if the outcome is impossible anyway. */
+  refusalOf(steps: Int32Array, ids: Int32Array): number {
+    const to = ids.slice();
+    let refused = 0;
+    for (let n = 0; n < steps.length; n += 2) {
+      const slot = steps[n];
+      const result = this.#applyStep(steps[n + 1], to[slot]);
+      if (result >= 0) to[slot] = result;
+      else if (result === NOT_POSSIBLE) return 0;
+      else refused |= this.#actions.bitOfBudget[-2 - result];
+    }
+    return refused;
+  }
+
+  /** Returns which budgets block an otherwise possible outcome: "faults" if any of them is a fault budget. */
+  #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
+    const { model, parts, isBudget } = this.#actions;
+    const to = this.#after;
+    let short: Limit = "nothing";
+    let mayRefuse = false;
+    for (let n = start; n < end; n += 2) to[rows[n]] = ids[rows[n]];
+    for (let n = start; n < end; n += 2) {
+      const slot = rows[n];
+      const code = rows[n + 1];
+      if (isBudget[slot] === 0) {
+        mayRefuse ||= code >= 0 && parts.operations.mayRefuse(code);
+        continue;
+      }
+      const result = parts.operations.apply(code, to[slot]);
+      if (result >= 0) to[slot] = result;
+      else if (short !== "faults") short = model.variables[parts.kindAt[slot]].fault ? "faults" : "bounds";
+    }
+    if (short === "nothing" || !mayRefuse) return short;
+    for (let n = start; n < end; n += 2) {
+      const slot = rows[n];
+      if (isBudget[slot] === 1) continue;
+      const result = this.#applyStep(rows[n + 1], to[slot]);
+      if (result === NOT_POSSIBLE) return "nothing";
+      to[slot] = result;
+    }
+    return short;
+  }
+}
