@@ -1,20 +1,20 @@
 /**
- * Records the environment variables that a spec reads, however it names them and whichever package reads them.
+ * Records the environment variables that a spec reads, including reads by computed names and by packages.
  *
- * The record is a file beside the bundle. A thread appends each name before the spec gets the value, so a result or a
- * checkpoint never depends on a variable that is not yet in the file.
+ * The log is a file beside the bundle. A thread appends each name before the spec gets the value, so a result or a
+ * checkpoint never depends on a variable that is not yet in the log.
  */
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 
-/** Stands for the list of all names. No variable has this name. */
+/** Logged when the spec lists all variables. No variable can have this name. */
 export const ALL_NAMES = "=";
 
 const logOf = (bundleFile: string): string => `${bundleFile}.environment`;
 
 let isWatching = false;
 
-/** Call it in a worker thread, before the spec is loaded. */
+/** Starts recording. Call it in a worker thread, before the spec is loaded. */
 export function watchEnvironment(bundleFile: string): void {
   if (isWatching) return;
   isWatching = true;
@@ -37,11 +37,11 @@ export function watchEnvironment(bundleFile: string): void {
     },
   });
   process.env = watched;
-  // A proxy cannot be cloned. Copying it reads every variable.
+  // structuredClone rejects a Proxy, so copy it instead. The copy reads every variable.
   const clone = structuredClone;
   globalThis.structuredClone = ((...given: Parameters<typeof clone>) =>
     given[0] === watched ? { ...watched } : clone(...given)) as typeof clone;
-  // For `import { env } from "node:process"`.
+  // Make `import { env } from "node:process"` see the proxy.
   syncBuiltinESMExports();
 }
 

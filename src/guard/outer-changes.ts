@@ -1,9 +1,9 @@
 /**
- * Records which variables and objects a spec's functions change although they were created outside of the evaluation.
- * The bundle calls these hooks (see lint/watch-changes.ts). Each thread has its own record.
+ * Records changes that a spec's functions make to variables and objects created outside the evaluation. The bundle
+ * calls these hooks (see lint/watch-changes.ts). Each thread has its own list.
  *
- * An object that an evaluation creates is never marked. It can only outlive the evaluation by being stored in a marked
- * one, and that change is recorded.
+ * An object that an evaluation creates is never marked as outer. It can outlive the evaluation only by being stored in
+ * an outer object, and that change is recorded.
  */
 import type { SourceLocation } from "../spec/call-site.ts";
 import { bundlePath, factsAt } from "../spec/source-facts.ts";
@@ -17,7 +17,7 @@ export interface OuterChange {
   readonly location: SourceLocation;
 }
 
-/** Objects and scopes created outside of evaluations. A scope of a package has the place of the spec's call. */
+/** The objects and scopes created outside evaluations. A package's scope maps to the location of the spec's call. */
 const outer = new WeakMap<object, SourceLocation | null>();
 const changes = new Map<string, OuterChange>();
 let depth = 0;
@@ -35,7 +35,7 @@ export function outerChanges(): OuterChange[] {
   return [...changes.values()];
 }
 
-/** Returns each change of several threads once, in the order of the text. */
+/** Removes duplicates from the changes of several threads, and sorts them by location. */
 export function distinctChanges(all: readonly OuterChange[]): OuterChange[] {
   const byPlace = new Map(all.map((one) => [`${one.location.line}:${one.location.column}`, one]));
   return [...byPlace.values()].sort(
@@ -43,7 +43,7 @@ export function distinctChanges(all: readonly OuterChange[]): OuterChange[] {
   );
 }
 
-/** Call it before the spec is loaded. */
+/** Installs the hooks. Call it before the spec is loaded. */
 export function watchOuterChanges(): void {
   Object.assign(globalThis, { [Symbol.for(OUTER_CHANGES)]: { created, entered, changed } });
 }
@@ -52,7 +52,7 @@ function created(object: object): void {
   if (depth === 0) outer.set(object, null);
 }
 
-/** A function of a package counts only if the spec called it. The package's private caches are its own affair. */
+/** Marks a package function's scope as outer if the spec called it. The package's private caches are ignored. */
 function entered(scope: object, url: string): void {
   if (depth > 0) return;
   const file = bundlePath(url);
@@ -72,7 +72,10 @@ function entered(scope: object, url: string): void {
   }
 }
 
-/** `owner`: the scope or object that holds the target; true for a module. `isCall`: a method of the target is called. */
+/**
+ * Records a change to `target`, if it is outer. `owner` is the scope or object that holds the target, or true for a
+ * module. `isCall` is true if the change is a method call on the target.
+ */
 function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
   if (depth === 0 || !(owner === true || outer.has(owner) || outer.has(target))) return;
   if (isCall && !changesInPlace(target)) return;
@@ -91,7 +94,7 @@ const WHAT = {
 
 const GENERATOR: object = Object.getPrototypeOf(function* () {}).prototype;
 
-/** Immutable collections and states have methods of the same names, which return a copy. */
+/** Whether the methods of `target` mutate it. The same methods of immutable collections and states return a copy. */
 function changesInPlace(target: object): boolean {
   return (
     [Array, Map, Set, WeakMap, WeakSet].some((type) => target instanceof type) ||

@@ -1,6 +1,6 @@
 /**
- * A bundle as esbuild printed it, before the lint rules edited it. Hashes, comparisons and source maps refer to that text.
- * It is stored beside the bundle.
+ * The text of a bundle as esbuild printed it, before the lint rules edited it. It is stored beside the bundle. Hashes,
+ * comparisons and source maps refer to this text.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEdits, type Shifts } from "./lint/edits.ts";
@@ -20,7 +20,7 @@ export function readPrinted(file: string): Printed {
   return JSON.parse(readFileSync(`${file}.printed`, "utf8")) as Printed;
 }
 
-/** Returns what a piece of an edited bundle was before the edits; null if the bundle does not contain it. */
+/** Returns the original text of a piece of an edited bundle, or null if the bundle does not contain the piece. */
 export function unedited(file: string, piece: string): string | null {
   const edited = readFileSync(file, "utf8");
   const start = edited.indexOf(piece);

@@ -1,4 +1,4 @@
-/** Errors in a TLA+ specification. Each message is one line, and `place` says where the cause stands. */
+/** Errors in a TLA+ specification. Each message is one line, and `at` is the place of the cause. */
 import type { SourceLocation } from "../spec/call-site.ts";
 import { SpecError } from "../spec/errors.ts";
 
@@ -32,14 +32,14 @@ export class NoValue extends Error {
 
 export class FalseAssertion extends NoValue {}
 
-/** The stack is full, so it is not known whether the expression has a value. */
+/** The stack overflowed, so it is unknown whether the expression has a value. */
 export class TooDeep extends NoValue {}
 
 export function isStackOverflow(thrown: unknown): boolean {
   return thrown instanceof RangeError && thrown.message.includes("call stack");
 }
 
-/** The expression has a value, which dscheck cannot compute. That is a refusal, and no error of the specification. */
+/** The expression has a value, but dscheck cannot compute it. This is a refusal, not a spec error. */
 export class BeyondLimits extends NoValue {}
 
 export function fail(message: string): never {

@@ -1,4 +1,4 @@
-/** Finds likely mistakes in a spec and its configuration that show before the search. */
+/** Finds likely mistakes in a spec and its configuration that are visible before the search. */
 import type { Remark } from "../spec/model/front-end.ts";
 import { pluscalRemark } from "./pluscal.ts";
 import type { Program } from "./program.ts";

@@ -1,7 +1,7 @@
 /**
- * How steps are printed: as the call of the operator that names the action, `Send(n1, 7)`. Names that `\E` binds within that
- * operator follow, `Send(n1, 7, to = n2)`. An argument that is no constant value is shown as it is written,
- * and the names bound outside follow, too.
+ * Prints a step as a call of the operator that names its action: `Send(n1, 7)`. The names that `\E` binds inside that
+ * operator follow: `Send(n1, 7, to = n2)`. If an argument is not a constant value, it is printed as written, and the
+ * names bound outside the operator follow too.
  */
 import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Shown } from "../spec/model/front-end.ts";
@@ -19,7 +19,7 @@ export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): voi
   for (const [at, declared] of actions.entries()) {
     const action = tla.actions.find(({ name }) => name === declared.name)!;
 
-    // The disjuncts of one definition are told apart by their places.
+    // The disjuncts of one definition share its name, so their locations distinguish them.
     const isDisjunct = action.path
       .slice(namerOf(action) + 1)
       .some((one) => one.kind === "operator" && one.operator === "or");
@@ -29,12 +29,12 @@ export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): voi
       location: isDisjunct ? startOf(action.term) : declared.location,
     };
   }
-  // A property has parameters only because it is divided for speed.
+  // Hide the parameters of a property. They exist only because it is divided for speed.
   for (const [at, property] of properties.entries())
     properties[at] = { ...property, call: () => ({ name: property.name, text: "", arguments: {} }) };
 }
 
-/** Returns the position of the naming call in the path of an action, or -1. */
+/** Returns the index in an action's path of the call that names the action, or -1. */
 function namerOf({ path, definitionName }: TlaAction): number {
   return path.findLastIndex((one) => one.kind === "call" && one.definition.name === definitionName);
 }
@@ -84,7 +84,7 @@ function callOf(
   };
 }
 
-/** Returns where a term begins: the place of an infix operation is that of its operator. */
+/** Returns where a term begins. For an infix operation, `place` is the operator and not the start. */
 function startOf(term: Term): Place {
   const [first] = childrenOf(term);
   const { file, line, column } = term.place;

@@ -1,6 +1,7 @@
 /**
- * States and steps as reports have them: the spec's own variables and arguments, in ITF's encoding. A model value is its name.
- * A string is its text; if a model value has that name, it is `#unserializable` with its quotes.
+ * Converts states and steps for reports: the spec's own variables and arguments, in the ITF encoding. A model value is
+ * shown as its name, and a string as its text. A string that clashes with a model value's name is shown in quotes, as
+ * `#unserializable`.
  */
 import type { FrontEnd, Shown } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
@@ -16,7 +17,7 @@ type Printing = Pick<FrontEnd, "modelValues" | "variables" | "idSets" | "stateOf
 
 const FIELD = /^\w*[A-Za-z]\w*$/;
 
-/** Returns how states are printed, and has the actions and properties of the model printed in TLA+. */
+/** Makes the model print its actions and properties in TLA+ notation. Returns the functions that print states. */
 export function declareNotation(tla: TlaModel): Printing {
   const { program } = tla;
   const modelValues = [...program.modelValues];
@@ -47,7 +48,7 @@ export function declareNotation(tla: TlaModel): Printing {
   };
 }
 
-/** Diagrams have a lane for each node. The nodes are the set of model values that is the domain of most variables. */
+/** Guesses the nodes, for the lanes of diagrams: the set of model values that is the domain of the most variables. */
 function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
   const [state = []] = profileOf(program).sample;
   const domains = state.map((value) =>

@@ -1,4 +1,4 @@
-/** The constants of a spec in TLA+ as parameters, which `--set` replaces. */
+/** Exposes the constants of a TLA+ spec as parameters, which `--set` overrides. */
 
 import { ParameterError } from "../spec/errors.ts";
 import { SEED } from "../spec/model/front-end.ts";
@@ -9,7 +9,7 @@ import type { SourceText } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 
-/** The default of a constant that the configuration lacks is its name, as is that of a model value. Reports list neither. */
+/** Returns the parameters. A model value or an unconfigured constant defaults to its own name, which reports omit. */
 export function parametersOf(modules: readonly SourceText[], config: SourceText): Record<string, Parameter> {
   const parameters = new Map<string, Parameter>();
   const add = ({ name, place }: Name, text: string): void => {
@@ -32,11 +32,11 @@ export function parametersOf(modules: readonly SourceText[], config: SourceText)
       SEED,
       integer({ default: 1, max: 2 ** 31 - 1, meaning: "decides the random draws; also --seed" }),
     );
-  // Values of parameters travel in plain objects.
+  // Parameter values are passed in plain objects, so skip names such as `constructor`.
   return Object.fromEntries([...parameters].filter(([name]) => !(name in Object.prototype)));
 }
 
-/** Returns the constants of the root module and of those that it extends. */
+/** Returns the constants of the root module and of the modules that it extends. */
 function declaredIn(sources: readonly SourceText[]): Name[] {
   const reached = new Set(sources.slice(0, 1));
   const names: Name[] = [];
@@ -53,7 +53,7 @@ export function fileName(path: string): string {
   return path.replace(/^.*[\\/]/, "");
 }
 
-/** Returns the text of a value that the user has set. Throws a ParameterError if a configuration could not have it. */
+/** Returns the text of a value that the user has set. Throws a ParameterError if it is not valid in a configuration. */
 export function valueText(name: string, value: ParameterValue): string {
   const text = String(value);
   const wrong = (why: string): Error => new ParameterError(`constant ${name}: ${text} ${why}`);

@@ -1,6 +1,7 @@
 /**
- * Compares the expressions of a PlusCal algorithm with its translation. The algorithm is cut into phrases wherever the translator may
- * rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and `[self]` are ignored.
+ * Compares the expressions of a PlusCal algorithm with its translation. The algorithm is split into phrases wherever
+ * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
+ * `[self]` are ignored.
  */
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
@@ -13,11 +14,11 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
 const KEYWORDS =
   "assert await begin call define do either else elsif end fair goto if macro or print procedure process return skip then variable variables when while with";
 const SEPARATORS: ReadonlySet<string> = new Set(`${KEYWORDS} self [self] ; , : := || { }`.split(" "));
-/** After these, `name =` and `name \in` may declare the name. */
+/** After one of these tokens, `name =` and `name \in` may declare the name. */
 const DECLARING: ReadonlySet<string> = new Set("variable variables process procedure with ; ,".split(" "));
 const IGNORED: ReadonlySet<string> = new Set(["(", ")", "'", "[self]"]);
 
-/** Returns the first phrase of the algorithm that the translation lacks, or null. Neither text has comments. */
+/** Returns the first phrase of the algorithm that the translation lacks, or null. The texts must have no comments. */
 export function missingPhrase(algorithm: string, translation: string): string | null {
   const known = tokensOf(translation).filter((token) => !IGNORED.has(token));
   // The translator leaves out the labels and `while TRUE` if it needs no pc.
@@ -33,7 +34,7 @@ function tokensOf(text: string): string[] {
   );
 }
 
-/** Replaces each call of a macro by its body, cut at the parameters. The arguments are dropped, as the body need not use them. */
+/** Replaces each macro call by the macro's body, split at its parameters. Drops the arguments, which may be unused. */
 function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, string[]>()): string[] {
   const result: string[] = [];
   for (let at = 0; at < tokens.length; at++) {
@@ -43,7 +44,7 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
       const end = tokens[start] === "{" ? closing(tokens, start, "}") : tokens.indexOf("macro", start);
       if (end < 0) break;
       const parameters = tokens.slice(at + 3, start - 1).filter((one) => one !== ",");
-      // A parameter is cut out as `self` is, and so is `[parameter]`: the argument may be `self`.
+      // Treat a parameter as `self`, so that it and `[parameter]` both end a phrase: the argument may be `self`.
       const body = tokens.slice(start, end).map((one) => (parameters.includes(one) ? "self" : one));
       macros.set(tokens[at + 1], withMacrosExpanded(tokensOf(body.join(" ")), macros));
       result.push(";");
@@ -56,7 +57,7 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
   return result;
 }
 
-/** Returns the position of the bracket that closes the one at `start`, or the end. */
+/** Returns the index of the bracket that closes the one at `start`, or `tokens.length` if there is none. */
 function closing(tokens: readonly string[], start: number, close: string): number {
   let depth = 0;
   for (let at = start; at < tokens.length; at++) {
@@ -75,7 +76,7 @@ function phrasesOf(tokens: readonly string[], keepsLabels: boolean): string[][] 
     [before, phrase] = [separator, []];
   };
   for (const [at, token] of tokens.entries()) {
-    // In the syntax with braces, a statement can follow a condition directly.
+    // In the C syntax of PlusCal, a statement can directly follow a condition.
     if (tokens[at - 1] === ")" && /^\w/.test(token)) end("");
     // `fair+`, `label:+` and `label:-` choose fairness.
     if (/^[+-]$/.test(token) && ["fair", ":"].includes(tokens[at - 1] ?? "")) continue;
@@ -86,7 +87,7 @@ function phrasesOf(tokens: readonly string[], keepsLabels: boolean): string[][] 
   return phrases;
 }
 
-/** Cuts off the names that are declared, assigned or called: the translation has other text beside them. */
+/** Splits off a name that is declared, assigned or called, because the translation has different text next to it. */
 function partsOf(phrase: string[], before: string, after: string): string[][] {
   if (before === "goto") return [];
   if (before === "procedure" || before === "call")
@@ -104,7 +105,7 @@ function count(tokens: readonly string[], sought: string): number {
   return tokens.filter((token) => token === sought).length;
 }
 
-/** The translator appends to names that clash. */
+/** Whether a phrase occurs in `tokens`. Allows a suffix with `_`, which the translator adds to clashing names. */
 function occursIn(tokens: readonly string[], phrase: readonly string[]): boolean {
   const renamed = phrase.map((word) => `${word}_`);
   return tokens.some((_, start) =>

@@ -1,6 +1,7 @@
 /**
- * Finds a PlusCal algorithm whose translation is missing or out of date. The translator's checksum of the translation is compared.
- * Its checksum of the algorithm is one of its own syntax tree, so the expressions are compared instead; see pluscal-phrases.ts.
+ * Detects a PlusCal algorithm whose translation is missing or out of date. The translation is verified against the
+ * translator's checksum. The algorithm's checksum depends on the translator's syntax tree, so the algorithm's
+ * expressions are compared instead; see pluscal-phrases.ts.
  */
 import type { Remark } from "../spec/model/front-end.ts";
 import { missingPhrase } from "./pluscal-phrases.ts";
@@ -11,7 +12,7 @@ export const UNTRANSLATED = "The PlusCal algorithm has no translation";
 const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
 
-/** Returns a warning for the algorithm of a module; null if it has none, or if nothing is wrong. */
+/** Returns a warning about a module's algorithm. Returns null if there is no algorithm or no problem. */
 export function pluscalRemark({ file, text: given }: SourceText): Remark | null {
   const whole = given.replaceAll("\r\n", "\n");
   const start = Math.max(0, whole.search(/-{4,}\s*MODULE\b/));
@@ -40,7 +41,7 @@ function isInBlockComment(before: string): boolean {
   return before.split("(*").length > before.split("*)").length && !/\\\*.*$/.test(before);
 }
 
-/** Returns the algorithm at the start of a text without its comments, up to its end. */
+/** Returns the PlusCal code at the start of `text`, without comments, up to the end of the algorithm. */
 function codeOf(text: string): string {
   const isBraced = /^\s*\{/.test(text);
   let [code, comments, braces] = ["", 0, 0];

@@ -1,4 +1,4 @@
-/** A specification with its configuration: the formulas that are to be checked, and the means to evaluate terms. */
+/** A specification with its configuration: the formulas to check, and a compiler to evaluate terms. */
 
 import { noteOrderRead } from "../spec/values/order-reads.ts";
 import { Compiler, NO_STATE } from "./compile/compiler.ts";
@@ -34,15 +34,15 @@ import { type Atom, hasSymmetric, type Value } from "./values/value.ts";
 export type { Named };
 
 export interface ProgramInput {
-  /** The root module first. */
+  /** The root module comes first. */
   readonly modules: readonly SourceText[];
   readonly config: SourceText;
-  /** Values that replace those of the configuration, written as there. */
+  /** Values that override constants of the configuration, in .cfg syntax. */
   readonly constants?: Readonly<Record<string, string>>;
   readonly environment?: Environment;
   readonly files?: DataFiles;
   readonly seed?: number | undefined;
-  /** Is given what Print and PrintT write. */
+  /** Receives the output of Print and PrintT. */
   readonly print?: (line: string) => void;
 }
 
@@ -64,7 +64,7 @@ export class Program {
   readonly name: string;
   readonly names: Names;
   readonly variables: readonly Variable[];
-  /** Both are null in a module without variables, which has assumptions alone. */
+  /** `init` and `next` are null in a module without variables, which only has assumptions. */
   readonly init: Term | null;
   readonly next: Term | null;
   /** The `v` of `[][Next]_v`. */
@@ -84,9 +84,9 @@ export class Program {
   readonly symmetry: Symmetry | null;
   /** The formula under SYMMETRY. */
   readonly permutations: Named | null;
-  /** The place of a SYMMETRY that has only some permutations of its sets, and is therefore not applied. */
+  /** The place of a SYMMETRY that is not applied because it lacks some permutations of its sets; else null. */
   readonly partialSymmetry: Place | null;
-  /** Whether more than the initial states depends on random draws. They differ between symmetric states, so there is no symmetry. */
+  /** Whether a formula other than Init or ASSUME is random. Symmetric states draw differently, so symmetry is off. */
   readonly drawsInSearch: boolean;
   readonly compiler: Compiler;
   readonly run = new Run();
@@ -175,7 +175,7 @@ export class Program {
     return [...this.#modules.conflicts.values()];
   }
 
-  /** A place where the specification asks for the mode of the search, or null. */
+  /** A place where the specification reads TLCGet("config").mode, or null. */
   get modeAskedAt(): Place | null {
     return this.#modules.answers.modeAskedAt;
   }
@@ -194,7 +194,7 @@ export class Program {
     this.#isAssumed = true;
   }
 
-  /** As in TLC, an assumption that has no value fails like a false one. */
+  /** Evaluates an assumption. As in TLC, an assumption without a value fails like a false one. */
   #holds({ name, place, term }: Named): boolean {
     try {
       return this.compiler.lastingMisses.watch(() => this.compiler.predicate(term)(NO_STATE, []));
@@ -219,7 +219,7 @@ export class Program {
     return this.#modules.term(parseExpression(source));
   }
 
-  /** Compiles a term for states that are given as the values of their variables. */
+  /** Compiles a term to a function whose states are arrays of variable values. */
   evaluator(
     term: Term,
     free: readonly Local[] = [],
@@ -268,7 +268,7 @@ export class Program {
   }
 }
 
-/** In TLA+, TLCGet is a constant, although it is evaluated in each state. */
+/** Returns the level as TLA+ defines it. There TLCGet has constant level, although it is evaluated in each state. */
 function writtenLevelOf(term: Term): number {
   const level = levelOf(term);
   const isOfRun = level === LEVEL.state && factsOf(term).hasEffect;
@@ -317,7 +317,7 @@ function withValues(constants: readonly ConfigConstant[], input: ProgramInput): 
   return all;
 }
 
-/** Returns the formulas that are evaluated for states and steps. */
+/** Returns the formulas that the search evaluates on states and steps. */
 export function searchedIn(program: Program): (Term | Named | null)[] {
   const { init, next, temporal, invariants, constraints, actionConstraints, properties, view } = program;
   return [init, next, ...temporal, ...invariants, ...constraints, ...actionConstraints, ...properties, view];

@@ -1,4 +1,4 @@
-/** The texts of a specification: which modules it needs. */
+/** Collects the source texts of a specification: its modules, and a configuration inside a module's file. */
 
 import { TlaError } from "./errors.ts";
 import { fileName } from "./parameters.ts";
@@ -7,12 +7,12 @@ import { parseModule } from "./syntax/parser.ts";
 
 export type { SourceText };
 
-/** The texts of these modules build numbers from axioms, and are never read. */
+/** The files of these modules define numbers axiomatically, so the built-in versions are always used. */
 const OF_NUMBERS = ["Naturals", "Integers", "Reals"];
 
 /**
- * Returns the root module and all that it needs. `read` returns null where there is no file. A file is preferred to a
- * built-in module of its name.
+ * Returns the root module and all modules that it needs. `read` returns null for a module without a file. A file takes
+ * precedence over a built-in module of the same name.
  */
 export function collectModules(root: SourceText, read: (module: string) => SourceText | null): SourceText[] {
   const sources: SourceText[] = [];
@@ -49,8 +49,8 @@ export function environmentNames(modules: readonly SourceText[]): string[] {
 }
 
 /**
- * Returns the configuration between `---- CONFIG name ----` and `====` in the file of a module, or null. The lines above it are
- * emptied, so that places are those of the file.
+ * Returns the configuration between `---- CONFIG name ----` and `====` in a module's file, or null. The lines above it
+ * are blanked, so that line numbers match the file.
  */
 export function configWithin({ file, text }: SourceText): SourceText | null {
   const name = fileName(file).replace(/\.tla$/i, "");
@@ -66,7 +66,7 @@ function emptied(lines: string): string {
   return lines.replace(/[^\r\n]+/g, "");
 }
 
-/** As in TLC, a module may stand in the root's file, below the root. The lines above it are emptied. */
+/** Finds a module below the root module in the same file, as TLC does. Blanks earlier lines to keep line numbers. */
 function appended({ file, text }: SourceText, name: string): SourceText | null {
   const at = text.search(new RegExp(`^-{4,}[ \\t]*MODULE[ \\t]+${name}\\b`, "m"));
   return at < 0 ? null : { file, text: emptied(text.slice(0, at)) + text.slice(at) };

@@ -1,4 +1,4 @@
-/** Makes a Spec of TLA+ modules and a configuration. The bundle of a `.tla` file imports this module, and nothing else does. */
+/** Builds a Spec from TLA+ modules and a configuration. Only the bundle of a `.tla` file imports this module. */
 
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
@@ -35,9 +35,9 @@ export interface TlaSources {
 
 /** For tests. */
 export interface TlaOptions {
-  /** False: each variable is one part. */
+  /** If false, variables are not split. */
   readonly cut?: boolean;
-  /** False: PROPERTY is left out. */
+  /** If false, the formulas under PROPERTY are ignored. */
   readonly properties?: boolean;
 }
 
@@ -69,7 +69,7 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
   );
 }
 
-/** A thread declares its model twice, the second time for the second opinion. */
+/** Caches the last program, because a thread declares its model a second time for the cross-check. */
 let last: { readonly key: string; readonly program: Program } | null = null;
 
 function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
@@ -84,7 +84,7 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   return program;
 }
 
-/** Without its translation, a PlusCal algorithm has no variables and no definitions: that is the error to report. */
+/** Loads a program. If variables or definitions are missing because PlusCal is untranslated, reports that cause. */
 function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
   const missing = sources.modules.map(pluscalRemark).find((one) => one?.message.startsWith(UNTRANSLATED));
   const refusal = missing && new TlaError("meaning", missing.location!, missing.message);

@@ -1,4 +1,4 @@
-/** The order in which TLC reads the words of a specification, which is its order of strings and model values. */
+/** Reproduces the order in which TLC reads the words of a specification. TLC orders strings and model values by it. */
 import type { Place } from "./errors.ts";
 import { READINGS } from "./library/module-facts.ts";
 import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
@@ -6,8 +6,8 @@ import type { ParsedFile } from "./syntax/parser.ts";
 import { isUnplaced } from "./values/names.ts";
 
 /**
- * Returns texts in the order that TLC gives to strings and model values: the values of the configuration, then the names
- * of each module as it is parsed, then the strings of each module after those of the modules that it needs.
+ * Yields texts in TLC's order of strings and model values: first the values in the configuration, then the names in
+ * each module in parsing order, then the strings of each module, after the strings of the modules that it imports.
  */
 export function* textsInOrder(
   constants: readonly ConfigConstant[],
@@ -20,7 +20,7 @@ export function* textsInOrder(
   ]);
   const root = files[0].module.name;
   const parsed = new Set([root]);
-  /** SANY parses next the first module that it misses: among those that a module names, and then within each of them. */
+  /** Returns the module that SANY parses next: the first unparsed one listed in `name`, or else in its imports. */
   const missed = (
     name: string,
     among: "extended" | "imports",
@@ -44,13 +44,13 @@ export function* textsInOrder(
   yield* strings(root);
 }
 
-/** SANY knows these before it reads a module. */
+/** The words that SANY knows before it reads a module. */
 const OPERATORS =
   String.raw`STRING FALSE TRUE BOOLEAN = /= . ' => SUBSET UNION DOMAIN \ ~> [] <> ENABLED UNCHANGED -+-> [ ^ / *
   - -. + ^+ ^* ^# < > ... .. | || && & $$ $ ?? %% % ## ++ -- ** // ^^ @@ !! |- |= -| =| <: :> := ::= ~
   /\ \/ <=> # <= =< >= (+) (-) (.) (/) (\X) @`.split(/\s+/);
 
-/** The modules that a module names, and its tokens and strings in the order in which SANY first meets them. */
+/** The modules that a module refers to, and its tokens and strings in the order in which SANY first reads them. */
 type Reading = Readonly<Record<"extended" | "imports" | "words" | "strings", readonly string[]>>;
 
 const BUILT_IN = Object.entries(READINGS).map(([name, lists]): [string, Reading] => {
@@ -82,7 +82,7 @@ export function readingOf({ module, imports, tokens }: ParsedFile): Reading {
 
 type Placed = { readonly text: string; readonly place: Place };
 
-/** Adds the strings of any part of a syntax tree. Bounds stand before their body there, also in `{e : x \in S}`. */
+/** Collects the strings in a syntax tree. Bounds come before their body, even in `{e : x \in S}`. */
 function stringsIn(node: unknown, found: Placed[]): Placed[] {
   if (typeof node !== "object" || node === null) return found;
   if ("text" in node) found.push(node as Placed);

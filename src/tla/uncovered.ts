@@ -1,4 +1,4 @@
-/** Finds the operators that give some of the possible values, so that a verdict does not cover the others. */
+/** Finds the operators that return only some of their possible values. A verdict does not cover the other values. */
 import { fileName } from "./parameters.ts";
 import { type Term, type TermOf, termsIn } from "./terms/term.ts";
 
@@ -9,7 +9,7 @@ const OF_APALACHE: Readonly<Record<string, string>> = {
   Guess: "gives only one member",
 };
 
-/** Returns the calls of operators that draw at random. */
+/** Returns the calls of random operators. */
 export function drawsIn(terms: readonly Term[]): Call[] {
   return callsIn(terms).filter(
     ({ definition: { body } }) => body.kind === "native" && body.native.effects?.includes("draw"),
@@ -20,7 +20,7 @@ function callsIn(terms: readonly Term[]): Call[] {
   return termsIn(...terms).filter((term) => term.kind === "call");
 }
 
-/** Returns one clause for the draws, and one for each of Apalache's operators. */
+/** Returns clauses for the verdict: one for all random draws, and one for each such operator of Apalache. */
 export function uncoveredBy(terms: readonly Term[], seed: number | null): string[] {
   const named = (calls: readonly Call[]): string => {
     const [{ definition, place }] = calls as [Call];

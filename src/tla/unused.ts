@@ -1,4 +1,4 @@
-/** Finds the parts of a spec and of its configuration that have no effect on a check, so that a report can say so. */
+/** Finds the parts of a spec and of its configuration that have no effect on a check, for warnings in the report. */
 import type { Remark } from "../spec/model/front-end.ts";
 import { type Place, TlaError } from "./errors.ts";
 import type { Program } from "./program.ts";
@@ -36,7 +36,7 @@ export function isDeclared(program: Program, name: string): boolean {
     return true;
   } catch (error) {
     if (!(error instanceof TlaError)) throw error;
-    // An operator that lacks its arguments has another message.
+    // An operator without its arguments is declared, and fails with a different message.
     return !error.message.startsWith(`${name} is not defined`);
   }
 }

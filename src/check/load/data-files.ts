@@ -1,11 +1,11 @@
 /**
- * The files that a spec in TLA+ reads and writes. Their names are computed, so they are known only when it runs.
+ * The data files that a TLA+ spec reads and writes. Their names are computed, so they are known only at run time.
  *
- * A thread copies a file beside the bundle and appends the copy to a log. The first entry of a name counts for all threads, so they
- * see one content, and no result or checkpoint depends on a file that the log lacks.
+ * To read a file, a thread copies it beside the bundle and appends an entry to a log. All threads use the first entry
+ * for a name. So they see the same content, and no result or checkpoint depends on a file that is not in the log.
  *
- * Only the first worker of a check writes. Every other thread, and every other command, evaluates assumptions and constants too: there a
- * write changes only what that thread reads.
+ * Only the first worker of a check writes to disk. Other threads and other commands also evaluate assumptions and
+ * constants, but their writes are visible only to themselves.
  */
 import { createHash, randomUUID } from "node:crypto";
 import {
@@ -24,11 +24,11 @@ import { jsonMistake } from "../../report/json-mistake.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
 
-/** `name`: the file as the spec names it, after `file=` for the working directory or `beside=` for that of the spec. */
+/** A log entry. `name` is the file name, prefixed by `file=` (working directory) or `beside=` (spec's directory). */
 type Read = { readonly name: string; readonly hash: string; readonly copy: string };
 type Entry = Read | { readonly warning: string };
 
-/** The name of an entry for a file that is written. Its hash fits nothing, so the result is never taken from a cache. */
+/** The name prefix of a written file's log entry. Its hash matches nothing, so the check's result is never cached. */
 const WRITTEN = "written=";
 
 const FLAGS: Readonly<Record<string, number>> = {
@@ -40,7 +40,7 @@ const FLAGS: Readonly<Record<string, number>> = {
 
 let mayWrite = false;
 
-/** Call it in the first worker of a check, before the spec is loaded. */
+/** Lets this thread write to disk. Call it in the first worker of a check, before the spec is loaded. */
 export function allowWrites(): void {
   mayWrite = true;
 }
@@ -53,7 +53,7 @@ function entriesOf(bundleFile: string): Entry[] {
   return lines.map((line) => JSON.parse(line) as Entry);
 }
 
-/** Returns the files that all threads have read or missed so far, with their hashes. */
+/** Returns the files that any thread has read or failed to read so far, with their hashes. */
 export function filesRead(bundleFile: string): [name: string, hash: string][] {
   const reads = entriesOf(bundleFile).filter((entry) => "name" in entry);
   return [...new Map(reads.toReversed().map(({ name, hash }) => [name, hash]))].sort();
@@ -64,13 +64,13 @@ export function fileWarnings(bundleFile: string): Remark[] {
   return [...new Set(messages)].sort().map((message) => ({ name: "file", message, location: null }));
 }
 
-/** Returns the path for a name of `filesRead`; null for any other, such as that of an environment variable. */
+/** Returns the path for a name from `filesRead`. Returns null for other names, such as environment variables. */
 export function pathOfRead(name: string, spec: string): string | null {
   const [, base, file] = /^(file|beside)=(.*)$/s.exec(name) ?? [];
   return file === undefined ? null : resolve(base === "file" ? "." : dirname(spec), file);
 }
 
-/** Returns the paths of the files that were only read, and of those among them that have changed since. */
+/** Returns the paths of the files that were read but not written (`all`), and those that have since changed on disk. */
 export function dataFiles(
   read: readonly (readonly [string, string])[],
   spec: string,
@@ -90,7 +90,7 @@ export function dataFiles(
 
 const asContent = (bytes: Uint8Array): Content => ({ bytes, text: decoded(bytes), values: new Map() });
 
-/** `hash`: the code of the error, if the file cannot be read. */
+/** Reads and hashes a file. If the file is unreadable, `hash` is the error code and `bytes` is null. */
 function contentOf(path: string): { readonly hash: string; readonly bytes: Uint8Array | null } {
   try {
     const bytes = readFileSync(path);
@@ -100,13 +100,13 @@ function contentOf(path: string): { readonly hash: string; readonly bytes: Uint8
   }
 }
 
-/** Each thread has its own. */
+/** One thread's access to the data files of a bundle. */
 export class FilesOfBundle implements DataFiles {
   readonly id: string;
   readonly jsonMistake = jsonMistake;
   readonly #spec: string;
   readonly #contents = new Map<string, Content | string>();
-  /** By path: what this thread has written; null if that is on the disk. */
+  /** Maps a path to the content that this thread has written in memory, or to null if it wrote the file to disk. */
   readonly #written = new Map<string, Content | null>();
   readonly #warnings = new Set<string>();
 

@@ -1,6 +1,7 @@
 /**
- * A spec in TLA+ as a module that every worker thread can import. The module holds the texts of all TLA+ modules and of the
- * configuration, so that its hash is theirs. The paths depend on the machine, and stand in a second module.
+ * Bundles a TLA+ spec as a JavaScript module that every worker thread can import. The module contains the text of all
+ * TLA+ modules and of the configuration, so its hash covers them. File paths depend on the machine, so they go into a
+ * second module.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join, parse } from "node:path";
@@ -29,7 +30,7 @@ export { specOfTla } from ${JSON.stringify(SPEC_URL)};
 export const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};
 export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
   );
-  // In Base64, since the words of a bundle are taken for the names of environment variables that it may read.
+  // Use Base64, because any word in a bundle is treated as the name of an environment variable that it may read.
   const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));
   const lines = [
     'import { data, files, specOfTla } from "./places.mjs";',
@@ -44,14 +45,14 @@ export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(
   return openBundle({ file, inputs, readers: [], links: [] }, () => removeDirectory(directory));
 }
 
-/** Returns the files that were read or looked for. */
+/** Returns the files that loading the spec reads or looks for. */
 export function filesOfTla(path: string, files: TlaFiles): BundledFiles {
   const sought = new Set<string>();
   try {
     sourcesOf(path, files, sought);
     return { files: [...sought], complete: true };
   } catch {
-    // The error is reported when the spec is bundled to run it.
+    // The error is reported later, when the spec is bundled for a run.
     return { files: [...sought], complete: false };
   }
 }
@@ -109,7 +110,7 @@ function configIn(given: SourceText): SourceText {
   );
 }
 
-/** Models are often in a module of their own, such as MCRaft.tla for Raft.tla. */
+/** Returns the advice for a missing .cfg. Models often have their own module, such as MCRaft.tla for Raft.tla. */
 function remedyFor(path: string): string {
   const model = join(dirname(path), `MC${basename(path)}`);
   const check = statOf(model) === undefined ? "" : `check ${displayPath(model)}, `;

@@ -1,4 +1,4 @@
-/** The options that name further files of a spec in TLA+, and their forms in commands and documents. */
+/** Resolves the paths of `--config` and `--library` for a TLA+ spec, and converts them to and from stored form. */
 import { dirname, extname, relative, resolve } from "node:path";
 import type { TlaFiles } from "../../report/run-info.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -24,7 +24,7 @@ export function mapFiles({ config, library }: TlaFiles, change: (path: string) =
   };
 }
 
-/** Returns absolute paths for those that a user gave: in a directory or, if nothing is there, beside the spec. */
+/** Resolves the user's paths against `directory` or, if no such file exists there, against the spec's directory. */
 export function foundFiles(spec: string, files: TlaFiles, directory = "."): TlaFiles {
   return mapFiles(files, (path) => {
     const places = [resolve(directory, path), resolve(dirname(spec), path)];
@@ -40,7 +40,7 @@ export function storedFiles(spec: string, files: TlaFiles): TlaFiles {
   );
 }
 
-/** Returns paths relative to the working directory for stored ones. */
+/** Converts stored paths to paths relative to the working directory. */
 export function restoredFiles(spec: string, stored: TlaFiles): TlaFiles {
   return mapFiles(stored, (path) => slashed(relative(".", resolve(dirname(spec), path))) || ".");
 }

@@ -1,11 +1,11 @@
-/** The lines of TLC's output that scripts search for. With `-tool` each is framed, and has TLC's number of the message. */
+/** The lines of TLC's output that scripts search for. With `-tool`, each line is framed with TLC's message code. */
 import type { FinishedRun } from "../../check/in-this-process.ts";
 import { format } from "../../report/itf.ts";
 import { inNotation } from "../../report/notation.ts";
 import { isComplete } from "../../report/run-info.ts";
 import type { ItfState, Violation } from "../../walk/trace.ts";
 
-/** The number of the message, its text, and its class: 0 for information, 1 for an error, 4 for a state. */
+/** TLC's message code, the text, and the severity: 0 for information, 1 for an error, 4 for a state. */
 type Message = readonly [code: number, text: string, severity?: number];
 
 export function closingLines({ run, result, report }: FinishedRun, isFramed: boolean): string {

@@ -1,4 +1,4 @@
-/** The files of `-dump` and `-dumpTrace`. What cannot be written is refused before the search. */
+/** The files of `-dump` and `-dumpTrace`. Unsupported formats and invalid paths are refused before the search. */
 import { mkdirSync } from "node:fs";
 import { dirname, parse } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -41,7 +41,7 @@ export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
   };
 }
 
-/** Makes the directory of a file, as TLC does. */
+/** Checks an output path and creates its directory, as TLC does. */
 function prepared(file: string, { words: [spec] }: TlcRun): string {
   if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
     throw wrongFlag(`${file} is the spec or a directory, and cannot be written; name another file`);

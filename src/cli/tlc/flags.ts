@@ -1,19 +1,19 @@
-/** Reads TLC's command line, with the options of its JVM, and translates it to the words of `dscheck check`. */
+/** Translates TLC's command line, including JVM options, to the arguments of `dscheck check`. */
 import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { takesValue } from "../arguments.ts";
 
-/** What the options ask for. */
+/** A parsed TLC command line. */
 export interface TlcRun {
-  /** The spec and the options of the check. */
+  /** The arguments for `dscheck check`: the spec, then the options. */
   readonly words: string[];
-  /** By option as it was written: why it has no effect. */
+  /** Maps each ignored option, as it was written, to the reason why it has no effect. */
   readonly idle: Map<string, string>;
   /** The values of TLC's options, by their names in lower case. */
   readonly given: Map<string, string[]>;
-  /** `-dumpTrace` may be repeated. */
+  /** The format and file of each `-dumpTrace`, which may be repeated. */
   readonly traces: [format: string, file: string][];
 }
 
@@ -50,7 +50,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   "-postCondition": "name it under POSTCONDITION in the configuration",
 };
 
-/** TLC ends with 1 if it cannot read its command line. */
+/** Returns the error for an invalid command line. Its exit code is 1, as in TLC. */
 export function wrongFlag(message: string): UserError {
   return new UserError(EXIT.different, message);
 }
@@ -96,7 +96,7 @@ function readFlag(flag: string, rest: string[], { words, idle, given, traces }: 
     throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);
 }
 
-/** Returns the whole number that an option was given, or undefined. */
+/** Returns the value of an option as a non-negative integer, or undefined if the option is absent. */
 export function numberOf({ given }: TlcRun, flag: string): number | undefined {
   const [text] = given.get(flag) ?? [];
   if (text !== undefined && !/^\d+$/.test(text))
@@ -104,7 +104,7 @@ export function numberOf({ given }: TlcRun, flag: string): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-/** TLC looks for files in the working directory too, unless the path of the spec is absolute. */
+/** Returns `--config` and `--library`. TLC also searches the working directory, unless the spec's path is absolute. */
 function fileWords(spec: string, { given, idle }: TlcRun): string[] {
   const words: string[] = [];
   for (const name of given.get("-config") ?? []) {
@@ -143,7 +143,7 @@ function searchWords(run: TlcRun): string[] {
   ];
 }
 
-/** As in TLC, each run has a directory that is named by its start, in `-metadir` or in `states`. */
+/** Returns the checkpoint options. As in TLC, each run gets a time-stamped directory in `-metadir` or `states`. */
 function checkpointWords(spec: string, run: TlcRun): string[] {
   const { given, idle } = run;
   const minutes = numberOf(run, "-checkpoint") ?? 0;

@@ -13,7 +13,7 @@ import { closingLines } from "./closing-lines.ts";
 import { dumpOf, traceWriter } from "./dumps.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
 
-/** The options that have no place in this command, and those that do not go with one of TLC's. */
+/** Maps the command (`tlc`) and some of TLC's options to the options that cannot be combined with them. */
 const EXCLUDED: Readonly<Record<string, RegExp>> = {
   tlc: /^--(watch|minimal-faults|simulate|seed)$/,
   "-simulate":
@@ -77,7 +77,7 @@ function checkOf(run: TlcRun): Arguments {
   return run.given.has("-recover") ? { ...given, flags: new Set([...given.flags, "resume"]) } : given;
 }
 
-/** TLC's seeds have 64 bits and a sign; those of dscheck have 31 bits. */
+/** Returns the value of `-seed`, reduced from TLC's signed 64 bits to dscheck's 31 bits. */
 function seedOf({ given }: TlcRun): number | undefined {
   const [text] = given.get("-seed") ?? [];
   if (text !== undefined && !/^-?\d+$/.test(text)) throw wrongFlag(`-seed ${text}: write a whole number`);
@@ -90,12 +90,12 @@ function walksOf(run: TlcRun, seed: number): Walks {
     throw wrongFlag(
       `-simulate ${setting} is not supported; write -simulate, or -simulate num=N with N above 0`,
     );
-  // For TLC a depth of -1 is no limit.
+  // In TLC, a depth of -1 means no limit.
   const depth = run.given.get("-depth")?.[0] === "-1" ? 2 ** 31 - 1 : (numberOf(run, "-depth") ?? 100);
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** The codes of a check are TLC's, except for an error in an initial state, and at the end of the walks or the time. */
+/** Returns TLC's exit code. It differs from ours only for an error in an initial state, or if walks or time run out. */
 function exitCodeOf(
   { report: { exitCode }, result: { stopped, properties, violations } }: FinishedRun,
   { given }: TlcRun,

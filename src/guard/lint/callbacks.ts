@@ -1,4 +1,4 @@
-/** Refuses functions given to `every`, `some` and the like that make the answer constant, so that a property holds. */
+/** Refuses callbacks that make `every`, `some` and similar methods constant, so that a property always holds. */
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";
@@ -24,7 +24,7 @@ const MAP_TESTS: ReadonlySet<string | null> = new Set([
 ]);
 
 export const callbacks: Rule = (module) => {
-  /** A method that the spec defines may mean anything. */
+  /** The names of the methods that the spec defines. Their meaning is unknown, so their calls are not refused. */
   const ownMethods = new Set<string | null>();
   const suspects: [method: string, at: Node, message: string][] = [];
   const noteMethod = (
@@ -53,7 +53,7 @@ export const callbacks: Rule = (module) => {
       else if (TESTS.has(method) && test.body.type === "BlockStatement" && !canAnswer(test.body))
         suspect(method, "a function that returns nothing; did you forget return?");
       const source = callee.object.type === "CallExpression" ? propertyName(callee.object.callee) : null;
-      // A Map gives the value first, and that is the count.
+      // A mailbox is a Map from message to count, and a Map passes the value to its callback first.
       if ((source === "mailbox" || source === "sent") && MAP_TESTS.has(method) && readsField(module, test))
         suspect(
           source,
@@ -77,13 +77,13 @@ function isFunctionValue(module: ParsedModule, node: Node): boolean {
   return value != null && isFunction(value as Node);
 }
 
-/** Whether a function body returns a value or throws. What its inner functions do does not count. */
+/** Whether a function body can return a value or throw, ignoring nested functions. */
 function canAnswer(node: Node): boolean {
   if (node.type === "ReturnStatement") return node.argument != null;
   return node.type === "ThrowStatement" || (!isFunction(node) && partsOf(node).some(canAnswer));
 }
 
-/** Whether a function reads a field that no number has from its only parameter. */
+/** Whether a function has one parameter and reads a field from it that numbers do not have. */
 function readsField(module: ParsedModule, { params }: FunctionNode): boolean {
   if (params.length !== 1) return false;
   if (params[0].type === "ObjectPattern") return true;

@@ -1,6 +1,6 @@
 /**
- * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. Other comparisons are
- * judged when they are evaluated (identity.ts).
+ * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. Other comparisons
+ * are checked at run time (identity.ts).
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";

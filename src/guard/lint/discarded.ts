@@ -1,6 +1,7 @@
 /**
- * Finds calls whose result nothing can use, and passes the result to guard/runtime/discarded.ts. The syntax does not show whether
- * that is a mistake: `log.push(1);` changes an array, but does nothing to a List, and `mark(s);` may return a new state.
+ * Finds calls whose result is unused, and passes the result to guard/runtime/discarded.ts. Syntax alone does not show
+ * whether that is a mistake: `log.push(1);` changes an array but does nothing to a List, and `mark(s);` may return a
+ * new state.
  */
 import { lastOptionalLink, RUNTIME } from "./identity.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
@@ -9,7 +10,7 @@ import { type FunctionNode, isFunction, type Node, type NodeOf, partsOf } from "
 
 type Call = NodeOf<"CallExpression">;
 
-/** Methods that return a part or a combination of collections. A constant with such a value may be left over from debugging. */
+/** Methods that return a part or a combination of collections. An unread result may be left over from debugging. */
 const DERIVES: ReadonlySet<string | null> = new Set([
   ...["sort", "sortBy", "reverse", "slice", "butLast", "rest", "filter", "filterNot"],
   ...["take", "skip"].flatMap((verb) => ["", "Last", "While", "Until"].map((end) => verb + end)),
@@ -27,12 +28,15 @@ const CHANGES: ReadonlySet<string | null> = new Set([
 const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStatement", "DoWhileStatement"];
 
 /**
- * `dropped`: no code gets the result. `unread`: it is the value of a constant that is never read. `overwritten`: it is the last
- * value of a variable, which is usual for a collection (`queue = queue.shift()`), and a mistake only for a state.
+ * What happens to the result of a call:
+ * - `dropped`: no code receives it
+ * - `unread`: it initializes a constant that is never read
+ * - `overwritten`: it is assigned to a variable that is not read again. This is normal for a collection
+ * (`queue = queue.shift()`), and a mistake only for a state.
  */
 type Fate = "used" | "dropped" | "unread" | "overwritten";
 
-/** Arguments that cannot be a state or a value of one, or that must stay where they are. */
+/** Arguments that are not recorded, because they cannot be a state or a value in a state, or cannot be wrapped. */
 const NOT_BOXED = [
   "Literal",
   "TemplateLiteral",
@@ -44,7 +48,7 @@ const NOT_BOXED = [
 
 export const discarded: Rule = (module) => {
   const { edits } = module;
-  /** Passes the result, and a box with some operands. */
+  /** Wraps a call so that the run-time function `check` receives its result, and a box that holds `operands`. */
   const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
     edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}), `, ")");
     for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put(${whole.end}, (`, "))");
@@ -78,14 +82,15 @@ export const discarded: Rule = (module) => {
       const { object } = call.callee as NodeOf<"MemberExpression">;
       if (object.type !== "Identifier" && lastOptionalLink(object) === null)
         return pass(check, whole, [object]);
-      // A call around the object would end its optional chain, or replace its name in a TypeError. A name can be read twice.
+      // Wrapping the object would end its optional chain, or change its name in a TypeError. So pass an identifier a
+      // second time, which is safe, or else the method's name.
       const operand = object.type === "Identifier" ? object.name : `"${propertyName(call.callee)}"`;
       edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}, ${operand}), `, ")");
     },
   };
 };
 
-/** Whether a function returns the result of a method such as `push`, directly or through a constant that has no other use. */
+/** Whether `returned` is the result of a method such as `push`, directly or through a constant with no other use. */
 function isNewCopy(module: ParsedModule, returned: Node): boolean {
   if (returned.type === "ChainExpression") return isNewCopy(module, returned.expression);
   if (returned.type === "CallExpression")
@@ -96,7 +101,7 @@ function isNewCopy(module: ParsedModule, returned: Node): boolean {
   return declarator?.type === "VariableDeclarator" && !!declarator.init && isNewCopy(module, declarator.init);
 }
 
-/** Whether a function returns something that it also keeps, so that its caller may ignore it. */
+/** Whether `returned` is also stored outside the function, so that the caller may ignore the result. */
 function isKept(module: ParsedModule, returned: Node): boolean {
   if (returned.type === "AssignmentExpression")
     return returned.left.type === "MemberExpression" || module.isCaptured(returned.left);
@@ -135,7 +140,7 @@ function fateOf(module: ParsedModule, node: Node): Fate {
   }
 }
 
-/** The fate of what a function returns. */
+/** Returns the fate of a callback's result. `forEach` drops it, and so does a `map` whose own result is dropped. */
 function fateOfResult(module: ParsedModule, callback: FunctionNode): Fate {
   const call = module.parentOf(callback)!;
   if (call.type !== "CallExpression" || call.arguments[0] !== callback) return "used";
@@ -145,7 +150,7 @@ function fateOfResult(module: ParsedModule, callback: FunctionNode): Fate {
     : "used";
 }
 
-/** The fate of a value that is assigned to a variable. To assign a parameter does not change the caller's value. */
+/** Returns the fate of a value that is assigned to a variable. Assigning to a parameter does not affect the caller. */
 function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpression">): Fate {
   const variable = module.variableOf(assignment.left);
   const around = ancestorsOf(module, assignment);
@@ -166,7 +171,7 @@ function returnsValue(node: Node): boolean {
   return partsOf(node).some((part) => !isFunction(part) && returnsValue(part));
 }
 
-/** From the parent of a node up to the program. */
+/** Returns the ancestors of a node, from its parent up to the program. */
 function ancestorsOf(module: ParsedModule, node: Node): Node[] {
   const parent = module.parentOf(node);
   return parent === null ? [] : [parent, ...ancestorsOf(module, parent)];

@@ -1,7 +1,8 @@
 /**
- * Text edits to a module, given in positions of the original text, so that edits of nested nodes compose.
+ * Text edits to a module. Positions refer to the original text, so that edits of nested nodes compose.
  *
- * No line moves. Columns do, and `Shifts` records how, so that a place in a stack trace still leads to the source.
+ * Edits never change line numbers. `Shifts` records how they move columns, so that stack traces still map to the
+ * source.
  */
 
 export interface Span {
@@ -26,7 +27,7 @@ export interface Edited {
   readonly shifts: Shifts;
 }
 
-// At one offset, text that closes a span comes first, then text that opens one, then a replacement.
+// The order of edits at one offset: text that closes a span, then text that opens a span, then a replacement.
 const CLOSES = 0;
 const OPENS = 1;
 const REPLACES = 2;
@@ -55,7 +56,7 @@ export class Edits {
     this.insertAfter(span, after);
   }
 
-  /** Like `wrap`, but outside of all other wrappers of the span, whenever they are added. */
+  /** Like `wrap`, but goes outside all other wrappers of the span, even those that were added earlier. */
   wrapOutermost({ start, end }: Span, before: string, after: string): void {
     this.#add({ start, end: start, text: before, role: OPENS, rank: -end, sequence: -1 });
     this.#add({ start: end, end, text: after, role: CLOSES, rank: -start, sequence: 1 });
@@ -69,13 +70,15 @@ export class Edits {
     this.#add({ start: end, end, text, role: CLOSES, rank: -start, sequence: -this.#edits.length });
   }
 
-  /** Replaces a span, which no other edit may lie inside. Line breaks in the span are kept, after the new text. */
+  /** Replaces a span, which must not contain another edit. The span's line breaks are kept, after the new text. */
   replace({ start, end }: Span, text: string): void {
     this.#add({ start, end, text, role: REPLACES, rank: end, sequence: this.#edits.length });
   }
 
-  /** Adds lines at the end of the module. Imports and function declarations there are hoisted. A spec may declare `Symbol`
-   * or `Map` for itself, so added code must reach globals through `globalThis`. */
+  /**
+   * Adds lines at the end of the module, where imports and function declarations are hoisted. A spec may declare its
+   * own `Symbol` or `Map`, so the added code must reach globals through `globalThis`.
+   */
   append(text: string): void {
     this.#appended.push(text);
   }
@@ -131,7 +134,7 @@ function lineStartsOf(text: string): number[] {
   return starts;
 }
 
-/** Maps a position in the edited text to the original. New text maps to the place where it was put. */
+/** Maps a position in the edited text to the original. Inserted text maps to its insertion point. */
 export function beforeEdits(shifts: Shifts, { line, column }: Position): Position {
   let moved = 0;
   for (const [at, added, removed] of shifts[line] ?? []) {

@@ -11,9 +11,9 @@ export class Findings {
   readonly computedImports = new Set<string>();
   recordsCalls: SourceFacts["recordsCalls"] = "never";
 
-  /** `pointOf`: the place in the edited text for an offset in the original. */
+  /** Converts the findings to plain data. `pointOf` maps an original offset to a place in the edited text. */
   asFacts(pointOf: (offset: number) => Point, files: SourceFacts["files"]): SourceFacts {
-    // A stack trace names a call by its last name or by its opening bracket.
+    // A stack trace locates a call at the callee's last name or at the opening parenthesis.
     const rangeOf = ({ callee, optional }: NodeOf<"CallExpression">): CallRange => {
       const name = callee.type === "MemberExpression" && !callee.computed ? callee.property : callee;
       const [line, last] = pointOf(callee.end + (optional ? "?.".length : 0));

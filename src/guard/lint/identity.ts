@@ -1,6 +1,6 @@
 /**
- * Rewrites every use of identity, so that it goes through guard/runtime: `===` and its relatives, `switch`, `Object.is`, the
- * searches of arrays, and JavaScript's Sets and Maps. Packages are rewritten too, because they are given values of the state.
+ * Rewrites every identity comparison to go through guard/runtime: `===`, `!==`, `==`, `!=`, `switch`, `Object.is`,
+ * array searches, and native Sets and Maps. Packages are rewritten too, because they receive values from the state.
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
@@ -92,7 +92,7 @@ export const identity: Rule = (module) => {
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
       const dot = tokenAfter(module, node.object.end);
       const link = node.optional ? null : lastOptionalLink(node.object);
-      // The wrapper ends an optional chain. So the next link becomes optional, and `linked` throws where it would have.
+      // The wrapper ends the optional chain. So make the next link optional, and let `linked` throw the original error.
       if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
       if (link?.type !== "MemberExpression")
         return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
@@ -119,7 +119,7 @@ function isShortcut(
   );
 }
 
-/** Whether a comparison is in a package, or is the `if (a === b)` with which a function compares two of its parameters. */
+/** Whether a comparison is in a package, or is an `if (a === b)` on two parameters of the enclosing function. */
 function isGeneric(module: ParsedModule, node: NodeOf<"BinaryExpression">): boolean {
   const isParameter = (one: Node): boolean =>
     module.variableOf(one)?.defs[0]?.type === "Parameter" && !module.isCaptured(one);
@@ -127,7 +127,7 @@ function isGeneric(module: ParsedModule, node: NodeOf<"BinaryExpression">): bool
   return !module.isOwn(node) || (isTest && isParameter(node.left) && isParameter(node.right));
 }
 
-/** Returns `rest` of `if (a === b) return true; return rest;` if it has no effects; null for other statements. */
+/** Matches `if (a === b) return true; return rest;` where `rest` has no effects. Returns `rest`, or null. */
 function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | null {
   const block = module.parentOf(statement);
   if (statement.type !== "IfStatement" || statement.alternate || block?.type !== "BlockStatement")
@@ -138,7 +138,7 @@ function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | nu
   if (more !== undefined || exit?.type !== "ReturnStatement" || next?.type !== "ReturnStatement") return null;
   const isTrue = exit.argument?.type === "Literal" && exit.argument.value === true;
   const rest = next.argument;
-  // Brackets around `rest` would be left open.
+  // `rest` must directly follow `return`. The edit would leave parentheses around it unbalanced.
   return isTrue && rest?.start === next.start + "return ".length && hasNoEffects(module, rest) ? rest : null;
 }
 
@@ -161,7 +161,7 @@ function hasNoEffects(module: ParsedModule, node: Node): boolean {
   return isReading && partsOf(node).every((part) => hasNoEffects(module, part));
 }
 
-/** Whether the syntax shows that a value is no object. */
+/** Whether the syntax shows that a value is not an object. */
 function isPrimitive(module: ParsedModule, node: Node): boolean {
   return (
     ["Literal", "TemplateLiteral", "UnaryExpression", "BinaryExpression", "UpdateExpression"].includes(

@@ -1,4 +1,4 @@
-/** Parses a bundle once, and applies every rule to it. The thread that bundles does this; workers get the result. */
+/** Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result. */
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { callFacts } from "./call-facts.ts";
 import { callbacks } from "./callbacks.ts";
@@ -15,7 +15,7 @@ import { sideEffects } from "./side-effects.ts";
 import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
 
-/** If two rules wrap the same node, the earlier one is outside. */
+/** If two rules wrap the same node, the earlier rule's wrapper is the outer one. */
 const RULES: readonly Rule[] = [
   discarded,
   identity,
@@ -36,7 +36,7 @@ export interface Linted extends Edited {
 }
 
 export interface LintOptions {
-  /** These come before the usual rules. */
+  /** Additional rules, which are applied before the standard ones. */
   readonly rules?: readonly Rule[];
   /** The URL of guard/runtime/index.ts. */
   readonly runtimeUrl?: string;
@@ -44,7 +44,7 @@ export interface LintOptions {
   readonly optionalNames?: readonly string[];
 }
 
-/** `text`: a module as esbuild prints it. Returns the edited module, or the first mistake. */
+/** Lints a module as esbuild prints it. Returns the edited module, or the first mistake. */
 export function lint(
   text: string,
   files: readonly SourceFile[],

@@ -1,4 +1,4 @@
-/** Collects the names that a spec treats as optional, the places of field names, and imports by computed names. */
+/** Collects the names that a spec treats as optional, the places of field names, and imports with computed names. */
 import { keyName, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
@@ -29,10 +29,10 @@ export const names: Rule = (module) => {
       noteWord(name, key);
       if (name === "type" && value.type === "Literal" && typeof value.value === "string")
         noteWord(`type: ${JSON.stringify(value.value)}`, key);
-      // const { slow = false } = p
+      // A default value makes a name optional: const { slow = false } = p
       if (value.type === "AssignmentPattern") noteOptional(name, key);
     },
-    // p.slow ?? false, but not log.last()?.term ?? 0
+    // `p.slow ?? false` makes a name optional, but `log.last()?.term ?? 0` does not.
     LogicalExpression({ operator, left }) {
       if (operator === "??" && left.type === "MemberExpression" && left.object.type === "Identifier")
         noteOptional(propertyName(left), left);

@@ -1,4 +1,4 @@
-/** The one syntax tree of a bundle, with the scopes, parents and source files of its nodes. */
+/** The syntax tree of a bundle, shared by all rules, with the scopes, parents and source files of its nodes. */
 import { type AnalyzeOptions, analyze, type Reference, type Scope, type Variable } from "eslint-scope";
 import { Edits, type Span } from "./edits.ts";
 import { Findings } from "./findings.ts";
@@ -6,24 +6,23 @@ import { type Comment, type Node, type NodeOf, parseJavaScript, partsOf } from "
 
 export type { Reference, Scope, Variable };
 
-/** A source file of a bundle. */
 export interface SourceFile {
   /** The name in the comment that esbuild writes above the code of the file. */
   readonly name: string;
-  /** Absolute; null for a module that the loader made up, such as the one that stands for `dscheck`. */
+  /** The absolute path. Null for a module that the loader generates, such as the stub for `dscheck`. */
   readonly path: string | null;
   /** Whether the file belongs to the spec and not to a package. */
   readonly isOwn: boolean;
 }
 
-/** Rules stop the loading of a spec with this. */
+/** A finding that stops a spec from loading. */
 export interface Mistake {
   readonly message: string;
   /** The offset in the original text. */
   readonly at: number;
 }
 
-/** Both libraries use ESTree, but each declares its own types for it. */
+/** acorn and eslint-scope both use ESTree, but each declares its own types for it. */
 type ScopeNode = Parameters<typeof analyze>[0];
 
 const SCOPES: AnalyzeOptions = {
@@ -38,7 +37,7 @@ export class ParsedModule {
   /** The module as esbuild printed it. All offsets refer to this text. */
   readonly text: string;
   readonly program: NodeOf<"Program">;
-  /** Every node, each before its parts. */
+  /** All nodes, in pre-order. */
   readonly nodes: Node[] = [];
   readonly comments: Comment[] = [];
   readonly scopes: readonly Scope[];
@@ -72,7 +71,7 @@ export class ParsedModule {
   }
 
   #add(node: Node, parent: Node | null): void {
-    // Both names of `import { a }` are one node.
+    // In `import { a }`, the imported name and the local name are the same node.
     if (this.#parents.has(node)) return;
     this.#parents.set(node, parent);
     this.nodes.push(node);
@@ -84,7 +83,6 @@ export class ParsedModule {
     return this.#parents.get(node) ?? null;
   }
 
-  /** Returns the original text of a node. */
   textOf({ start, end }: Span): string {
     return this.text.slice(start, end);
   }
@@ -99,7 +97,7 @@ export class ParsedModule {
     return this.fileOf(node)?.isOwn ?? false;
   }
 
-  /** Returns how an identifier uses a variable; null for other nodes, and for names of properties and labels. */
+  /** Returns the scope analysis's reference for an identifier. Null for other nodes, property names and labels. */
   referenceOf(node: Node): Reference | null {
     return this.#references.get(node) ?? null;
   }
@@ -125,7 +123,7 @@ export class ParsedModule {
     return object === "globalThis" || object === "global" ? propertyName(node) : null;
   }
 
-  /** Returns what an identifier imports: a name, "default" or "*". Returns null if it is no import. */
+  /** Returns the module and the name (possibly "default" or "*") that an identifier imports, or null. */
   importOf(node: Node): { readonly from: string; readonly name: string } | null {
     const definition = this.variableOf(node)?.defs[0];
     if (definition?.type !== "ImportBinding") return null;
@@ -141,7 +139,7 @@ export class ParsedModule {
   }
 }
 
-/** Returns "b" for `a.b` and `a["b"]`; null if the name is computed, or the node is no member expression. */
+/** Returns "b" for `a.b` and `a["b"]`. Null if the name is computed or the node is not a member expression. */
 export function propertyName(node: Node): string | null {
   return node.type === "MemberExpression" ? keyName(node.property, node.computed) : null;
 }

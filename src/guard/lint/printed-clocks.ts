@@ -1,6 +1,7 @@
 /**
- * Finds the calls of clocks and random numbers whose value is only printed, and lets them pass guard/runtime/clocks.ts. The
- * analysis follows a value through arithmetic, formatting, variables and parameters. Any other use may affect a result.
+ * Finds calls of clocks and random generators whose value is only printed, and exempts them from the guard in
+ * guard/runtime/clocks.ts. The analysis follows a value through arithmetic, formatting, variables and parameters. Any
+ * other use may affect a result.
  */
 import { RUNTIME } from "./identity.ts";
 import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
@@ -42,7 +43,7 @@ function isClock(module: ParsedModule, call: NodeOf<"CallExpression" | "NewExpre
   );
 }
 
-/** Returns the global or imported name with which `a.b.c` begins. */
+/** Returns the global or imported name at the start of `a.b.c`, or null. */
 function rootNameOf(module: ParsedModule, node: Node): string | null {
   const imported = module.importOf(node);
   if (imported !== null) return imported.name;
@@ -53,7 +54,7 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
 
 class Flow {
   readonly #module: ParsedModule;
-  /** Variables that hold the value. They are assumed to be only printed, until one use shows otherwise. */
+  /** The variables that hold the value. Each is assumed to be only printed until a use shows otherwise. */
   readonly #followed = new Set<Variable>();
 
   constructor(module: ParsedModule) {
@@ -90,7 +91,7 @@ class Flow {
         return parent.test !== node && this.isOnlyPrinted(parent);
       case "LogicalExpression":
         return (parent.right === node || this.#isPrintOrNote(parent.right)) && this.isOnlyPrinted(parent);
-      // A loop that only waits.
+      // A busy-wait loop may test the value, as long as its body only prints.
       case "WhileStatement":
         return this.#onlyPrints(parent.body);
       case "ForStatement":
@@ -107,7 +108,7 @@ class Flow {
     }
   }
 
-  /** Whether the function around a node has a name, and every use of that name is only printed. */
+  /** Whether the function that contains `node` has a name, and every use of that name is only printed. */
   #isPrintedResult(node: Node): boolean {
     const parent = this.#module.parentOf(node)!;
     if (!isFunction(node)) return this.#isPrintedResult(parent);
@@ -115,7 +116,7 @@ class Flow {
     return parent.type === "VariableDeclarator" && this.#isPrintedVariable(parent.id);
   }
 
-  /** `a ||= f()` would let the value decide whether `f` is called. */
+  /** Whether an assignment only prints the value. In `a ||= f()`, the value of `a` decides whether `f` is called. */
   #isPrintedWrite(assignment: NodeOf<"AssignmentExpression">, node: Node): boolean {
     const decides = assignment.left === node && ["||=", "&&=", "??="].includes(assignment.operator);
     return !decides && this.isOnlyPrinted(assignment);
@@ -158,7 +159,7 @@ class Flow {
     return root === "console" || (root === "process" && propertyName(callee) === "write");
   }
 
-  /** A field counts as its whole variable, if that was made by a literal and so has no other name. */
+  /** Whether a variable is only printed. A field counts as its variable if that holds a literal, with no alias. */
   #isPrintedVariable(target: Node): boolean {
     const variable = this.#module.variableOf(target.type === "MemberExpression" ? target.object : target);
     if (variable === null) return false;
@@ -181,7 +182,7 @@ class Flow {
     return statement.type === "ExpressionStatement" && this.#isPrintOrNote(statement.expression);
   }
 
-  /** For `if (...) return;` directly in the body of a function. */
+  /** Whether an `if (...) return;` directly in a function body skips only statements that print. */
   #skipsOnlyPrints(exit: Node): boolean {
     const test = this.#module.parentOf(exit)!;
     const body = this.#module.parentOf(test)!;

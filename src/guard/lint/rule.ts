@@ -1,13 +1,13 @@
-/** A rule is a visitor of a bundle's syntax tree. All rules share one walk. */
+/** A rule is a visitor of a bundle's syntax tree. All rules share one traversal. */
 import type { ParsedModule } from "./parsed-module.ts";
 import type { Node, NodeOf } from "./syntax.ts";
 
-/** A function for each type of node. A node is visited before its parts; `finish` is called after the walk. */
+/** A handler for each node type. A node is visited before its children; `finish` is called after the traversal. */
 export type Visitor = { readonly [Type in Node["type"]]?: (node: NodeOf<Type>) => void } & {
   readonly finish?: () => void;
 };
 
-/** A rule sees the nodes of packages too; `module.isOwn(node)` tells them apart. */
+/** A rule also visits the nodes of packages. `module.isOwn(node)` is true only for the spec's own nodes. */
 export type Rule = (module: ParsedModule) => Visitor;
 
 export function applyRules(module: ParsedModule, rules: readonly Rule[]): void {

@@ -1,25 +1,26 @@
 /**
- * Tells whether functions of a spec may know in which order they were called: `nodes.every((i) => { first ??= i; ...
- * })`. Quantifiers over interchangeable ids read no order, but the functions that they call can remember one, and
- * nothing that a run reads or makes shows it. So all runs of such a spec are audited.
+ * Detects whether a spec's functions may observe the order in which they are called, as in
+ * `nodes.every((i) => { first ??= i; ... })`. A quantifier over interchangeable ids reads no order, but its callback
+ * can store one, and the reads and results of the evaluation do not show that. So all evaluations of such a spec are
+ * audited.
  *
- * A function remembers if it changes something that was made outside of it. The text does not always show whether a
- * value changes in place or a new one is made (`log.push(entry)` of an Immutable.js List). In that case the function
- * counts as one that remembers. That costs the time of an audit, and changes no verdict.
+ * A function has a side effect if it changes something that was created outside it. Syntax does not always show whether
+ * a call mutates a value or returns a new one (`log.push(entry)` on an Immutable.js List). Such a call counts as a side
+ * effect. That costs audit time, but changes no verdict.
  */
 
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { isFunction, type Node, type NodeOf, targetsOf } from "./syntax.ts";
 
-/** Methods that change a value in place, unless it is one of Immutable.js. */
+/** Methods that mutate their object, unless it is an Immutable.js collection. */
 const CHANGES_ITEMS: ReadonlySet<string> = new Set([
   ...["push", "unshift", "pop", "shift", "splice", "fill", "copyWithin", "next", "append"],
   ...["enqueue", "write", "emit", "exec"],
 ]);
-/** The same. Methods of Immutable.js and of the state that make a new value have these names, too. */
+/** More mutating methods. Immutable.js and the state have methods with these names that return a new value. */
 const CHANGES_MEMBERS: ReadonlySet<string> = new Set(["set", "add", "delete", "clear", "sort", "reverse"]);
-/** Functions of these objects change their first argument. */
+/** The functions of these objects that match CHANGING mutate their first argument. */
 const CHANGERS: ReadonlySet<string> = new Set(["Atomics", "Reflect", "Object"]);
 const CHANGING = /^(?:assign|define|delete|set|add|sub|and|or|xor|store|exchange|compareExchange)/;
 
@@ -32,8 +33,8 @@ export const sideEffects: Rule = (module) => ({
         module.isOwn(node) &&
         isInFunction(node, module),
     );
-    // The order of calls matters for interchangeable ids, and for the members of a split collection. The syntax does not
-    // tell a change of a mutable collection from that of an immutable one.
+    // The order of calls matters for interchangeable ids, and for the members of a split collection. Syntax does not
+    // distinguish a change to a mutable collection from a change to an immutable one.
     if (hasEffects && isNamed("scalarset")) module.found.recordsCalls = "always";
     else if (hasEffects || isNamed("asMutable")) module.found.recordsCalls = "ifSplit";
   },
@@ -57,7 +58,7 @@ function changesOutside(node: Node, module: ParsedModule, parent: Node | null): 
         node.left.type !== "VariableDeclaration" &&
         targetsOf(node.left as Node).some((one) => writesOutside(one, module))
       );
-    // Code outside that catches an error can tell by it which call threw.
+    // A catch clause outside can learn from the thrown value which call threw.
     case "ThrowStatement":
       return node.argument.type !== "NewExpression";
     case "TryStatement":
@@ -81,12 +82,12 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
     return CHANGING.test(name) && first !== undefined && isOutside(first, module);
   }
   const isInPlace =
-    // A new value that is ignored is refused elsewhere, so this call changes its object.
+    // Discarding a new value is refused elsewhere, so a call as a statement must mutate its object.
     parent?.type === "ExpressionStatement" ||
     isMadeInPlace(object, module) ||
-    // push() of an array returns a number, which has no members to read.
+    // An array's push() returns a number, so a member access on the result means that the object is immutable.
     (CHANGES_ITEMS.has(name) && parent?.type !== "MemberExpression");
-  // The function of withMutations() sets and deletes members of its parameter.
+  // The callback of withMutations() calls set() and delete() on its parameter, which is not a side effect.
   const isShared =
     parent?.type === "ExpressionStatement" && CHANGES_ITEMS.has(name) ? mayBeOutside : isOutside;
   return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isShared(object, module);
@@ -104,18 +105,18 @@ function writesOutside(target: Node, module: ParsedModule): boolean {
   return target.type === "Identifier" ? isOutside(target, module) : mayBeOutside(target, module);
 }
 
-/** Whether an object may be from outside of the innermost function, as one is that a parameter names. */
+/** Whether an object may have been created outside the innermost function, as an argument may. */
 function mayBeOutside(object: Node, module: ParsedModule): boolean {
   return (
     isOutside(object, module) || (rootOf(object).type === "Identifier" && !isMadeInPlace(object, module))
   );
 }
 
-/** Whether a value was made outside of the innermost function. */
+/** Whether a value was created outside the innermost function. */
 function isOutside(target: Node, module: ParsedModule): boolean {
   const root = rootOf(target);
   if (root.type === "Identifier") return module.isCaptured(root);
-  // Literals were made in this function. Where the result of a call was made is not known.
+  // A literal is created in this function. The origin of any other value is unknown, so it counts as outside.
   return !IN_PLACE.has(root.type) && !isFunction(root) && root.type !== "Literal";
 }
 

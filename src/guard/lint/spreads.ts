@@ -1,5 +1,7 @@
-/** `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies, and the object of a for...in loop, to
- * guard/runtime/literals.ts. */
+/**
+ * `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies, and the
+ * object of a for...in loop, to guard/runtime/literals.ts.
+ */
 import { RUNTIME } from "./identity.ts";
 import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";

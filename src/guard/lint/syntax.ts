@@ -1,15 +1,15 @@
-/** The syntax of a module, with the place of every expression. */
+/** Parses JavaScript, and has helpers for the syntax tree. */
 import { type AnyNode, type Comment, Parser } from "acorn";
 
 export type { Comment };
 
-/** Nodes for types have types of their own, which begin with TS. */
+/** A node of the syntax tree. The `type` of a TypeScript node begins with "TS". */
 export type Node = AnyNode;
 export type NodeOf<Type extends Node["type"]> = Extract<Node, { readonly type: Type }>;
 
-/** Parses JavaScript, as bundles have it, and adds its comments to `comments`. */
+/** Parses the JavaScript of a bundle, and appends its comments to `comments`. */
 export function parseJavaScript(source: string, comments: Comment[] = []): NodeOf<"Program"> {
-  // The scope analysis reads ranges.
+  // eslint-scope needs the ranges.
   return Parser.parse(source, {
     sourceType: "module",
     ecmaVersion: "latest",
@@ -19,12 +19,12 @@ export function parseJavaScript(source: string, comments: Comment[] = []): NodeO
 }
 
 export interface Token {
-  /** `name`, `string`, a keyword, or the sign itself. */
+  /** `name`, `string`, a keyword, or the punctuation itself. */
   readonly label: string;
   readonly value: unknown;
 }
 
-/** Returns the tokens of TypeScript, without comments, and without signs that JavaScript lacks, such as that of a decorator. */
+/** Returns the tokens of TypeScript source. Skips comments, and characters that JavaScript lacks, such as `@`. */
 export function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
   for (let rest = source; ; ) {
@@ -46,11 +46,11 @@ export function tokensOf(source: string): Token[] {
   }
 }
 
-/** Returns the parts of a node in the order of the text, without types. */
+/** Returns the children of a node in source order, without type annotations. */
 export function partsOf(node: Node): Node[] {
   const parts: Node[] = [];
   const values = Object.values(node);
-  // Every check of a symmetric spec comes here for each node, before V8 has compiled anything.
+  // Use an indexed loop: every check of a symmetric spec runs this for each node, before V8 has optimized it.
   for (let at = 0; at < values.length; at++) {
     const value = values[at];
     if (typeof value !== "object") continue;
@@ -70,7 +70,7 @@ function isType({ type }: Node): boolean {
   return type.startsWith("TS") && !HOLDS_EXPRESSION.test(type);
 }
 
-/** Returns the places that an assignment writes to. */
+/** Returns the variables and members that an assignment to `pattern` writes. */
 export function targetsOf(pattern: Node): Node[] {
   switch (pattern.type) {
     case "ObjectPattern":

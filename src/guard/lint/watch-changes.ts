@@ -1,6 +1,6 @@
 /**
- * Makes a bundle report each change of a variable or object that may be older than the evaluation. Syntax cannot tell a
- * memo in a closure from a local accumulator, so guard/outer-changes.ts decides at run time.
+ * Makes a bundle report each change to a variable or object that may be older than the current evaluation. Syntax
+ * cannot distinguish a memo in a closure from a local accumulator, so guard/outer-changes.ts decides at run time.
  */
 import { OUTER_CHANGES } from "../outer-changes.ts";
 import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
@@ -13,7 +13,7 @@ function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return sc
 function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }
 function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
-/** States and immutable collections have these too, and specs call them all the time. */
+/** Methods that states and immutable collections also have. Specs call them very often. */
 const SHARED_METHODS = ["set", "add", "delete", "clear"];
 const METHODS = [
   ...SHARED_METHODS,
@@ -28,7 +28,7 @@ const METHODS = [
   "copyWithin",
   "next",
 ];
-/** These change their first argument. */
+/** Functions that mutate their first argument. */
 const CHANGERS = [
   "Object.assign",
   "Object.defineProperty",
@@ -37,7 +37,7 @@ const CHANGERS = [
   "Atomics.add",
   "Atomics.store",
 ];
-/** A literal that is part of one of these may be kept. */
+/** A literal whose parent node has one of these types may be stored, so its creation is reported. */
 const KEEPERS: ReadonlySet<string> = new Set([
   ...["VariableDeclarator", "AssignmentExpression", "PropertyDefinition", "Property", "ArrayExpression"],
   ...["ReturnStatement", "ArrowFunctionExpression"],
@@ -55,7 +55,7 @@ export const watchChanges: Rule = (module) => {
     ArrayExpression: created,
     ObjectExpression: created,
     AssignmentExpression(node) {
-      // These assign only if they evaluate their right side.
+      // Logical assignments assign only if they evaluate their right side.
       const at = ["??=", "||=", "&&="].includes(node.operator) ? node.right : node;
       for (const target of targetsOf(node.left)) watcher.write(target, at);
     },
@@ -77,7 +77,7 @@ class Watcher {
     this.#module = module;
   }
 
-  /** `at`: the expression before which the change is reported. */
+  /** Instruments a write to `target`. The change is reported just before the expression `at` is evaluated. */
   write(target: Node, at: Node): void {
     if (target.type === "ChainExpression" && isPath(target.expression)) this.write(target.expression, at);
     else if (target.type === "MemberExpression") this.#object(target.object, at, false);
@@ -117,19 +117,19 @@ class Watcher {
     const member = this.#module.parentOf(object)!;
     const base = isPath(object) ? optionalBaseOf(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")
-      // A variable is read twice, so that an error message still names it. A member is not: it may have a getter.
+      // Read a variable twice, so that error messages still name it. A member is read only once: it may have a getter.
       edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${rest}, `, ")");
     else if (at.start >= object.end)
       // A logical assignment: the change is reported only if its right side is evaluated.
       edits.wrap(at, `(__changed(${this.#hold(object)}, ${rest}, `, ")");
     else if (base !== null && member.type === "MemberExpression" && !member.optional) {
-      // The wrapper ends the optional chain. The next link becomes optional, and `__linked` throws where it would have.
+      // The wrapper ends the optional chain. So make the next link optional; `__linked` throws the original error.
       const link = `${this.#hold(base)}, ${JSON.stringify(propertyName(member))})`;
       edits.wrap(object, "__linked(__changed(", `, ${rest}, ${link}${member.computed ? "?." : "?"}`);
     } else edits.wrap(object, "(__changed((", `), ${rest})`);
   }
 
-  /** Returns the name of a variable that has the value of an expression once it is evaluated. */
+  /** Saves the value of an expression in a new variable when it is evaluated. Returns the variable's name. */
   #hold(node: Node): string {
     const name = `__held${this.#heldCount++}`;
     this.#module.edits.wrap(node, `(${name} = (`, "))");
@@ -137,7 +137,7 @@ class Watcher {
     return name;
   }
 
-  /** Returns the arguments `index, owner` for a change that starts from `root`; null if it is not watched. */
+  /** Returns the code for the arguments `index, owner` of a change rooted at `root`, or null if it is not watched. */
   #report(root: Node, isOwned: boolean): string | null {
     const module = this.#module;
     const variable = module.variableOf(root);
@@ -169,7 +169,7 @@ class Watcher {
     return known === -1 ? watched.push({ node, name, kind }) - 1 : known;
   }
 
-  /** Returns the name of an object that stands for one call of the function that declares a variable. */
+  /** Returns the name of an object that marks one call of the function that declares `variable`, or null. */
   #scopeOf(variable: Variable, use: Node): string | null {
     const owner = variable.scope.variableScope.block as Node;
     // Default values of parameters do not see the variables of the body.
@@ -190,8 +190,8 @@ class Watcher {
 }
 
 /**
- * Returns the nearest expression around a call that keeps its meaning after a comma. Part of an optional chain would lose its
- * short circuit, and a whole chain is a reference if it is deleted or called.
+ * Returns the nearest expression around a call that keeps its meaning inside a comma expression. Part of an optional
+ * chain would lose its short circuit, and a whole chain would stop being a reference for `delete` or a call.
  */
 function wrappable(module: ParsedModule, call: Node): Node {
   let last = call;
@@ -203,7 +203,7 @@ function wrappable(module: ParsedModule, call: Node): Node {
   return user.type === "CallExpression" && user.callee === chain ? wrappable(module, user) : chain;
 }
 
-/** Returns what stands before the last `?.` of a path; null if it has none. */
+/** Returns the expression before the last `?.` of a path, or null if there is no `?.`. */
 function optionalBaseOf(path: Node): Node | null {
   if (path.type !== "MemberExpression") return null;
   return path.optional ? path.object : optionalBaseOf(path.object);

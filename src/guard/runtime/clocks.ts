@@ -1,9 +1,9 @@
 /**
- * Refuses clocks and random numbers in a spec. While it loads, each worker would get a different spec. In an evaluation, the
- * cache would keep one of the possible results, and the others would never be explored.
+ * Refuses clocks and random numbers in a spec. Used while the spec loads, they would give each worker a different spec.
+ * Used in an evaluation, they would make the cache store one possible result, and the others would never be explored.
  *
- * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls that a
- * package makes for itself while the spec loads.
+ * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls
+ * that a package makes for itself while the spec loads.
  */
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
@@ -12,7 +12,7 @@ import { RuleError } from "../../spec/errors.ts";
 
 type Method = (...given: never[]) => unknown;
 
-/** Returns whether a frame of a stack is in a file of the spec. */
+/** Returns whether a stack frame is in one of the spec's files. */
 type IsOwnFrame = (frame: string) => boolean;
 
 const loading: IsOwnFrame[] = [];
@@ -29,7 +29,7 @@ export function isLoading(): boolean {
   return loading.length > 0;
 }
 
-/** Makes a call whose value is only printed. */
+/** Calls `call` with the guard disabled, because its value is only printed. */
 export function printed<T>(call: () => T): T {
   printing++;
   try {
@@ -39,7 +39,7 @@ export function printed<T>(call: () => T): T {
   }
 }
 
-/** Replaces the functions in this thread. A spec may keep one under another name, so this comes before it loads. */
+/** Patches the clocks and random functions in this thread. Call it before the spec loads and can alias them. */
 export function watchClocks(): void {
   if (isWatching) return;
   isWatching = true;
@@ -85,10 +85,10 @@ function refuse(call: string, trap: Method): void {
   if (printing > 0 || (!isEvaluating && loading.length === 0)) return;
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, trap);
-  // Built-in functions such as Array.from have no place.
+  // Skip the frames of built-in functions such as Array.from, which have no location.
   const frames = trace.stack!.split("\n").filter((frame) => /:\d+:\d+\)?$/.test(frame));
   const [caller = ""] = frames;
-  // A package that draws a number for the spec counts as the spec. `__require` is how a bundle loads a package.
+  // A package that draws a number for the spec counts as the spec. A `__require` frame means a package is loading.
   const isDrawn = call === "Math.random()" && !frames.some((frame) => frame.includes("__require"));
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))

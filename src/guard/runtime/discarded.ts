@@ -1,4 +1,7 @@
-/** Gets the results that a spec throws away (lint/discarded.ts), and refuses those that are a lost change. Each function returns the result. */
+/**
+ * Checks the results that a spec discards (lint/discarded.ts), and refuses a discarded result that holds a lost change.
+ * Each hook returns the result unchanged.
+ */
 import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet } from "immutable";
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
@@ -11,13 +14,13 @@ interface Box {
   /** Identifies the call in the bundle. */
   readonly site: number;
   readonly operands: unknown[];
-  /** The box of the call in whose operands or body this call is. */
+  /** The box of the enclosing checked call, or null. */
   readonly outer: Box | null;
 }
 
 let open: Box | null = null;
 
-/** Begins such a call. The function that gets the result ends it. */
+/** Opens a box for a checked call. The hook that receives the result closes it. */
 export function box(site: number, ...operands: unknown[]): Box {
   lastCopy = null;
   open = { site, operands, outer: open };
@@ -25,7 +28,7 @@ export function box(site: number, ...operands: unknown[]): Box {
 }
 
 export function put<T>(site: number, operand: T): T {
-  // An exception that the operand caught leaves inner boxes open.
+  // Close the inner boxes that stayed open because the operand caught an exception.
   while (open !== null && open.site !== site) open = open.outer;
   open?.operands.push(operand);
   return operand;
@@ -41,7 +44,7 @@ function closing(check: (operands: readonly unknown[], result: unknown) => void)
 
 let lastKept: unknown = null;
 
-/** Gets a result that its function has also stored, as in `(next = next.set(x, 1))`. */
+/** Records a result that its function has also stored, as in `(next = next.set(x, 1))`, so callers may discard it. */
 export function kept<T>(result: T): T {
   lastKept = result;
   return result;
@@ -49,7 +52,7 @@ export function kept<T>(result: T): T {
 
 let lastCopy: unknown = null;
 
-/** Gets a result that its function has made with a method such as `push`, and has not stored. */
+/** Records a result that its function created with a method such as `push`, and did not store. */
 export function returnedCopy<T>(result: T): T {
   lastCopy = result;
   return result;
@@ -69,10 +72,10 @@ function checkState(given: readonly unknown[], result: unknown): void {
   if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
 }
 
-/** Behind `?.` the object of the method is unknown, and the operand is the name of the method. */
+/** Checks the result of a method such as `push`. After `?.` the operand is the method's name, not its object. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
-  // An array's `pop` and `shift` return an item.
+  // On an array, `pop` and `shift` return an item, so only a List result counts as a changed copy.
   const isChanged = object === "pop" || object === "shift" ? isList(result) : isImmutable(result);
   if (typeof object === "string" && isChanged && isValue(result) && result !== lastKept) refuse();
   if (isLostCopy([], result)) refuse();
@@ -81,10 +84,10 @@ function checkChange([object]: readonly unknown[], result: unknown): void {
   checkState([object], result);
 }
 
-/** For a result that is stored in a variable and never read. */
+/** Checks a result that is stored in a variable and never read. */
 export const unread = closing(checkState);
 
-/** For the result of any call. A function that returns a changed copy of its argument was called in vain. */
+/** Checks the discarded result of any call. Refuses it if it is a changed copy of an argument. */
 export const dropped = closing(checkDropped);
 
 function checkDropped(given: readonly unknown[], result: unknown): void {
@@ -93,17 +96,17 @@ function checkDropped(given: readonly unknown[], result: unknown): void {
   checkState(given, result);
 }
 
-/** For the result of a method such as `push`. The operand is the object of the method, if that is known. */
+/** Checks the discarded result of a method such as `push`. The operand is the method's object, if that is known. */
 export const droppedChange = closing(checkChange);
 
-/** The same for a constant that is never read. A module may have such constants for other specs. */
+/** Like `droppedChange`, for a constant that is never read. A module may define such constants for other specs. */
 export const unreadChange = closing((operands, result) =>
   currentAttempt() !== null && isValue(operands[0])
     ? checkChange(operands, result)
     : checkState(operands, result),
 );
 
-/** Stands around a function that is given to `forEach` by name. */
+/** Wraps a function that is passed to `forEach` by name, and checks its discarded results. */
 export function discarding(callback: unknown): unknown {
   if (typeof callback !== "function") return callback;
   return function (this: unknown, ...given: unknown[]): unknown {

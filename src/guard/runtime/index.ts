@@ -1,6 +1,6 @@
 /**
- * The module that every bundle of a spec imports. lint/identity.ts and lint/printed-clocks.ts put calls of its exports into
- * the spec. Importing it starts the guards that must be in place before the spec loads.
+ * The module that every bundle of a spec imports. The lint rules insert calls of its exports into the spec. Importing
+ * it installs the guards that must be in place before the spec loads.
  */
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
@@ -36,19 +36,19 @@ watchLiterals();
 
 const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseLookalikes(a, b);
 
-/** `a === b` */
+/** Replaces `a === b`. */
 export function strict(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? objectsAreIdentical(a, b) : a === b;
 }
 
-/** `a === b` where it may be the first step of a deeper comparison, which can take a literal. */
+/** Replaces an `a === b` that may be the first step of a deep comparison, so a literal is not refused here. */
 export function generic(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
 }
 
 /**
- * `a === b || rest()` if `stops` is true, and `a !== b && rest()` if it is false. `rest` has no effects. If it gives the value
- * that the comparison would stop with, the answer does not matter, and the evaluation needs no second attempt.
+ * Replaces `a === b || rest()` if `stops` is true, and `a !== b && rest()` if it is false. `rest` has no effects. If
+ * `rest()` equals `stops`, the result does not depend on the comparison, and the evaluation needs no second attempt.
  */
 export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean, isOwn = true): unknown {
   if (!isObject(a) || !isObject(b)) return a === b ? stops : rest();
@@ -58,7 +58,10 @@ export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boo
   return answer;
 }
 
-/** Makes the assertions of Node.js compare as `===` does in a spec, and its deep comparisons as `same` does. Called by bundles that import them. */
+/**
+ * Patches the assertions of Node.js to compare like a spec's `===`, and the deep comparisons to compare like `same`.
+ * Called by bundles that import them.
+ */
 export function watchAssertions(): void {
   const assert = createRequire(import.meta.url)("node:assert") as { readonly strict: object };
   for (const owner of [assert, assert.strict])
@@ -73,7 +76,7 @@ export function watchAssertions(): void {
     for (const name of deep.filter((one) => one in owner)) {
       const original = Reflect.get(owner, name) as (...given: unknown[]) => unknown;
       Reflect.set(owner, name, (a: unknown, b: unknown, ...rest: unknown[]) => {
-        // The original compares the internals of Immutable.js, which depend on how a value was made.
+        // The original compares the internals of Immutable.js, which depend on how a value was built.
         if (!isCompound(a) || !isCompound(b)) return original(a, b, ...rest);
         return original(a, haveSameContent(a, b) ? a : { differs: b }, ...rest);
       });
@@ -81,13 +84,13 @@ export function watchAssertions(): void {
   syncBuiltinESMExports();
 }
 
-/** `a == b` */
+/** Replaces `a == b`. */
 export function loose(a: unknown, b: unknown): boolean {
   // biome-ignore lint/suspicious/noDoubleEquals: this function stands for that operator.
   return isObject(a) && isObject(b) ? objectsAreIdentical(a, b) : a == b;
 }
 
-/** Stands for `Object` where `is`, `keys`, `values` or `entries` is taken from it. */
+/** Replaces `Object` where a bundle uses its `is`, `keys`, `values` or `entries`. */
 export const objects: object = Object.create(Object, {
   is: {
     value: (a: unknown, b: unknown): boolean => (isObject(a) ? objectsAreIdentical(a, b) : Object.is(a, b)),
@@ -97,7 +100,7 @@ export const objects: object = Object.create(Object, {
   entries: { value: listing("entries") },
 });
 
-/** The discriminant of a `switch`. It stands for itself where a case matches, and is a new object otherwise. */
+/** Wraps the discriminant of a `switch`. Each case calls `matching`, which returns the wrapper only on a match. */
 export class Switched {
   readonly #value: unknown;
 
@@ -110,12 +113,12 @@ export class Switched {
   }
 }
 
-/** Stands around an object whose `includes`, `indexOf` or `lastIndexOf` is used. */
+/** Wraps an object whose `includes`, `indexOf` or `lastIndexOf` is used, so that an array compares by `identical`. */
 export function searched(given: unknown): unknown {
   return Array.isArray(given) ? new Searched(given) : given;
 }
 
-/** Returns the object of `base?.object.name`, and throws as JavaScript does if only the object is missing. */
+/** Returns `object` of `base?.object.name`. Throws JavaScript's TypeError if `object` is nullish but `base` is not. */
 export function linked(object: unknown, base: unknown, name: string): unknown {
   const isMissing = (value: unknown): boolean => value === null || value === undefined;
   if (isMissing(object) && !isMissing(base))
@@ -133,7 +136,7 @@ class Searched {
     this.#items = items;
   }
 
-  /** `self` is an array after `Array.prototype.includes.call(array, x)`. */
+  /** Runs a search method. `self` is a plain array in `Array.prototype.includes.call(array, x)`. */
   static search(self: Searched | readonly unknown[], name: Search, given: Sought): unknown {
     const items = self instanceof Searched ? self.#items : self;
     const [wanted, ...rest] = given;
@@ -145,7 +148,7 @@ class Searched {
       const all = Unordered.itemsOf(items);
       return all.includes(wanted) ? identical(wanted, wanted) : all.some((item) => identical(item, wanted));
     }
-    // A lazy array of answers, so that the native method decides where to start and in which direction to go.
+    // Search a lazy array of comparison results, so that the native method handles the start index and the direction.
     const answers = new Proxy(
       {},
       {
@@ -169,7 +172,7 @@ class Searched {
   }
 }
 
-/** Stands around an object whose `wasAltered` is used. The library answers by the identity of the values that were set. */
+/** Checks an object whose `wasAltered` is used. Immutable.js bases the result on the identity of the values set. */
 export function altered(given: unknown): unknown {
   if (currentAttempt() === null || !isCompound(given)) return given;
   const { toSeq } = given as { readonly toSeq?: () => { some(test: (item: unknown) => boolean): boolean } };

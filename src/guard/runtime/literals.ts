@@ -1,6 +1,7 @@
 /**
- * Refuses two kinds of mistake that the compiler accepts and that make a test constant: comparing a value with an equal object or
- * array literal, as after `s.send(net, STOP)`, and listing or spreading the properties of an immutable collection or record.
+ * Refuses two mistakes that TypeScript accepts and that make a test constant. One is comparing a value with an equal
+ * object or array literal, as after `s.send(net, STOP)`. The other is listing or spreading the properties of an
+ * immutable collection or record.
  */
 import {
   is as areEqual,
@@ -24,7 +25,7 @@ import { isPlainObject, isValueObject, value } from "../../spec/values/value.ts"
 
 function isLiteralOf(stored: unknown, literal: unknown): boolean {
   if (isValueObject(stored)) return isPlainObject(literal) && haveSameContent(stored, value(literal));
-  // An empty literal may be a marker that differs from every value on purpose.
+  // Accept an empty literal: it may be a sentinel that is meant to differ from every value.
   if (isPlainObject(literal))
     return (
       (isRecord(stored) || isMap(stored)) && Object.keys(literal).length > 0 && hasFields(stored, literal)
@@ -44,7 +45,7 @@ function hasFields(stored: object, literal: object): boolean {
   );
 }
 
-/** Call this for two objects that were found to differ. */
+/** Call this for two objects that compared unequal. Throws if one is a literal with the content of the other. */
 export function refuseLookalikes(a: unknown, b: unknown): false {
   if (currentAttempt() !== null && (isLiteralOf(a, b) || isLiteralOf(b, a)))
     throw new RuleError(
@@ -64,7 +65,7 @@ function refuseNative(): void {
     );
 }
 
-/** Makes `equals`, and the look-ups of a Map or Set that collections.ts leaves out, refuse such literals in this thread. */
+/** Makes `equals`, and the Map and Set look-ups that collections.ts does not cover, refuse literals in this thread. */
 export function watchLiterals(): void {
   const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
     const original = Reflect.get(prototype, name) as (first: unknown, second: unknown) => unknown;
@@ -76,14 +77,14 @@ export function watchLiterals(): void {
   };
   for (const { prototype } of [Collection, List, ImmutableSet, ImmutableMap, ImmutableRecord])
     watch(prototype, "equals", refuseNative);
-  // A Set keeps its members in a Map.
+  // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) =>
       map.some((_, key) => refuseLookalikes(key, literal)),
     );
 }
 
-/** Gets the object that a spread, a rest pattern or `Object.assign` has made. */
+/** Checks the result of a spread, a rest pattern or `Object.assign`. Throws if it copied Immutable.js internals. */
 export function copied<T>(object: T): T {
   if (isPlainObject(object) && "__ownerID" in object)
     throw new RuleError(
@@ -92,7 +93,7 @@ export function copied<T>(object: T): T {
   return object;
 }
 
-/** Stands for `is` of Immutable.js in a bundle. */
+/** Replaces `is` of Immutable.js in a bundle. */
 export function is(a: unknown, b: unknown): boolean {
   if (areEqual(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object") return false;
@@ -100,14 +101,14 @@ export function is(a: unknown, b: unknown): boolean {
   return refuseLookalikes(a, b);
 }
 
-/** Stands for `Object.keys`, `values` or `entries`. Packages that compare or copy deeply call these too. */
+/** Returns a checked `Object.keys`, `values` or `entries`. Packages that compare or copy deeply call it too. */
 export function listing(name: "keys" | "values" | "entries"): (object: object) => unknown[] {
   const list = Object[name] as (object: object) => unknown[];
   const use = `calls Object.${name}()`;
   return (object) => list(listed(object, use));
 }
 
-/** Gets an object whose properties are about to be listed. */
+/** Checks an object whose properties are about to be listed. Throws for an immutable collection or record. */
 export function listed<T>(object: T, use = "uses for...in"): T {
   if (isImmutable(object) && currentAttempt() !== null)
     throw new RuleError(

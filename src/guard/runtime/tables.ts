@@ -1,6 +1,7 @@
 /**
- * JavaScript's Set, Map, WeakSet and WeakMap as a spec sees them. A key that is a record, a collection or a value object is
- * compared as `===` compares it (engine/identity/comparisons.ts). All other keys work as they do natively.
+ * The replacements for JavaScript's Set, Map, WeakSet and WeakMap in a spec. A key that is a record, a collection or a
+ * value object is compared like a spec's `===` (engine/identity/comparisons.ts). All other keys work as they do
+ * natively.
  */
 import { hash } from "immutable";
 import { holdsView } from "../../engine/evaluation/record-view.ts";
@@ -8,10 +9,10 @@ import { type Attempt, currentAttempt, identical, isValue } from "../../engine/i
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
 
-/** The keys of one table that are values, so that an equal one can be found. */
+/** Indexes the value keys of one table by hash, so that an equal key can be found. */
 class Keys {
   readonly #byHash = new Map<number, object[]>();
-  /** Keys that hold views. Their hash would read every field, and they cannot be read after their attempt. */
+  /** Keys that contain proxies. Hashing would read every field, and a proxy is unreadable after its attempt ends. */
   #unhashed: object[] = [];
 
   add(key: object): void {
@@ -30,8 +31,9 @@ class Keys {
 }
 
 /**
- * A table that outlives an evaluation may be a constant or a cache. Its constant keys are those added while the spec loads,
- * or by the attempt that created it. Keys that later attempts add are found by content only in that attempt.
+ * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache. Keys that are
+ * added while the spec loads, or by the attempt that created the table, are constant. A key that a later attempt adds
+ * is found by content only during that attempt.
  */
 class Index {
   readonly #creator = currentAttempt();
@@ -49,7 +51,7 @@ class Index {
     return attempt;
   }
 
-  /** Returns the stored key that counts as `key`, or null. */
+  /** Returns the stored key that is identical to `key`, or null. */
   find(key: object, isStored: (key: object) => boolean): object | null {
     if (this.#enter() === null) return isStored(key) ? key : null;
     const candidates = [...this.#constant.candidatesFor(key), ...this.#recent.candidatesFor(key)].filter(
@@ -67,7 +69,7 @@ class Index {
 
 interface Table {
   has(key: unknown): boolean;
-  /** Weak tables lack it. */
+  /** Absent in weak tables. */
   keys?(): Iterable<unknown>;
 }
 type Method = (this: Table, key: unknown, item?: unknown) => unknown;
@@ -75,10 +77,10 @@ type TableClass = (new (items?: never) => Table) & { readonly prototype: Table }
 
 const indexes = new WeakMap<Table, Index>();
 
-/** Stands for a key that the table does not have. */
+/** A key that no table contains, used to make a look-up fail. */
 const MISSING = {};
 
-/** Tables that were given a value object as a key, and those that were given an object literal. */
+/** The tables that have received a value object as a key, and the tables that have received an object literal. */
 const [withValues, withLiterals] = [new WeakSet<Table>(), new WeakSet<Table>()];
 
 function refuseLookalikeKeys(table: Table, key: unknown, adds: boolean): void {
@@ -99,7 +101,7 @@ function comparingValues<Native extends object>(native: Native): Native {
   class Comparing extends Base {
     constructor(items?: never) {
       super(items);
-      // The index notes which attempt created the table.
+      // Create the index now, because it records which attempt created the table.
       indexOf(this);
     }
 
@@ -136,7 +138,7 @@ export const SpecWeakMap: WeakMapConstructor = comparingValues(WeakMap);
 type AnySet = Set<unknown>;
 const keysOf = (set: AnySet): unknown[] => [...set.keys()];
 
-/** Node.js 22 has these. The native ones would bypass the methods above. */
+/** The Set operations of Node.js 22. The native versions would bypass the overridden methods above. */
 const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => unknown>> = {
   union: (set, other) => new SpecSet([...set, ...keysOf(other)]),
   intersection: (set, other) => new SpecSet([...set].filter((one) => other.has(one))),

@@ -1,10 +1,11 @@
 /**
- * Writes the JavaScript that finds the states which satisfy an action or an initial predicate, as TLC does: from left to
- * right, where `x' = e` assigns if x' has no value yet. Each way to satisfy the formula gives a state, so a guard `P \/ Q`
- * gives the same state twice if both hold. Once all variables have values, the remaining conjuncts are only tested.
+ * Generates the JavaScript that finds the states which satisfy an action or an initial predicate. Like TLC, it works
+ * from left to right, and `x' = e` assigns if x' has no value yet. Each solution gives a state, so a guard `P \/ Q`
+ * gives the same state twice if both disjuncts hold. Once all variables have values, the remaining conjuncts are only
+ * tested.
  *
- * In the code `s` is the state and `n` the one that is built; for an initial predicate they are the same. `return true` ends
- * the search. The parameter `then` holds the statements to run for each solution.
+ * In the generated code, `s` is the current state and `n` the state being built; for an initial predicate they are the
+ * same. `return true` stops the enumeration. The parameter `then` holds the statements to run for each solution.
  */
 
 import { BeyondLimits, type Place } from "../errors.ts";
@@ -25,7 +26,7 @@ import {
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
 import type { Mode, Unit } from "./unit.ts";
 
-/** The arguments of a recursive action are evaluated and never solved. */
+/** The arguments of a recursive action are only evaluated, so they cannot assign variables. */
 const BY_ARGUMENT = "an assignment by an argument of a RECURSIVE operator";
 const OPEN_STEP = "an operand of \\cdot that uses a variable which is left open";
 
@@ -42,7 +43,7 @@ export function expressionWriter(unit: Unit): ExpressionWriter {
   });
 }
 
-/** Returns an expression that refuses the spec when it is evaluated. */
+/** Returns code that refuses the spec when it is evaluated. */
 function refusal(unit: Unit, { place }: Term, message: string): string {
   const refuse = (): never => {
     throw Object.assign(new BeyondLimits(message), { at: place });
@@ -50,7 +51,7 @@ function refusal(unit: Unit, { place }: Term, message: string): string {
   return `${unit.refer(refuse)}()`;
 }
 
-/** Returns the expression for ENABLED or `\cdot`. */
+/** Returns the code that evaluates an ENABLED or a `\cdot`. */
 function solved(unit: Unit, term: TermOf<"operator">): string {
   const own = term.own ?? [];
   const writer = new ActionWriter(unit, { kind: "enabled", own });
@@ -69,7 +70,7 @@ export class ActionWriter {
   readonly #unit: Unit;
   readonly #mode: Mode;
   readonly #of: ExpressionWriter;
-  /** The recursive functions whose body is being written, with the names of their code. */
+  /** Maps each recursive function whose body is being generated to its JavaScript name. */
   readonly #functions = new Map<Local, string>();
   readonly #branching = new Map<Term, boolean>();
 
@@ -88,14 +89,14 @@ export class ActionWriter {
     return `if(${this.#of.truth(term)}){${then}}`;
   }
 
-  /** Whether a term may be satisfied in several ways that count. */
+  /** Whether a term may have several solutions, each of which counts as a generated state. */
   #branches(term: Term): boolean {
     if (this.#mode.kind === "enabled") return false;
     if (!this.#branching.has(term)) this.#branching.set(term, this.#findBranch(term));
     return this.#branching.get(term)!;
   }
 
-  /** Whether a call assigns nothing, and its arguments are only values. It then needs no copy of the body. */
+  /** Whether a call assigns nothing and takes only plain values. Such a call does not need to be inlined. */
   #isPlainGuard(call: TermOf<"call">): boolean {
     const { level, hasEnabled } = factsOf(call);
     if (level >= this.#assigningLevel || hasEnabled || capturedBy(call.definition).length > 0) return false;
@@ -112,7 +113,7 @@ export class ActionWriter {
     const any = (terms: readonly Term[]): boolean => terms.some((one) => this.#branches(one));
     switch (term.kind) {
       case "call":
-        // TLC has computed the definitions of constants before.
+        // TLC computes constant definitions in advance, so they do not branch.
         if (term.definition.body.kind === "native" || (term.args.length === 0 && isFixed(term))) return false;
         return (
           isRecursive(term.definition) ||
@@ -141,7 +142,7 @@ export class ActionWriter {
     return isFunctionTerm(f) && !isFixed(f) && (appliesItself(f) || any([f.body]));
   }
 
-  /** Returns null for a term that can only be tested. */
+  /** Returns the code that enumerates the solutions of a term, or null if the term can only be tested. */
   #solve(term: Term, then: string): string | null {
     switch (term.kind) {
       case "call": {
@@ -162,7 +163,7 @@ export class ActionWriter {
         const { meaning, role } = term.local;
         if (meaning === null) return null;
         if (role === "let") return this.write(meaning, then);
-        // TLC does not go into an argument whose value it has computed.
+        // TLC only tests an argument whose value it has already computed.
         return this.#unless(`${this.#unit.name(term.local)}.isKnown(s)`, meaning, then);
       }
       case "mapped":
@@ -183,14 +184,14 @@ export class ActionWriter {
     }
   }
 
-  /** Makes a function of `then`, so that it can stand several times, and within other scopes. */
+  /** Wraps `then` in a function, so that `write` can use it several times and inside other scopes. */
   #hoisting(then: string, write: (then: string) => string): string {
     if (/^(if\([$\w]+\(\)\))?return true;$/.test(then)) return `{${write(then)}}`;
     const name = this.#unit.fresh();
     return `{const ${name}=()=>{${then}};{${write(`if(${name}())return true;`)}}}`;
   }
 
-  /** Solves a term, but only tests it where the condition holds. */
+  /** Returns code that only tests the term if `condition` holds, and otherwise enumerates its solutions. */
   #unless(condition: string, term: Term, then: string): string {
     if (!this.#branches(term)) return this.write(term, then);
     return this.#hoisting(
@@ -199,7 +200,7 @@ export class ActionWriter {
     );
   }
 
-  /** The functions for later conjuncts stand side by side: V8 takes quadratic time to parse nested ones. */
+  /** Declares the continuations of a conjunction side by side, because V8 parses nested functions in quadratic time. */
   #conjunction(conjuncts: readonly Term[], then: string): string {
     let functions = "";
     const first = conjuncts.reduceRight((rest, conjunct, at) => {
@@ -255,7 +256,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     }
   }
 
-  /** Follows names, but not a mapped variable that has a next value of its own. */
+  /** Unfolds names, but stops at a mapped variable that has its own next value. */
   #plain(written: Term): Term {
     const term = meant(written);
     if (term.kind === "let") return this.#plain(unfold(term)!);
@@ -309,7 +310,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     }, then);
   }
 
-  /** TLC goes into the body of a function that it has not written out. */
+  /** Solves `f[key]` by solving the body of `f`, as TLC does for a function that it has not tabulated. */
   #application(f: Term, key: Term, then: string): string | null {
     const call = (name: string): string => `if(${name}(${this.#of.value(key)},()=>{${then}}))return true;`;
     if (f.kind === "local" && this.#functions.has(f.local)) return call(this.#functions.get(f.local)!);
@@ -322,7 +323,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     return `{${self}const ${name}=(key,${go})=>{${check};${this.#of.bindings(f)}${body}};${call(name)}}`;
   }
 
-  /** `first \cdot second`: each step is solved by itself, and the last state is then assigned. */
+  /** Solves `first \cdot second`: solves each step separately, then assigns the final state. */
   #composition(composition: TermOf<"operator">, then: string): string {
     const lacking = unrepresentedIn(composition);
     if (lacking !== null) {
@@ -336,7 +337,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const writer = new ActionWriter(this.#unit, { kind: "next", own: [] });
     const step = (from: string, term: Term, rest: string): string =>
       `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from});`;
-    // TLC counts the state between the steps as generated. A successor that is found twice stands for it.
+    // TLC counts the intermediate state as generated. To match its count, one successor is listed twice.
     const both = `${step(`n.between(${all},${whole})`, second, `${found}.push(n.assigned(${all}));`)}${found}.push(...${found}.slice(-1));`;
     const run = `assigning(${this.#unit.refer(OPEN_STEP)},()=>{${step(`s.copy(${all})`, first, both)}})`;
     return `{const ${found}=[],${whole}=n;${this.#of.traced(first, run)};

@@ -1,6 +1,6 @@
 /**
- * Compiles terms to JavaScript functions, each when it is first called. The code does not track places. When an expression
- * has no value, the formula is run again as code that does, which gives the error its place.
+ * Compiles terms to JavaScript functions, each on its first call. The fast code does not track source locations. If an
+ * expression has no value, the formula is evaluated again with tracing code, which finds the location of the error.
  */
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
@@ -23,7 +23,7 @@ import { Frame, LEVEL_INDEX } from "./frame.ts";
 import { attempt, type Continuation } from "./runtime.ts";
 import { type Linker, type Mode, Unit } from "./unit.ts";
 
-/** `values`: of the free locals. */
+/** `values` holds the values of the free locals. */
 export type Compiled<T> = (state: Frame, values: readonly Value[]) => T;
 
 /** Calls `found` for each solution, until it returns true. `state` is null for an initial predicate. */
@@ -35,7 +35,7 @@ export type Solver = (
 
 type Code = { run: (...args: unknown[]) => unknown };
 
-/** A constant function with up to so many keys is written out. */
+/** A constant function with at most this many keys is tabulated. */
 const TABULATED_MAX = 4096;
 
 const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
@@ -107,7 +107,7 @@ export class Compiler implements Linker {
     });
   }
 
-  /** Gives each evaluation its stream of random numbers. A formula is known by the places of its parts. */
+  /** Wraps `run` so that each evaluation has its own random stream. The places of its subterms identify the formula. */
   #seeded<Args extends [Frame | null, readonly Value[], ...unknown[]], T>(
     term: Term,
     run: (...args: Args) => T,
@@ -128,7 +128,7 @@ export class Compiler implements Linker {
     };
   }
 
-  /** `key` tells the ways apart in which a term is compiled. */
+  /** Compiles a term lazily and adds a place to its errors. `key` distinguishes different compilations of one term. */
   #placing<Args extends unknown[], T>(
     term: Term,
     key: readonly unknown[],
@@ -203,7 +203,7 @@ export class Compiler implements Linker {
   constant(written: Term): Constant {
     const term =
       written.kind === "call" && isDrawnOnce(written.definition) ? written.definition.body : written;
-    // Its effects happen when it is computed, even if that is for a sample.
+    // A constant is computed only once, so its effects must happen even if sampling triggers the computation.
     const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
       this.#constants.get(term) ??
@@ -227,7 +227,7 @@ export class Compiler implements Linker {
   }
 }
 
-/** Returns the statements that declare the free locals of a term: those that are given, and those of LETs around it. */
+/** Returns the statements that declare the free locals of a term: `given`, and the definitions of enclosing LETs. */
 function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
   const writer = expressionWriter(unit);
   const defined = [...factsOf(term).free].filter(({ meaning }) => meaning !== null);
@@ -239,13 +239,13 @@ function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
   ].join("");
 }
 
-/** The value of a constant term, computed once. If it tells symmetric values apart, each use is noted for the audit. */
+/** The value of a constant term, computed once. If the value is asymmetric, each use is reported to the audit. */
 class Constant {
   readonly #compute: () => Result;
   readonly #symmetry: Symmetry | null;
   #value: Result | undefined;
   readonly #place: Place;
-  /** Empty if the value is symmetric. */
+  /** The constructs that cause the asymmetry. Empty if the value is symmetric. */
   #sites: readonly OrderSite[] = [];
 
   constructor(compute: () => Result, symmetry: Symmetry | null, place: Place) {

@@ -1,6 +1,6 @@
 /**
- * Writes the JavaScript that computes a term. In it `s` is the state (a Frame). A bound name holds a value, a `let` a
- * Thunk, and a parameter either; an operator is a function that takes the state first.
+ * Generates the JavaScript that evaluates a term. In that code, `s` is the state (a Frame). A bound name holds a value,
+ * a `let` holds a Thunk, and a parameter may hold either. An operator is a function whose first argument is the state.
  */
 
 import { type Place, unsupported } from "../errors.ts";
@@ -49,11 +49,11 @@ function formOf(term: Term): string {
 
 export class ExpressionWriter {
   readonly #unit: Unit;
-  /** The names that stand for a member of a set, which is written out. */
+  /** The bound names that hold a member of a set. Members are never lazy, so they need no `force`. */
   readonly #members = new Set<Local>();
-  /** The functions that are not to be written out. */
+  /** The function constructors that must stay lazy. */
   readonly #lazy = new Set<Term>();
-  /** Writes ENABLED and `\cdot`, which run actions. */
+  /** Returns the code for ENABLED and `\cdot`, which evaluate actions. */
   readonly #solved: (term: TermOf<"operator">) => string;
 
   constructor(unit: Unit, solved: (term: TermOf<"operator">) => string) {
@@ -61,7 +61,7 @@ export class ExpressionWriter {
     this.#solved = solved;
   }
 
-  /** The code gives a Result. */
+  /** Returns code that evaluates to a Result, which may be lazy. */
   result(term: Term): string {
     if (!isFixed(term)) return this.computed(term);
     const plain = meant(term);
@@ -69,7 +69,7 @@ export class ExpressionWriter {
     return this.traced(term, `${this.#unit.refer(this.#unit.linker.constant(plain))}.get()`);
   }
 
-  /** The code gives a Value. */
+  /** Returns code that evaluates to a Value, which is never lazy. */
   value(term: Term): string {
     if (
       term.kind === "value" ||
@@ -84,13 +84,13 @@ export class ExpressionWriter {
     return BOOLEAN.has(formOf(term)) ? this.result(term) : this.traced(term, `truth(${this.result(term)})`);
   }
 
-  /** As `result`, for the body of a definition: of a function only the values that are used are computed. */
+  /** Like `result`, for the body of a definition. If the body is a function, its values are computed on demand. */
   defined(term: Term): string {
     for (const one of functionsGivenBy(term)) this.#lazy.add(one);
     return this.result(term);
   }
 
-  /** As `result`, without the cache of constants for the term itself. */
+  /** Like `result`, but does not look up the term itself in the cache of constants. */
   computed(term: Term): string {
     return this.traced(term, this.#code(term));
   }
@@ -103,7 +103,7 @@ export class ExpressionWriter {
     return this.traced(term, `fail(${this.#unit.refer(message)})`);
   }
 
-  /** Where a LET stands around an action, TLC evaluates a definition at each use. That shows if it has effects. */
+  /** Declares a LET definition. Around an action, TLC evaluates the definition at each use, repeating its effects. */
   declaration(local: Local, isOfAction = false): string {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
@@ -111,7 +111,7 @@ export class ExpressionWriter {
     return `const ${this.#unit.name(local)}=${this.#thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
   }
 
-  /** The captured locals and the arguments of a call. */
+  /** Returns the code for the captured locals and the arguments of a call. */
   passed({ definition, args }: TermOf<"call">): string {
     return [
       ...capturedBy(definition).map((one) => this.#unit.name(one)),
@@ -119,7 +119,7 @@ export class ExpressionWriter {
     ].join();
   }
 
-  /** Returns statements that run `body` for all values of the bound names. As in TLC, the first name changes fastest. */
+  /** Returns statements that run `body` for all values of the bound names. As in TLC, the first varies fastest. */
   loops(term: TermOf<"binder">, body: string): string {
     let sets = "";
     let loops = body;
@@ -131,7 +131,7 @@ export class ExpressionWriter {
     return `{${sets}${loops}}`;
   }
 
-  /** The code gives the domain of a function. */
+  /** Returns code that evaluates to the domain of a function constructor. */
   domain(term: TermOf<"binder">): string {
     const sets = term.bounds.map((bound) => this.#set(term, bound));
     return sets.length === 1 ? sets[0] : `new Product(null,[${sets}])`;
@@ -145,7 +145,7 @@ export class ExpressionWriter {
   }
 
   function(term: TermOf<"binder">, isLazy: boolean): string {
-    // A row of a recursive table may use its own earlier entries.
+    // Keep the rows of a recursive table lazy, because a row may use its own earlier entries.
     const rows = appliesItself(term) ? functionsGivenBy(term.body) : [];
     for (const row of rows) {
       this.#lazy.add(row);
@@ -176,14 +176,14 @@ export class ExpressionWriter {
     return `new Thunk(${compute},${level <= LEVEL.state && carried.size === 0})`;
   }
 
-  /** The code gives a function from the bound value to `code`. A lazy set or function calls it on demand. */
+  /** Returns code for a function that maps the bound value to `code`. Lazy values call it on demand. */
   #byKey(term: TermOf<"binder">, code: string): string {
     const compute = `key=>{${this.bindings(term)}return ${code}}`;
     const draws = this.#draws(term.body);
     return draws ? `settled(${draws},${compute},codeOf)` : compute;
   }
 
-  /** The code says whether a term draws at random, itself or by an operator that is a parameter. It is empty if that cannot be. */
+  /** Returns code that tests if a term draws random numbers, possibly by an operator parameter; "" if it cannot. */
   #draws(term: Term): string {
     const { draws, free } = factsOf(term);
     if (draws || this.#unit.linker.host.seed === null) return draws ? "true" : "";
@@ -207,7 +207,7 @@ export class ExpressionWriter {
     return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
   }
 
-  /** The code tells from some fields of a member whether it satisfies the conditions; it gives null if that depends. */
+  /** Returns code that tests the binder's conditions on a partial member. The code gives null if fields are missing. */
   #sieve(term: TermOf<"binder">, bound: Bound): string | null {
     const { level, carried } = factsOf(bound.set!);
     if (level === LEVEL.constant && carried.size === 0) return null;
@@ -228,7 +228,7 @@ export class ExpressionWriter {
 
   #argument(term: Term): string {
     if (term.kind === "lambda") {
-      // Otherwise a recursion would wrap an operator that it passes on once more at each level.
+      // Pass an operator parameter on directly. Otherwise each level of a recursion would wrap it again.
       const passed = operatorNamedBy(term);
       if (passed !== null) return this.#unit.name(passed);
       const code = `(s,${this.#unit.names(term.parameters)})=>${this.result(term.body)}`;
@@ -292,7 +292,7 @@ export class ExpressionWriter {
     return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
   }
 
-  /** Under SYMMETRY the host knows which construct calls it, so that a warning can name the cause of an asymmetry. */
+  /** Returns code for the host. Under SYMMETRY it carries the call site, so that a warning can name an asymmetry. */
   #host(construct: string, place: Place): string {
     const { host, isSymmetric } = this.#unit.linker;
     if (!isSymmetric) return this.#unit.refer(host);
@@ -304,11 +304,11 @@ export class ExpressionWriter {
   #call(term: TermOf<"call">): string {
     const { definition, args } = term;
     const { body } = definition;
-    // The body of a library's operator hands its parameters on as they are.
+    // The body of a library operator passes its parameters through unchanged, so call the native function directly.
     if (body.kind === "native")
       return this.#code({ ...body, place: term.place, args: args.slice(args.length - body.args.length) });
     const { free, level, hasEnabled, hasEffect } = factsOf(body);
-    // ENABLED has to see the action that a parameter stands for.
+    // Inline the call, because ENABLED must see the action that a parameter stands for.
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
     const code = this.#unit.refer(this.#unit.linker.operator(definition));
     return free.size === 0 && level <= LEVEL.state && !hasEffect
@@ -348,7 +348,7 @@ export class ExpressionWriter {
     return `asMember(${this.result(term)})`;
   }
 
-  /** Of a function that is an argument, TLC computes only the values that are used. */
+  /** Returns code for an argument. If the argument is a function, TLC computes only the values that are used. */
   #given(term: Term): string {
     if (!isFunctionTerm(term) || isFixed(term)) return this.result(term);
     return `writtenIfPossible(${this.function(term, true)})`;

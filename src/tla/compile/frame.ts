@@ -1,34 +1,34 @@
-/** What compiled terms run on: the variables of one state, and arguments that are computed when they are needed. */
+/** The run-time data of compiled terms: the variables of one state (Frame) and lazily evaluated arguments (Thunk). */
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { equals, Lazy, type Result } from "../values/lazy.ts";
 
-/** In a next state: the variable keeps its value, which need not have been read. */
+/** Marks a variable of the next state as unchanged, without reading its value. */
 export const KEPT = Symbol("kept");
 
 export type Assigned = Result | typeof KEPT;
 
-/** Stands in place of an index for TLCGet("level"). */
+/** The pseudo-index under which a frame loads TLCGet("level"). */
 export const LEVEL_INDEX = -1;
 
-/** Returns the value of the variable with an index. */
+/** Returns the value of the variable with the given index. */
 export type Load = (index: number) => Result;
 
 export class Unassigned extends NoValue {}
 
 export class Frame {
   declare readonly values: (Assigned | undefined)[];
-  /** Null in a state that is being built: there variables are assigned, and taken back. */
+  /** Null in a state that is being built, whose variables are assigned and retracted instead. */
   declare readonly load: Load | null;
   declare next: Frame | null;
   declare before: Frame | null;
   /** How many variables have no value yet. */
   declare missing: number;
-  /** Changes with each assignment in this state or the next. */
+  /** Changes with each assignment in this state or the next, so that a Thunk can detect a stale value. */
   declare stamp: number;
-  /** The mapped variables that ENABLED gives values of their own. */
+  /** The mapped variables to which an ENABLED assigns their own next values. */
   declare own: readonly Variable[] | null;
-  /** The values of definitions in this state. */
+  /** The memoized values of definitions in this state. */
   declare known: Map<object, Result> | null;
 
   constructor(load: Load | null, missing = 0) {
@@ -46,26 +46,26 @@ export class Frame {
     return new Frame((index) => (index === LEVEL_INDEX ? level : values[index]));
   }
 
-  /** 1 in an initial state, and 0 while that is built. */
+  /** Returns TLCGet("level"): 1 in an initial state, and 0 while an initial state is being built. */
   get level(): number {
     return this.before === null ? ((this.load?.(LEVEL_INDEX) ?? 0) as number) : this.before.level + 1;
   }
 
-  /** Gives this state an empty next one, in which `count` variables are to be assigned, and returns that. */
+  /** Creates and returns an empty next state, in which `count` variables must be assigned. */
   open(count: number): Frame {
     this.next = new Frame(null, count);
     this.next.before = this;
     return this.next;
   }
 
-  /** Returns the same state without its next one. */
+  /** Returns a copy of this state that has no next state. */
   copy(variables: readonly Variable[]): Frame {
     return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index])));
   }
 
   /**
-   * Returns this state, which is being built, as the one between the steps of `\cdot`. As in TLC, a variable that the first step leaves
-   * open keeps its value if the `whole` step has assigned it before.
+   * Returns this partly built state as the intermediate state of `\cdot`. As in TLC, a variable that the first step
+   * does not assign keeps its old value if the `whole` step has already assigned it.
    */
   between(variables: readonly Variable[], whole: Frame): Frame {
     const [open, kept] = [this.copy(variables), this.before!.copy(variables)];
@@ -74,7 +74,7 @@ export class Frame {
     );
   }
 
-  /** Returns the values of variables; undefined for one that has none yet. */
+  /** Returns the values of `variables`, with undefined for an unassigned variable. */
   assigned(variables: readonly Variable[]): (Result | undefined)[] {
     return variables.map((one) => (this.values[one.index] === undefined ? undefined : this.get(one)));
   }
@@ -112,7 +112,7 @@ export class Frame {
     this.#touch();
   }
 
-  /** UNCHANGED: returns whether the variables can keep their values. Those that it assigns are added to `assigned`. */
+  /** Solves UNCHANGED: returns whether all variables can keep their values. Logs new assignments in `assigned`. */
   keepAll(variables: readonly Variable[], assigned: number[]): boolean {
     for (const variable of variables) {
       if (this.values[variable.index] === undefined) {
@@ -123,7 +123,7 @@ export class Frame {
     return true;
   }
 
-  /** The same for given values. */
+  /** Like `keepAll`, but the variables must take `values`. Skips undefined values. */
   takeAll(
     variables: readonly Variable[],
     values: readonly (Result | undefined)[],
@@ -141,7 +141,7 @@ export class Frame {
     for (const index of indexes) this.retract(index);
   }
 
-  /** Returns the value of a definition that depends on this state alone. */
+  /** Evaluates a definition that depends only on this state. Memoizes the value, unless the state is being built. */
   memoized(code: { run(frame: Frame): Result }): Result {
     if (this.load === null) return code.run(this);
     this.known ??= new Map();
@@ -156,10 +156,10 @@ export class Frame {
   }
 }
 
-/** An argument or a definition of a LET. It is computed in the state in which it is used, as it may be primed there. */
+/** A lazy argument or LET definition. It is evaluated in the state where it is used, because the use may be primed. */
 export class Thunk {
   declare readonly compute: (frame: Frame) => Result;
-  /** Whether it certainly does not look at the next state. */
+  /** Whether the thunk is known not to read the next state. */
   declare readonly isUnprimed: boolean;
   declare frame: Frame | null;
   declare stamp: number;
@@ -173,7 +173,7 @@ export class Thunk {
     this.value = false;
   }
 
-  /** Makes the thunk forget each value. */
+  /** Disables memoization, so that each use evaluates the thunk again. */
   repeated(): this {
     return Object.assign(this, { isKnown: () => false });
   }

@@ -1,4 +1,4 @@
-/** All that generated code may call, by the names that it uses. */
+/** The functions and classes that generated code may call. The code refers to them by their names in RUNTIME. */
 
 import { BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
@@ -36,10 +36,10 @@ import { brief } from "../values/text.ts";
 import { FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 import { type Frame, Thunk, Unassigned } from "./frame.ts";
 
-/** Goes on with a state that is being built. Returns true to end the search for further states. */
+/** Continues building a state. Returns true to stop the enumeration of further states. */
 export type Continuation = () => boolean | undefined;
 
-/** Returns what `run` does, or `otherwise` if an expression has no value. */
+/** Returns the result of `run`, or `otherwise` if it throws NoValue. */
 export function attempt<T>(run: () => T, otherwise: T): T {
   try {
     return run();
@@ -69,7 +69,7 @@ function choose(set: Result, test: (member: Value) => boolean, host: Host, isSym
   return all[first];
 }
 
-/** A set of functions or subsets with more members is not listed just because it stands in a record or tuple. */
+/** A larger set of functions or subsets stays lazy when it is an item of a record or tuple. */
 const HELD_MAX = 10_000;
 
 /** Returns a record or tuple. It stays lazy if it holds a large set, as a record of types does. */
@@ -103,7 +103,7 @@ function writtenIfPossible(f: Result): Result {
   return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
 }
 
-/** Runs an action in which a variable without a value is a limit of ours, which `construct` names. */
+/** Calls `run`. Reports a read of an unassigned variable as the unsupported `construct`, not as a spec error. */
 function assigning(construct: string, run: Continuation): boolean | undefined {
   try {
     return run();
@@ -135,13 +135,13 @@ function includes(some: Result, all: Result): boolean {
     : isSubset(some, all);
 }
 
-/** Takes keys out of a variable without reading the others. Returns null for any other function. */
+/** Removes keys from a split variable without reading the other keys. Returns null if `f` is not such a variable. */
 function removed(f: Result, keys: Result): Result | null {
   if (!(f instanceof Lazy && f.isView && keys instanceof FiniteSet)) return null;
   return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
 }
 
-/** As `apply`, for `r.a`. */
+/** A faster `apply` for `r.a`. */
 function field(record: Result, key: Value): Result {
   if (record instanceof Mapping && record.keys !== null) {
     const { keys } = record;
@@ -158,7 +158,7 @@ function inDomain(key: Value, set: Result): Value {
   return isIn(key, set) ? key : outside(key, null);
 }
 
-/** Takes a `\A` in an action as a conjunction, in TLC's order: the first row, then the others from the last one on. */
+/** Solves a `\A` in an action as a conjunction, in TLC's order: the first row, then the other rows in reverse. */
 function forAll(
   rows: readonly Value[][],
   body: (row: Value[], then: Continuation) => boolean | undefined,
@@ -169,7 +169,7 @@ function forAll(
   return from(0);
 }
 
-/** Returns a copy of a state whose next one is for ENABLED to assign. */
+/** Returns a copy of a state with an empty next state, for ENABLED to assign. */
 function trial(state: Frame, variables: readonly Variable[], own: readonly Variable[]): Frame {
   const copy = state.copy(variables);
   copy.open(-1).own = own;

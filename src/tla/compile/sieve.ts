@@ -1,7 +1,7 @@
 /**
- * Finds the first conditions of a quantifier that ask for nothing but fields of its bound name, as `m.type = "1b"` does.
- * Members that fail them do not matter, so parts of a variable that hold only such members need not be read. Conditions
- * behind one of another kind are not used: to try them first could hide an error.
+ * Finds the leading conditions of a quantifier that use only fields of its bound name, such as `m.type = "1b"`. Members
+ * that fail these conditions are irrelevant, so a part that holds only such members need not be read. The list ends at
+ * the first condition of another kind, because testing later conditions early could hide an error.
  */
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
@@ -24,7 +24,7 @@ export interface Condition {
 
 export interface Sieve {
   readonly conditions: readonly Condition[];
-  /** Whether these are all conditions. */
+  /** Whether `conditions` covers the whole guard of the quantifier. */
   readonly isComplete: boolean;
 }
 
@@ -50,7 +50,7 @@ export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound
   return { conditions, isComplete: isComplete && conditions.length === all.length };
 }
 
-/** Returns the formula that is false for the members which do not matter. */
+/** Returns a formula that is false for the members that cannot affect the result, or null if all members can. */
 function guardOf({ binder, body }: TermOf<"binder">): Term | null {
   if (binder !== "\\A") return binder === "map" || binder === "function" ? null : body;
   const claim = unfolded(body);
@@ -59,7 +59,7 @@ function guardOf({ binder, body }: TermOf<"binder">): Term | null {
     : operation("~", [claim], claim.place);
 }
 
-/** Collects the fields of `member` that a term uses. Returns false if it may use it in another way. */
+/** Collects the fields of `member` that a term uses. Returns false if the term may use more than its fields. */
 function addFields(term: Term, member: Local, fields: Value[]): boolean {
   if (!factsOf(term).free.has(member)) return true;
   if (term.kind === "local") return false;

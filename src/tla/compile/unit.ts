@@ -1,23 +1,23 @@
 /**
- * One generated JavaScript function. Its text consists of fixed words and numbered names: whatever comes from a
- * specification is handed to it as an object, never as text.
+ * One generated JavaScript function. Its source contains only fixed words and numbered names. Data from the
+ * specification is passed in as objects and never becomes source text.
  */
 import type { Host } from "../library/native.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { RUNTIME } from "./runtime.ts";
 
-/** How an action is run. `enabled` asks for one solution, and may assign the mapped variables in `own`. */
+/** How an action is evaluated. `enabled` needs only one solution, and may assign the mapped variables in `own`. */
 export interface Mode {
   readonly kind: "initial" | "next" | "enabled";
   readonly own: readonly Variable[];
 }
 
-/** Gives a unit the code that it calls. */
+/** Provides the compiled operators, actions and constants that a unit calls. */
 export interface Linker {
   readonly host: Host;
   readonly variables: readonly Variable[];
   readonly isSymmetric: boolean;
-  /** Whether each expression notes its place in an error. That is slow. */
+  /** Whether each expression adds its place to an error. Traced code is slow. */
   readonly isTraced: boolean;
   /** Returns an object with `run(state, ...captured, ...arguments)`. */
   operator(definition: Definition): object;
@@ -39,7 +39,7 @@ export class Unit {
     this.linker = linker;
   }
 
-  /** Returns the code for any value of JavaScript. */
+  /** Returns code that refers to an arbitrary JavaScript value. */
   refer(object: unknown): string {
     if (typeof object === "number" || typeof object === "boolean" || object === null) return `(${object})`;
     if (!this.#objects.has(object)) this.#objects.set(object, this.fresh());

@@ -8,10 +8,10 @@ import { force, type Result } from "../values/lazy.ts";
 import { same } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
 
-/** To try n members takes n * 2^(n-1) steps. */
+/** The most members for which all orders are tried. Trying n members takes n * 2^(n-1) steps. */
 export const TRIED_MAX = 12;
 
-/** Whether each subset of the members has one result, whichever of them comes last. False if they are too many to try. */
+/** Whether the fold of each subset is independent of which member comes last. False if there are too many members. */
 export function agreesInAnyOrder(
   all: readonly Value[],
   base: Result,
@@ -36,8 +36,8 @@ export function agreesInAnyOrder(
 }
 
 /**
- * Each row lists operators whose applications to one total can be exchanged. The total may be any operand of the first kind, and only
- * the left operand of the second.
+ * Each row lists operators whose applications to an accumulator commute. The accumulator may be any operand of the
+ * first operator, but only the left operand of the second.
  */
 const COMMUTING: readonly (readonly [any: string, left: string])[] = [
   ["+", "-"],
@@ -51,7 +51,7 @@ const COMMUTING: readonly (readonly [any: string, left: string])[] = [
   ["", "BagRemoveAll"],
 ];
 
-/** Whether an operator changes the result so far, its parameter `at`, only by the operators of one such row. */
+/** Whether a fold's operator changes the accumulator (parameter `at`) only by operators from one row of COMMUTING. */
 export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
   return COMMUTING.some((operators) => joins(body, parameters[at], operators));
 }

@@ -1,4 +1,4 @@
-/** The modules Apalache and Variants, with the meaning that their texts have in TLC: the hints for Apalache change nothing. */
+/** The modules Apalache and Variants, as TLC evaluates them. The hints for Apalache have no effect. */
 import { fail } from "../errors.ts";
 import { operation } from "../terms/term.ts";
 import { apply, asMapping, domain, fromEntries, itemsOf, lookUp, tabulate } from "../values/functions.ts";
@@ -74,7 +74,7 @@ export const Apalache: ModuleWithForms = {
   },
 };
 
-/** A variant is a function of one key, its tag. */
+/** A variant is a function with a single key, its tag. */
 export const Variants: ModuleWithForms = {
   forms: {
     // The default is evaluated only if it is needed.

@@ -1,4 +1,4 @@
-/** The modules Bags and BagsExt. A bag is changed key by key, so that a variable is read only where it changes. */
+/** The modules Bags and BagsExt. Bags are updated key by key, so that only the changed parts of a variable are read. */
 import { BeyondLimits } from "../errors.ts";
 import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
 import { expected, force, integer, LazyFunction, type Result } from "../values/lazy.ts";
@@ -84,8 +84,9 @@ function withCopies(op: Callback, base: Result, item: Result, count: number): Re
 }
 
 /**
- * TLC gives the operator the result so far first. It takes the members in the order in which the bag was put together, or sorted
- * if something has sorted that object before, so only a result that is the same in every order is known.
+ * Implements FoldBag. TLC passes the accumulator as the first argument. It visits the members in the order in which the
+ * bag was built, unless an earlier operation has sorted the bag. So the result is known only if it is the same in every
+ * order.
  */
 function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes: boolean): Result {
   const bag = asMapping(given);
@@ -112,7 +113,7 @@ export const BagsExt: LibraryModule = {
     SumBag: (bag) => sum(listed(bag)),
     ProductBag: (bag) => product(listed(bag)),
     FoldBag: { arities: [2, 0, 0], totalAt: 0, run: foldBag },
-    // The module's text ignores `choose`, and begins with `base` again for each member.
+    // The module's TLA+ definition ignores `choose`, and restarts from `base` for each member.
     MapThenFoldBag: taking([2, 0, 1, 1, 0], function (op, base, f, _choose, given) {
       const bag = asMapping(given);
       const step = (total: Result, member: Value): Result =>

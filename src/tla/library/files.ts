@@ -1,4 +1,4 @@
-/** The module CSV, and what it, Json and IOUtils need of the file system. As in TLC, names are relative to the working directory. */
+/** The module CSV, and file access for Json and IOUtils. As in TLC, paths are relative to the working directory. */
 import { BeyondLimits, fail } from "../errors.ts";
 import { asMapping, entriesOf, fromEntries, itemsOf } from "../values/functions.ts";
 import { expected, type Result, truth } from "../values/lazy.ts";
@@ -22,12 +22,12 @@ export function reading(run: (this: Host, ...args: Result[]) => Result): Entry {
   return { arities: Array<number>(run.length).fill(0), run, effects: ["read"] };
 }
 
-/** `dataAt`: the position of the argument that is written. */
+/** Declares an operator that writes a file. `dataAt` is the position of the argument that it writes. */
 export function writing(dataAt: number, run: (this: Host, ...args: Result[]) => Result): Entry {
   return printing(dataAt, run, ["write", "ordered"]);
 }
 
-/** Returns the code of an error, or null. An evaluation that is no part of the search writes nothing. */
+/** Writes a file, and returns the error code or null. Writes nothing while effects are off, as in a replay. */
 export function tryToWrite(
   { run, files }: Host,
   name: Result,
@@ -46,13 +46,13 @@ export function write(host: Host, name: Result, text: string, options: readonly 
   );
 }
 
-/** Keeps the value of a file, which a formula may ask for in every state. */
+/** Memoizes the value that `parse` makes of a file, because a formula may read the file in every state. */
 export function parsed<T extends Value>(content: Content, form: string, parse: () => T): T {
   if (!content.values.has(form)) content.values.set(form, parse());
   return content.values.get(form) as T;
 }
 
-/** A missing file has no lines. */
+/** Parses the lines of a file with `parse`. Returns null if the file does not exist. */
 function csvOf<T extends Value>(
   host: Host,
   file: string,
@@ -66,7 +66,7 @@ function csvOf<T extends Value>(
   );
 }
 
-/** As in TLC, the delimiter is a regular expression, quotes mean nothing, and further fields are dropped. */
+/** As in TLC, the delimiter is a regular expression, quotes have no special meaning, and extra fields are dropped. */
 function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): Result {
   const [keys, file] = [itemsOf(columns), stringOf(name)];
   const separator = patternOf(stringOf(delimiter));
@@ -87,10 +87,10 @@ function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): 
 
 function patternOf(delimiter: string): RegExp {
   try {
-    // `split` would return what a group matches.
+    // Refuse capture groups, because `split` would return their matches as fields.
     if (new RegExp(`${delimiter}|`).exec("")!.length === 1) return new RegExp(delimiter);
   } catch {
-    // The message is the same.
+    // An invalid pattern gets the same error, below.
   }
   return fail(
     `the delimiter ${delimiter} is no regular expression without groups; put \\\\ before a special character`,
@@ -107,7 +107,7 @@ function countLines(this: Host, name: Result): Result {
   return csvOf(this, file, "count", count) ?? 0;
 }
 
-/** Java's `String.format`, for arguments that are texts. */
+/** Implements Java's `String.format` for string arguments. */
 function formatted(template: string, texts: readonly string[]): string {
   let next = 0;
   return template.replace(/%(?:(\d+)\$)?(-?)(\d*)(.?)/g, (written, position, left, width, kind) => {

@@ -1,6 +1,6 @@
 /**
- * The modules FiniteSets, FiniteSetsExt, Functions and Folds. TLC folds a set or a function from its first member on, which
- * is the other way round than the text of the modules does.
+ * The modules FiniteSets, FiniteSetsExt, Functions and Folds. TLC folds a set or a function starting from its first
+ * member, which is the reverse of the order in the modules' TLA+ definitions.
  */
 
 import { BeyondLimits, fail } from "../errors.ts";
@@ -48,7 +48,10 @@ export function rangeOf(f: Result): FiniteSet {
   return setOf(asMapping(f).values.slice());
 }
 
-/** Declares a fold with `count` arguments after its operator. `partsOf` returns its base, its set, and the function on it if any. */
+/**
+ * Declares a fold that takes an operator and `count` more arguments. `partsOf` maps those arguments to the base value,
+ * the set, and an optional function to apply to each member.
+ */
 function folding(
   count: number,
   partsOf: (...args: Result[]) => [base: Result, set: Result, f?: Result],

@@ -1,4 +1,4 @@
-/** Operators of built-in modules that stand for a term, so that an argument may be an action, or stay unevaluated. */
+/** Built-in operators that expand to a term, like macros. Their arguments may be actions, or may stay unevaluated. */
 import type { Place } from "../errors.ts";
 import type { Term } from "../terms/term.ts";
 import type { LibraryModule } from "./native.ts";

@@ -7,7 +7,6 @@ import { PowerSet, Product, sequencesOf } from "../values/spaces.ts";
 import { EMPTY_SET, FiniteSet, tupleOf, type Value } from "../values/value.ts";
 import { type Entry, type Host, type LibraryModule, taking } from "./native.ts";
 
-/** A relation on a finite set. */
 class Links {
   readonly nodes: readonly Value[];
   readonly has: (from: Value, to: Value) => boolean;
@@ -29,7 +28,7 @@ class Links {
     return this.nodes.filter((to) => this.has(force(from), to));
   }
 
-  /** Returns the nodes to which one step or more lead. */
+  /** Returns the nodes that are reachable from `from` in one or more steps. */
   beyond(from: Result): FiniteSet {
     const found = new Set(this.next(from));
     for (const node of found) for (const to of this.next(node)) found.add(to);
@@ -96,7 +95,7 @@ function allEdges(nodes: Result, edge: (ends: Value[]) => Value): Result {
 
 type OnGraph = (this: Host, graph: Graph, ...others: Result[]) => Result;
 
-/** Returns operators whose first argument is a graph, and those about paths. `edge` makes an edge of its ends. */
+/** Returns the operators in `own`, which take a graph first, and the operators on paths. `edge` builds an edge. */
 function graphOperators(edge: (ends: Value[]) => Value, own: Record<string, OnGraph>): Record<string, Entry> {
   const isPath = (g: Graph, path: readonly Value[]): boolean =>
     path.length > 0 && path.slice(1).every((to, at) => g.has(path[at], to));

@@ -1,4 +1,4 @@
-/** The modules that need no file: the standard ones, the community modules, and those of the proof system. */
+/** The built-in modules, which need no file: the standard modules, the community modules, and the modules of TLAPS. */
 
 import type { Place } from "../errors.ts";
 import type { ModuleSyntax } from "../syntax/tree.ts";
@@ -35,7 +35,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
       refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
     },
     GraphViz: { refused: { [OUTPUT]: "DotDiGraph/011" } },
-    // These have theorems and tactics, which proofs alone use.
+    // These modules contain theorems and tactics, which only proofs use.
     TLAPS: {},
     NaturalsInduction: {
       extended: ["Integers"],
@@ -98,7 +98,10 @@ export function definitionsOf(module: string, place: Place): Definition[] {
   });
 }
 
-/** Returns what stands in place of a definition in a copy of a module, where TLC does not go by its text; else null. */
+/**
+ * Returns the built-in body that overrides a definition in the user's copy of a library module, as TLC's Java code
+ * does. Returns null if the TLA+ definition applies.
+ */
 export function overrideOf(
   module: ModuleSyntax,
   name: string,

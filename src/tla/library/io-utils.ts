@@ -1,4 +1,4 @@
-/** The module IOUtils. Text files report an error in their result, with the words of TLC. */
+/** The module IOUtils. Operators on text files return errors in their result, with TLC's wording. */
 import { BeyondLimits } from "../errors.ts";
 import { apply, fromEntries, itemsOf } from "../values/functions.ts";
 import { integer, type Result } from "../values/lazy.ts";

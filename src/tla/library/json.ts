@@ -9,10 +9,10 @@ import { MISSING, parsed, reading, stringOf, unreadable, write, writing } from "
 import type { Entry, Host, LibraryModule } from "./native.ts";
 import { texting } from "./to-string.ts";
 
-/** In a text that is JSON: strings, numbers and null. */
+/** Matches the strings, numbers and nulls in valid JSON. */
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
 
-/** Where TLC would fail for lack of the file, it is looked for beside the spec. */
+/** Reads a JSON file. If the working directory lacks it, TLC fails, but dscheck also looks beside the spec. */
 function read(host: Host, name: Result, isByLines: boolean): Value {
   const file = stringOf(name);
   let content = host.files.read(file, false);
@@ -40,7 +40,7 @@ class Reader {
     this.#file = file;
   }
 
-  /** `line`: null if the text is the whole file. */
+  /** Parses one JSON value. `line` is its line in the file, or null if `text` is the whole file. */
   value(text: string, line: number | null): Value {
     const mistake = this.#host.files.jsonMistake(text);
     if (mistake !== null)
@@ -77,13 +77,13 @@ class Reader {
   }
 }
 
-/** Returns the last 32 bits of the whole part of `digits * 10^exponent`. */
+/** Returns the low 32 bits of the integer part of `digits * 10^exponent`. */
 function lowBits(digits: bigint, exponent: number): number {
   const power = 10n ** BigInt(Math.min(Math.abs(exponent), String(digits).length + 32));
   return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
 }
 
-/** Sets are arrays and model values strings. A key that is no string is written as in TLA+. */
+/** Converts a value to JSON. Sets become arrays, and model values become strings. Non-string keys use TLA+ notation. */
 function jsonOf(value: Value): string {
   if (value instanceof Atom) return JSON.stringify(value.text);
   if (typeof value !== "object") return String(value);

@@ -7,84 +7,93 @@ import type { Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import type { Value } from "../values/value.ts";
 
-/** An operator that is given to a native as an argument. */
+/** An operator that is passed to a native operator as an argument. */
 export type Callback = (...args: Result[]) => Result;
 
 export interface Content {
   readonly bytes: Uint8Array;
-  /** Without a byte order mark, and with `\n` at the end of lines. */
+  /** The decoded text, without a byte order mark and with `\n` as the line ending. */
   readonly text: string;
-  /** A cache of the values that were read from it, by their form. */
+  /** Caches the values parsed from the file, keyed by format. */
   readonly values: Map<string, Value>;
 }
 
 export interface DataFiles {
-  /** Differs between runs that may see different contents. */
+  /** Differs between runs that may see different file contents. */
   readonly id: string;
-  /** Returns the same in all threads: the content, or the code of the error, such as `ENOENT`. */
+  /** Returns the content of a file, or an error code such as `ENOENT`. All threads get the same result. */
   read(file: string, isBesideSpec: boolean): Content | string;
-  /** `options`: those of Java's StandardOpenOption, and `DIRECTORIES` to make missing ones. Returns the code of an error, or null. */
+  /**
+   * Writes a file, and returns an error code or null. `options` are names from Java's StandardOpenOption, or
+   * `DIRECTORIES` to create missing directories.
+   */
   write(file: string, text: string, options: readonly string[]): string | null;
   /** Adds a warning to the report. */
   warn(message: string): void;
-  /** Returns the first mistake in a text, with its place; null if it is JSON. */
+  /** Describes the first syntax error in a JSON text, with its position. Returns null for valid JSON. */
   jsonMistake(text: string): string | null;
 }
 
-/** The services of the running specification that a native may use, as its `this`. */
+/** The services that a native operator can use through `this`. */
 export interface Host {
   readonly names: Names;
   readonly files: DataFiles;
   readonly variables: readonly Variable[];
   readonly run: Run;
-  /** Null if the specification names no operator that draws at random. */
+  /** The random seed. Null if the specification mentions no random operator. */
   readonly seed: number | null;
   print(value: Value): void;
-  /** Notes that a result may depend on the order of these values, which matters if they are symmetric. */
+  /** Reports that a result may depend on the order of `values`. This matters only if they are symmetric. */
   readsOrder(values: readonly Value[], site?: OrderSite): void;
 }
 
 /**
- * How an operator is more than a function of its arguments. It reads the `level` of the state, which it is given as its last argument,
- * a `count` of the search or a register (`get`); it changes a register (`set`), `print`s, `read`s or `write`s a file, or `draw`s at
- * random (values/chance.ts). With `ordered` the spec always gets the ordered search (run/ordered-search.ts).
- * A call is never cached, except within a constant without parameters.
+ * The side effects and hidden inputs that an operator can have:
+ * - `level`: reads the level of the state, and gets the state as its last argument
+ * - `count`: reads the statistics of the search
+ * - `get`, `set`: reads or writes a register
+ * - `print`: prints
+ * - `read`, `write`: reads or writes a file
+ * - `draw`: draws random numbers (values/chance.ts)
+ * - `ordered`: always requires the ordered search (run/ordered-search.ts)
+ *
+ * A call with an effect is never cached, except inside a constant without parameters.
  */
 export type Effect = "level" | "count" | "get" | "set" | "print" | "read" | "write" | "draw" | "ordered";
 
 export interface Native {
   readonly name: string;
-  /** For each parameter 0, or the arity of the operator that it takes. */
+  /** For each parameter: 0 if it takes a value, or else the arity of the operator that it takes. */
   readonly arities: readonly number[];
   readonly run: (this: Host, ...args: never[]) => Result;
   readonly effects?: readonly Effect[];
-  /** Stands for `run` where the result is only a part of a message. */
+  /** Replaces `run` if the result is used only in a printed message. */
   readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
   /**
-   * Of a fold: the parameter of its operator that takes the result so far. `run` gets one more argument, which says whether the
-   * form of the operator shows that the order does not matter.
+   * For a fold: the position of the accumulator among the parameters of the fold's operator. `run` then gets an extra
+   * argument, which is true if the operator's syntax shows that the order does not matter.
    */
   readonly totalAt?: number;
 }
 
-/** An operator whose parameters are all values is written as a function alone. */
+/** A native operator in a module's table. A plain function is enough if all its parameters are values. */
 export type Entry = ((this: Host, ...args: Result[]) => Result) | Omit<Native, "name">;
 
 export interface LibraryModule {
-  /** Whether it comes with TLA+ itself. */
+  /** Whether it is a standard module, not a community module. */
   readonly isStandard?: boolean;
   readonly extended?: readonly string[];
   readonly operators?: Readonly<Record<string, Entry>>;
   /**
-   * The operators for which TLC does not get the result of their text, so that a file of the module does not decide them; `*` for
-   * all. A file with the name of a community module may be the user's own, so this lists no more than it must.
+   * The operators whose result in TLC differs from their TLA+ definition; `*` for all. The built-in version overrides a
+   * file of the module. The list is minimal, because a file with a community module's name may be the user's own.
    */
   readonly overridden?: string;
-  /** Further operators that TLC computes in Java. They replace the text only in a file that has most names of the module. */
+  /** Other operators that TLC implements in Java. They override a file only if it has most of the module's names. */
   readonly hastened?: string;
-  /** By the reason: operators that are refused where they are used, each with the arities of its parameters, `Op/020`. */
+  /** Maps a reason to the operators that are refused for it. `Op/020` lists the arities of the parameters of `Op`. */
   readonly refused?: Readonly<Record<string, string>>;
 }
 

@@ -1,4 +1,4 @@
-/** The modules about numbers. As in TLC, integers have 32 bits, and a result beyond them is an error. */
+/** The modules for numbers. As in TLC, integers have 32 bits, and overflow is an error. */
 
 import { fail } from "../errors.ts";
 import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";

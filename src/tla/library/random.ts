@@ -1,4 +1,4 @@
-/** RandomElement and the module Randomization. Intervals, and sets of subsets, functions, records and tuples are not listed. */
+/** RandomElement and the module Randomization. They avoid listing intervals, power sets and products. */
 import { fail } from "../errors.ts";
 import { fraction } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
@@ -30,7 +30,7 @@ function subset(count: number, set: Result): Value {
   if (count >= sizeOf(set)) return force(set);
   expectListable(count);
   const drawn = new Map<string, Value>();
-  // Of the members that stay and those that go, the fewer are drawn, so that at most every second draw is in vain.
+  // Draw the subset or its complement, whichever is smaller, so that at most half of the draws hit a duplicate.
   const wanted = Math.min(count, sizeOf(set) - count);
   while (drawn.size < wanted) {
     const one = element(set);
@@ -41,7 +41,7 @@ function subset(count: number, set: Result): Value {
   );
 }
 
-/** Draws `count` subsets, which may be equal. Each member is in each of them with the probability `average / size`. */
+/** Draws `count` subsets, possibly equal. Each subset contains each member with probability `average / size`. */
 function subsets(count: Result, average: Result, set: Result): Value {
   const size = Math.min(sizeOf(finite(set)), Number.MAX_SAFE_INTEGER);
   if (natural(count) > 2 ** size) expected(`a number of subsets up to 2^${size}`, count);

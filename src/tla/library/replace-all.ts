@@ -1,4 +1,4 @@
-/** ReplaceAllSubSeqs of SequencesExt. TLC computes it in Java for strings, and by a CHOOSE in the module's text for sequences. */
+/** ReplaceAllSubSeqs of SequencesExt. TLC computes it in Java for strings, and by the module's CHOOSE for sequences. */
 import { fail } from "../errors.ts";
 import { itemsOf } from "../values/functions.ts";
 import { equals, type Result } from "../values/lazy.ts";
@@ -27,8 +27,9 @@ export function replaceAll(this: Host, by: Result, old: Result, within: Result):
 }
 
 /**
- * Returns the occurrences that are replaced. The text cuts the sequence into pieces, as many of them occurrences as possible, each with
- * as few pieces before it as possible. CHOOSE then takes the cut with the fewest pieces, and of those the leftmost.
+ * Returns the start positions of the occurrences to replace. The TLA+ definition cuts the sequence into pieces so that
+ * as many pieces as possible are occurrences, each preceded by as few pieces as possible. CHOOSE then takes the
+ * partition with the fewest pieces, and among those the leftmost.
  */
 function chosenAmong(starts: readonly number[], length: number, total: number): readonly number[] {
   const cuts = longestSelections(starts, length).map((chosen) => {
@@ -49,9 +50,9 @@ function chosenAmong(starts: readonly number[], length: number, total: number): 
   );
 }
 
-/** Returns the longest lists of occurrences that do not overlap, the leftmost first. */
+/** Returns the longest lists of non-overlapping occurrences, leftmost first. */
 function longestSelections(starts: readonly number[], length: number): number[][] {
-  /** By the position in `starts`: the longest lists of that occurrence and later ones. */
+  /** `from[n]` holds the longest lists that use only the occurrences from `starts[n]` on. */
   const from: number[][][] = [...starts.map(() => []), [[]]];
   for (let n = starts.length - 1; n >= 0; n--) {
     const next = starts.findIndex((at) => at >= starts[n] + length);

@@ -1,4 +1,4 @@
-/** The modules Sequences and SequencesExt. As in TLC, some of their operators take strings too. */
+/** The modules Sequences and SequencesExt. As in TLC, some of their operators also accept strings. */
 
 import { fail } from "../errors.ts";
 import { asMapping, domain, except, itemsOf } from "../values/functions.ts";
@@ -30,7 +30,7 @@ function joined({ names }: Host, s: Result, t: Result): Value {
   return isString(s) && isString(t) ? names.string(s.text + t.text) : tupleOf(itemsOf(s).concat(itemsOf(t)));
 }
 
-/** Sorts by insertion, which decides the result where `isBefore` is no strict order. */
+/** Sorts by insertion. The algorithm determines the result if `isBefore` is not a strict order. */
 export function sorted(items: readonly Value[], isBefore: Callback): Value {
   const done: Value[] = [];
   for (const item of items)
@@ -96,17 +96,17 @@ function withoutFirst(s: Result, test: (item: Value) => boolean): Result {
   return at < 0 ? s : tupleOf(itemsOf(s).toSpliced(at, 1));
 }
 
-/** Returns `s` with `count` items from the position `at` on replaced. */
+/** Returns `s` with the `count` items starting at position `at` replaced by the sequence `by`. */
 function spliced(host: Host, s: Result, at: number, count: number, by: Result): Value {
   return joined(host, joined(host, part(host, s, 1, at - 1), by), part(host, s, at + count, lengthOf(s)));
 }
 
-/** Returns the first position at which `s` stands in `t`, or 0. */
+/** Returns the position of the first occurrence of `s` in `t`, or 0 if there is none. */
 function find(host: Host, s: Result, t: Result): number {
   return upTo(lengthOf(t)).findIndex((at) => isPrefix(s, part(host, t, at + 1, lengthOf(t)))) + 1;
 }
 
-/** TLC counts the position from the beginning of the whole sequence; the module's text counts it from `from`. */
+/** Declares a search in a subsequence. TLC counts positions from 1; the module's TLA+ text counts them from `from`. */
 function selecting(method: "findIndex" | "findLastIndex") {
   return taking([0, 0, 0, 1], function (s, from, to, test) {
     const at = itemsOf(part(this, s, integer(from), integer(to)))[method]((item) => truth(test(item)));

@@ -1,4 +1,4 @@
-/** The modules that come with TLC. Calls of TLCGet and TLCSet are known by their form (terms/answers.ts). */
+/** The modules that come with TLC. terms/answers.ts translates the supported calls of TLCGet and TLCSet. */
 
 import { FalseAssertion } from "../errors.ts";
 import { EXTENDED, GETTERS, JavaTime } from "../run/operators.ts";

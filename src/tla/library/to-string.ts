@@ -1,6 +1,6 @@
 /**
- * ToString. TLC's text shows how a value was made: `1..2` or `{1, 2}`, and the fields of a record as they were written, until
- * something sorts them. Such values are refused, except in messages, on which no verdict depends.
+ * ToString. TLC's output depends on how a value was built: `1..2` differs from `{1, 2}`, and a record keeps its written
+ * field order until TLC sorts it. Such values are refused, except in messages, which cannot affect a verdict.
  */
 import { BeyondLimits } from "../errors.ts";
 import { unfolded } from "../terms/substitute.ts";
@@ -13,17 +13,17 @@ import { brief, textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
 import type { Entry, Host } from "./native.ts";
 
-/** TLC may write a larger set as `SUBSET S`. */
+/** TLC may print a larger set as `SUBSET S`. */
 const WRITTEN_MAX = 127;
 
-/** Declares an operator that gives the text of a value. `isOpen`: whether TLC may write a set or function in another way. */
+/** Declares an operator that converts a value to a string. `isOpen` says whether TLC may print a value differently. */
 export function texting(
   name: string,
   convert: (value: Result) => string,
   isOpen: (value: FiniteSet | Mapping) => boolean,
 ): Entry {
   function inMessage(this: Host, value: Result): Result {
-    // The text of a symmetric value tells it from the others.
+    // The text distinguishes a symmetric value from the others. Pass it twice, since a single value has no order.
     this.readsOrder([force(value), force(value)]);
     return this.names.string(convert(value));
   }
@@ -59,7 +59,7 @@ export const ToString = texting(
   },
 );
 
-/** Returns a term that is only printed, with a ToString or ToJson that takes every value wherever its result is just a part of the message. */
+/** Rewrites a term that is only printed, so that the ToString and ToJson calls in the message accept any value. */
 export function asMessage(written: Term): Term {
   const term = unfolded(written);
   if (term.kind !== "native" && term.kind !== "operator") return written;

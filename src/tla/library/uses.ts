@@ -1,14 +1,17 @@
-/** In TLC a replacement also changes the operators of modules whose text uses it. A built-in operator has no text, so it is refused. */
+/**
+ * In TLC, replacing an operator also affects the library operators whose TLA+ definitions use it. Built-in operators
+ * have no such definition here, so the affected ones are refused.
+ */
 import { USES } from "./module-facts.ts";
 
-/** Whether TLC, to compute an operator of a module, may evaluate the definition of another one. */
+/** Whether TLC may evaluate the definition of `used` when it computes the library operator `operator`. */
 export function dependsOn(operator: string, used: string): boolean {
   const reached = new Set([operator]);
   for (const one of reached) for (const next of USES.get(one)?.split(" ") ?? []) reached.add(next);
   return operator !== used && reached.has(used);
 }
 
-/** Whether TLC computes an operator by a text that calls itself, as it does `ApaFoldSet`. */
+/** Whether TLC computes an operator by a recursive TLA+ definition, as it does for `ApaFoldSet`. */
 export function isRecursiveInText(operator: string): boolean {
   return USES.get(operator)?.split(" ").includes(operator) ?? false;
 }

@@ -32,16 +32,16 @@ import { columnsOf } from "./split.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
 export interface DeclareOptions {
-  /** With false each variable is one part, and no formula is divided. The result is the same. */
+  /** If false, each variable is one part and no formula is divided. The result of the check is the same. */
   readonly cut?: boolean | undefined;
-  /** Variables that are one part each. */
+  /** The variables that must not be split. */
   readonly apart?: ReadonlySet<Variable> | undefined;
 }
 
-/** A program that has assumptions alone gets one state, and no action. */
+/** Declares a program. A program with only assumptions gets one state and no action. */
 export function declareModel(model: Model, program: Program, options: DeclareOptions = {}): TlaModel {
   const declared = new Declaration(model, program, options);
-  // Each run notes by itself whether it depends on an order. Left noted here, all runs would be audited.
+  // Clear the order-read flag, which each evaluation sets for itself. If it stayed set, all would be audited.
   takeOrderRead();
   return declared;
 }
@@ -108,7 +108,7 @@ class Declaration implements TlaModel {
     const whole = this.program.compiler.predicate(term);
     const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
-    // The whole decides where a piece does not hold: an earlier conjunct may guard it, or may have no value itself.
+    // If a piece fails, evaluate the whole invariant: an earlier conjunct may guard the piece, or have no value.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
       attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
@@ -143,13 +143,13 @@ class Declaration implements TlaModel {
   }
 
   #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
-    // The ordered search has no states of the engine, and gives a frame in their place.
+    // The ordered search has no engine states, and passes a Frame instead.
     if (before instanceof Frame) return asserting(() => compiled(before, values));
     return this.#evaluate(before, after, ({ frame }) => compiled(frame, values));
   }
 
   #evaluate<T>(before: StateView, after: StateView | null, run: (access: Access) => T): T {
-    // Only the last attempt counts: one that is repeated for a misfit has seen wrong values.
+    // Keep only the misses of the last attempt. An attempt that overlooked a fallback value has seen wrong values.
     let misses: Place[] = [];
     const watched = (access: Access): T => {
       misses = [];
@@ -195,7 +195,7 @@ class Declaration implements TlaModel {
     });
   }
 
-  /** A constraint of the Model has no parameters, so rows that a renaming exchanges are tested together. */
+  /** Declares a constraint. Constraints have no parameters, so rows with symmetric values are tested together. */
   #constraint({ name, term }: Named): void {
     const whole = this.program.compiler.predicate(term);
     for (const { run: holds, rows } of this.#division.predicate(term)) {
@@ -208,12 +208,12 @@ class Declaration implements TlaModel {
   }
 }
 
-/** Returns the values of PIECE: tuples of the number of a piece, and of one of its rows without the first `shown` values. */
+/** Returns the values of the PIECE parameter: a piece's index, followed by a row without its first `shown` values. */
 function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
   return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
 }
 
-/** Turns a false Assert, and a limit of ours, into the errors that the engine knows. */
+/** Calls `run`, and converts a failed Assert or an unsupported construct into the engine's error types. */
 function asserting<T>(run: () => T): T {
   try {
     return run();

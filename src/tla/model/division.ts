@@ -1,4 +1,4 @@
-/** The pieces of formulas with their code. A thread declares its model twice, and divides each formula once. */
+/** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 import type { Compiled, Solver } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
 import type { Split } from "../split/views.ts";
@@ -19,7 +19,7 @@ export class Division {
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
-  /** Each variable is whole in `cuts`, or has the shape of the survey. */
+  /** Returns the cached division. Each variable must be whole or have the shape from the sampling profile. */
   static of(program: Program, cuts: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
     const key = [divides, ...cuts.map(({ kind }) => kind)].join();

@@ -1,6 +1,6 @@
 /**
- * Estimates from the sample whether dividing a formula pays. Pieces that each read nearly all that the whole does are run as
- * often as it, and every run has its price.
+ * Estimates from the sample whether dividing a formula is worthwhile. A piece that reads nearly the same parts as the
+ * whole formula is evaluated just as often, so it only adds cost.
  */
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
@@ -11,22 +11,22 @@ import type { Value } from "../values/value.ts";
 import type { Judge, Piece } from "./pieces.ts";
 import type { Values } from "./sample.ts";
 
-/** A piece is tried in so many states, with so many of its rows. */
+/** A piece is evaluated in at most this many states, with at most this many of its rows. */
 const STATES_MAX = 8;
 const ROWS_MAX = 8;
 
-/** The runs of a piece in the search are taken to be this power of its different inputs in the sample. */
+/** A piece's evaluations in the search are estimated as its distinct inputs in the sample, raised to this power. */
 const GROWTH = 3;
 
-/** So few runs cost less than one more instance, which is looked up in every state. */
+/** The cost of one more instance, which is looked up in every state, measured in evaluations. */
 const INSTANCE_COST = 100;
 
 export class Estimates {
   readonly #program: Program;
   readonly #splits: readonly Split[];
-  /** Some states, as the values of their parts. */
+  /** A few sampled states, each as a map from part to value. */
   readonly #states: ReadonlyMap<number, Value>[];
-  /** By state of the sample and by part: a number for its value. */
+  /** A number that identifies each value, indexed by sampled state and then by part. */
   readonly #numbers: readonly (readonly number[])[];
   readonly #costs = new WeakMap<Piece, number>();
 
@@ -53,7 +53,7 @@ export class Estimates {
     return (whole, pieces) => pieces.reduce((sum, piece) => sum + costOf(piece), 0) < costOf(whole);
   }
 
-  /** Counts the combinations of values that some parts have in the sample, by their hashes. */
+  /** Counts the distinct combinations of values that `parts` have in the sample, by their hashes. */
   #inputs(parts: readonly number[]): number {
     const hashes = new Set<number>();
     for (const numbers of this.#numbers) {
@@ -82,7 +82,7 @@ export class Estimates {
         attempt(() => run(frame, row, write), false);
       }
       const inputs = this.#inputs([...read]);
-      // Where nearly every state of the sample is another input, there are far more than it shows.
+      // If nearly every sampled state is a distinct input, the search has far more inputs than the sample shows.
       sum +=
         INSTANCE_COST +
         inputs ** GROWTH * Math.sqrt(this.#numbers.length / (this.#numbers.length - inputs + 1));
@@ -91,7 +91,7 @@ export class Estimates {
   }
 }
 
-/** Returns up to `count` items, at even distances. */
+/** Returns up to `count` evenly spaced items. */
 function spread<T>(items: readonly T[], count: number): readonly T[] {
   if (items.length <= count) return items;
   return Array.from({ length: count }, (_, at) => items[Math.floor(((at + 0.5) * items.length) / count)]!);

@@ -1,8 +1,9 @@
 /**
- * Divides formulas into pieces that each read few parts. The engine runs a formula once for each combination of the parts
- * that it reads, so many small pieces cost the sum where the whole costs the product.
+ * Divides formulas into pieces that each read few parts. The engine evaluates a formula once for each combination of
+ * values of the parts that it reads. So the costs of small pieces add up, where the whole formula costs their product.
  *
- * The pieces of an action have together the successors of the action, each as often. A predicate holds if all its pieces do.
+ * Together, the pieces of an action have the same successors as the action, with the same multiplicities. A predicate
+ * holds if all its pieces hold.
  */
 
 import type { Program } from "../program.ts";
@@ -20,18 +21,17 @@ export interface Piece extends Table {
   readonly term: Term;
 }
 
-/** Tells whether some pieces are likely to be faster than the one that they were made of. */
+/** Returns whether the pieces are likely to be faster than the whole formula. */
 export type Judge = (whole: Piece, pieces: readonly Piece[]) => boolean;
 
-/** Puts a term into the formula from which it was taken. */
+/** Puts a subterm back into its enclosing formula. */
 type Context = (inner: Term) => Term;
 
 const ROWS_MAX = 512;
 
-/** So many subterms of one formula are looked at. Expanded, its definitions may have exponentially many. */
+/** The most subterms visited in one formula. Expanding its definitions can give exponentially many. */
 const VISITS_MAX = 1000;
 
-/** Divides one formula. */
 export class Divider {
   readonly #program: Program;
   readonly #splits: readonly Split[];
@@ -44,7 +44,7 @@ export class Divider {
     this.#isWorth = isWorth;
   }
 
-  /** `kept`: at most so many variables are assigned before the term. */
+  /** Divides an action. `kept` is an upper bound on the number of variables that are assigned before `term`. */
   action(term: Term, table: Table, around: Context = (inner) => inner, kept = 0): Piece[] {
     if (++this.#visits > VISITS_MAX || factsOf(term).draws) return [{ ...table, term: around(term) }];
     const inner = opened(term);
@@ -60,7 +60,7 @@ export class Divider {
       const before = term.args
         .slice(0, at)
         .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), kept);
-      // Each way to satisfy the conjunct counts only as long as some variable has no value.
+      // Divide only if some variable is still unassigned. Otherwise the conjunct is only tested and does not branch.
       if (at >= 0 && before < this.#splits.length)
         return this.action(
           term.args[at],
@@ -153,7 +153,7 @@ export class Divider {
     return { buckets, set: { kind: "native", native, args: [set, example], place: set.place } };
   }
 
-  /** Returns how the value of a term is likely to be cut. */
+  /** Returns how the value of a term is likely to be split, or null if that is unknown. */
   #splitOf(written: Term): Split | null {
     const term = unfolded(written);
     if (term.kind === "variable") return this.#splits[term.variable.index];
@@ -161,7 +161,7 @@ export class Divider {
     return outer?.kind === "keyed" ? (outer.children.find(({ kind }) => kind !== "whole") ?? null) : null;
   }
 
-  /** Returns a conjunction or `\A` that says the same as a predicate, or null. */
+  /** Rewrites a predicate to an equivalent form that is easier to divide, such as a conjunction or `\A`; else null. */
   #rewritten(term: Term): Term | null {
     if (term.kind !== "operator") return null;
     const { operator, place } = term;

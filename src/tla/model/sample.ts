@@ -1,6 +1,6 @@
 /**
- * Takes a few walks through a specification, to see what its values look like. Every thread must get the same states, so
- * nothing here depends on time or chance. A walk prefers the actions that were taken least, which leads it deep into a protocol.
+ * Samples the values of a specification with a few short walks. Every thread must get the same states, so the walks are
+ * deterministic. A walk prefers the actions that were taken least often, which leads it deep into a protocol.
  */
 
 import { Frame } from "../compile/frame.ts";
@@ -18,15 +18,15 @@ export type Values = readonly Value[];
 
 const STEPS_MAX = 400;
 const RUNS_MAX = 40_000;
-/** An action that draws many values is slow, as it tries their combinations. */
+/** Limits random draws. An action that draws many values is slow, because it tries their combinations. */
 const DRAWS_MAX = 50_000;
 const DEPTH_MAX = 80;
-/** The sample ends after so many walks in a row that found no new state. */
+/** Sampling ends after this many consecutive walks without a new state. */
 const FUTILE_MAX = 3;
-/** The sample ends where it would list a larger set, or meets an error or a violation: the search may end long before that depth. */
+/** Sampling ends at a larger set, as it does at an error or a violation: the search may never reach that depth. */
 const LISTED_MAX = 2 ** 14;
 const CHOICES_MAX = 64;
-/** A walk ends at a state with a longer text: values may grow fast, and without end. */
+/** A walk ends at a state with a longer code, because values may grow quickly and without bound. */
 const TEXT_LENGTH_MAX = 5000;
 
 export function valuesIn(program: Program, built: Frame): Values {
@@ -113,7 +113,7 @@ class Walker {
     return items[Math.floor(this.#random() * items.length)]!;
   }
 
-  /** A linear congruential generator; the result is from 0 to below 1. */
+  /** Returns a number in [0, 1) from a linear congruential generator. */
   #random(): number {
     this.#seed = (Math.imul(this.#seed, 1664525) + 1013904223) >>> 0;
     return this.#seed / 2 ** 32;

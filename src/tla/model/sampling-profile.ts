@@ -1,4 +1,4 @@
-/** What is found out about a program once in a thread, for all models that are declared of it. */
+/** The sampling profile of a program: its actions, sampled states and variable shapes. Computed once in each thread. */
 import { attempt } from "../compile/runtime.ts";
 import { type Condition, sieveOf } from "../compile/sieve.ts";
 import type { Program } from "../program.ts";
@@ -13,13 +13,13 @@ import type { TlaAction } from "./tla-model.ts";
 export interface SamplingProfile {
   readonly actions: readonly TlaAction[];
   readonly sample: readonly Values[];
-  /** By variable. */
+  /** Indexed by variable. */
   readonly shapes: readonly Shape[];
   /** Returns the initial states, each as often as TLC generates it. */
   initialStates(): readonly Values[];
 }
 
-/** Walks begin among so many initial states. */
+/** Walks start from one of the first STARTS_MAX initial states. */
 const STARTS_MAX = 2000;
 
 const profiles = new WeakMap<Program, SamplingProfile>();
@@ -44,7 +44,7 @@ export function profileOf(program: Program): SamplingProfile {
     );
     return states;
   };
-  // An error is told when the search meets it.
+  // Ignore an error here. The search reports it later.
   const starts = attempt(() => first(STARTS_MAX), null);
   let all = starts !== null && starts.length < STARTS_MAX ? starts : null;
   const actions = splitActions(program, next);
@@ -66,7 +66,7 @@ export function profileOf(program: Program): SamplingProfile {
   return profile;
 }
 
-/** A comparison by order, as `m.term > t`, leaves out too few members to sort by its field. */
+/** Returns the fields worth bucketing by. An ordering test such as `m.term > t` excludes too few members. */
 function selectedBy({ term, fields }: Condition): readonly Value[] {
   return term.kind === "native" ? [] : fields;
 }

@@ -1,6 +1,7 @@
 /**
- * The likely mistakes that show only during evaluation. Each possible one has a number, which is the same in every thread, and a flag in
- * the table that workers share. A memoized evaluation would meet the same ones as the first, so the cache loses none.
+ * Likely spec mistakes ("slips") that only show during evaluation. Each possible slip has a number, the same in every
+ * thread, and a flag in a table that the workers share. Memoization loses no slip, because a repeated evaluation would
+ * hit the same slips as the first.
  */
 import type { Remark, Slips } from "../../spec/model/front-end.ts";
 import type { Place } from "../errors.ts";
@@ -19,7 +20,7 @@ export class SlipTable implements Slips {
 
   constructor(program: Program) {
     this.#program = program;
-    // A module that has several instances is read several times.
+    // Merge slips by source line, because each instance of a module has its own copy of the terms.
     const byText = new Map<string, number>();
     for (const term of termsIn(...program.formulas)) {
       if (term.kind !== "except" && !isOperation(term, "UNCHANGED")) continue;
@@ -35,7 +36,7 @@ export class SlipTable implements Slips {
     return this.#remarks.length;
   }
 
-  /** Returns the number of a new possible warning. Call it only while the model is declared. */
+  /** Registers a possible warning and returns its number. Call it only while the model is being declared. */
   add(remark: Remark): number {
     return this.#remarks.push(remark) - 1;
   }

@@ -19,7 +19,7 @@ export interface Table {
 
 export const ONE_ROW: Table = { locals: [], rows: [[]] };
 
-/** The engine makes an instance for every combination of the values of the parameters. */
+/** Limits the instances of an action. The engine creates one for every combination of parameter values. */
 const INSTANCES_MAX = 1024;
 
 export function splitActions(program: Program, next: Term, table = ONE_ROW): TlaAction[] {
@@ -57,14 +57,14 @@ export function splitActions(program: Program, next: Term, table = ONE_ROW): Tla
   return actions;
 }
 
-/** Returns the definition that names an action: the innermost one, but none within a call that is given a variable. */
+/** Returns the definition that names an action: the first call with a non-constant argument, else the innermost. */
 function namer(path: readonly Term[]): Pick<TlaAction, "name" | "place"> | undefined {
   const calls = path.filter((term) => term.kind === "call");
   return (calls.find(({ args }) => args.some((arg) => levelOf(arg) > LEVEL.constant)) ?? calls.at(-1))
     ?.definition;
 }
 
-/** Returns what a call, a LET or a name stands for, or null. The locals of a LET stay free in it. */
+/** Returns the term that a call, a LET or a name stands for, or null. The locals of a LET stay free in the result. */
 export function opened(term: Term): Term | null {
   if (term.kind === "let") return term.body;
   if (term.kind === "local") return term.local.meaning;
@@ -72,7 +72,7 @@ export function opened(term: Term): Term | null {
   return isRecursive(term.definition) || isDrawnOnce(term.definition) ? null : expand(term);
 }
 
-/** Adds names that range over constant sets to a table. Returns null if they do not, or give no row or too many. */
+/** Extends a table by `bounds`. Returns null if a set is not constant, or if there would be no rows or too many. */
 export function extended(
   program: Program,
   table: Table,
@@ -91,7 +91,7 @@ export function extended(
     if (!attempt(() => rows.every(add), false)) return null;
     locals = [...locals, ...bound.locals];
     rows = wider;
-    // The engine needs an instance for each renaming of one.
+    // The engine needs the instances of an action to be closed under renaming.
     if (program.symmetry?.preservesAll(rows.map(tupleOf)) === false) return null;
     if (rows.length === 0 || rows.some(({ length }) => length !== locals.length)) return null;
   }

@@ -1,4 +1,4 @@
-/** A TLA+ specification as it is declared in a Model: what temporal properties, views and traces build on. */
+/** The interface of a TLA+ specification that is declared in a Model. Temporal properties, VIEW and traces use it. */
 import type { Model } from "../../spec/model/model.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
@@ -9,18 +9,18 @@ import type { Local, Term, Variable } from "../terms/term.ts";
 import type { Value } from "../values/value.ts";
 import type { SlipTable } from "./slips.ts";
 
-/** The parameter by which an action or an invariant is divided for speed. It means nothing to a reader. */
+/** The hidden parameter that selects a piece of a divided action or invariant. It means nothing to a user. */
 export const PIECE = "#piece";
 
 /** An action as TLC finds it in Next: through disjunctions, definitions, and `\E` over constant sets. */
 export interface TlaAction {
-  /** The name in the Model: that of the definition, with a number if several actions come from it. */
+  /** The name in the Model: the definition's name, with a number if the definition gives several actions. */
   readonly name: string;
   readonly definitionName: string;
   readonly place: Place;
-  /** The free locals of `term`, by their names in the Model. The action may have PIECE as well. */
+  /** The free locals of `term`, with their names in the Model. The action may also have the parameter PIECE. */
   readonly parameters: readonly { readonly name: string; readonly local: Local }[];
-  /** The combinations of values that the parameters take. With any other one the action is disabled. */
+  /** The valid combinations of parameter values. The action is disabled for any other combination. */
   readonly rows: readonly (readonly Value[])[];
   readonly term: Term;
   /** The terms that lead from Next down to `term`, both included: calls, disjunctions and quantifiers. */
@@ -33,7 +33,7 @@ export interface TlaModel {
   readonly actions: readonly TlaAction[];
   readonly slips: SlipTable;
   readonly level: OfRun["level"];
-  /** Compiles a term of one state. The function takes the values of `free` in the same order. */
+  /** Compiles a state function. The result takes the values of the locals in `free`, in the same order. */
   stateFunction(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => Value;
   statePredicate(
     term: Term,
@@ -45,13 +45,13 @@ export interface TlaModel {
   ): (before: StateView, after: StateView, values?: readonly Value[]) => boolean;
   /** Declares an invariant, divided by its conjuncts and `\A`. */
   invariant(name: string, term: Term, place: Place): void;
-  /** Returns a value in the form that parts and the ranges of parameters have. */
+  /** Encodes a value in the form that the engine uses for parts and parameter ranges. */
   toStored(value: Value): unknown;
   fromStored(stored: unknown): Value;
   /** Returns the values of all variables in a state, by their index. */
   join(partAt: (slot: number) => unknown): Value[];
-  /** Returns the part kinds that hold a variable. Variables share a kind only if both or neither are `apart`. */
+  /** Returns the engine's state variables that hold a TLA+ variable. Variables in `apart` share none with others. */
   kindsOf(variable: Variable): readonly StateVariable[];
-  /** Returns the variable and the keys within it that a location belongs to; null for a location of several. */
+  /** Returns the variable and the keys that a slot belongs to, or null if the slot belongs to no single variable. */
   pathAt(slot: number): { readonly variable: Variable; readonly keys: readonly Value[] } | null;
 }

@@ -1,4 +1,4 @@
-/** The choices of random walks. */
+/** Returns the seeded source of the choices in random walks. */
 import { drawing, fraction } from "../values/chance.ts";
 
 export function chooser(seed: number) {

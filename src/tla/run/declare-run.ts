@@ -1,4 +1,4 @@
-/** Declares in a model what its formulas need of the run. */
+/** Declares the features that use TLC's run-time state: the ordered search, Print, POSTCONDITION and ALIAS. */
 import { AssertionFailure, EvaluationError, UnsupportedError } from "../../spec/errors.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import { NO_STATE } from "../compile/compiler.ts";

@@ -2,7 +2,7 @@
 import { type Program, searchedIn } from "../program.ts";
 import { type Use, useOf } from "../terms/effects.ts";
 
-/** Returns the first construct that needs the ordered search. */
+/** Returns the first construct that needs the ordered search, or null if the engine can check the program. */
 export function orderIn(program: Program, hasLiveness: boolean): Use {
   const { invariants, properties, view, periodic, possible, postconditions, assumptions } = program;
   const searched = searchedIn(program);
@@ -14,7 +14,7 @@ export function orderIn(program: Program, hasLiveness: boolean): Use {
     useOf(searched, ["count"]) ??
     useOf([...all, ...assumptions], ["ordered"]) ??
     (useOf(searched, ["set"]) && useOf(all, ["get"])) ??
-    // The engine checks a known state again when it has a new level, and its lassos are no shortest paths.
+    // The engine would check a known state again at each new level, and its lassos are not shortest paths.
     useOf(hasLiveness ? searched : [...invariants, ...properties, view], ["level"])
   );
 }

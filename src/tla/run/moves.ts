@@ -16,7 +16,7 @@ export function movesOf({ actions, program }: TlaModel): Move[] {
     const { term, path, parameters, rows } = action;
     const locals = parameters.map(({ local }) => local);
     const solve = program.compiler.solver(term, locals, "next");
-    // The choices on the way from Next: disjuncts, and the values of bound names, of which the first changes fastest.
+    // A row's rank lists the choices on the path from Next: disjuncts and bound values. The first name varies fastest.
     const rankOf = (row: readonly Value[]): Value[] =>
       path.slice(0, -1).flatMap((above, at) =>
         above.kind === "binder"

@@ -1,4 +1,4 @@
-/** The operators of TLC and TLCExt that read or change the run. */
+/** The operators of TLC and TLCExt that read or change TLC's run-time state, such as registers and statistics. */
 import type { Frame } from "../compile/frame.ts";
 import { BeyondLimits, fail } from "../errors.ts";
 import type { Callback, Entry, Host, Native } from "../library/native.ts";
@@ -38,12 +38,12 @@ function keyOf(given: Result): Value {
 function read(host: Host, key: Result): Value | undefined {
   if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
   const value = host.run.registers.get(keyOf(key));
-  // A register may hold one member of a symmetry set.
+  // A register may hold a symmetric model value, which breaks symmetry.
   if (value !== undefined) host.readsOrder([value, value]);
   return value;
 }
 
-/** Outside the search the write has no effect, so its value may read what is not known there. */
+/** Writes a register. Outside the search a write has no effect, so `value` may then fail to read the run-time state. */
 function write({ run }: Host, key: Result, value: () => Result): true {
   try {
     const entry = [keyOf(key), force(value())] as const;
@@ -59,7 +59,7 @@ function statistics(host: Host) {
   return { ...counts, duration: Math.floor((now - startedAt) / 1000), worker: 0 };
 }
 
-/** Returns the registers with numbers, or those with names, each as a sequence for the one worker. */
+/** Returns the numbered or the named registers. Each value is a sequence with one item, as for TLC with one worker. */
 function allOf(host: Host, areNamed: boolean): Value {
   const entries = [...host.run.registers].filter(([key]) => isString(key) === areNamed);
   return fromEntries(entries.map(([key, value]) => [key, tupleOf([value])]));
@@ -74,7 +74,7 @@ function getter(key: string, effects: Native["effects"], valueIn: (host: Host) =
   return [key, { name, arities: [], effects: effects!, run }];
 }
 
-/** TLCGet of a string, by the string. */
+/** The natives for `TLCGet("key")`, by key. */
 export const GETTERS: ReadonlyMap<string, Native> = new Map([
   ["level", { name: 'TLCGet("level")', arities: [], effects: ["level"], run: (state: Frame) => state.level }],
   ...(["generated", "distinct", "queue", "diameter"] as const).map((key) =>
@@ -98,7 +98,7 @@ export const GET_REGISTER: Native = {
   },
 };
 
-/** The value is given as a function without parameters. */
+/** TLCSet of a register. The value is passed as a function without parameters, so that it is evaluated lazily. */
 export const SET_REGISTER: Native = {
   name: "TLCSet",
   arities: [0, 0],
@@ -126,7 +126,6 @@ export const JavaTime: Entry = {
   },
 };
 
-/** The operators of TLCExt. */
 export const EXTENDED: Readonly<Record<string, Entry>> = {
   TLCGetOrDefault: {
     arities: [0, 0],

@@ -1,6 +1,7 @@
 /**
- * The graph on which the ordered search decides temporal properties. TLC evaluates a property in a state when it has expanded the
- * state, and when it has expanded a predecessor. If the property reads the run, the state has a vertex for each of these moments.
+ * The graph on which the ordered search checks temporal properties. TLC evaluates a property in a state after expanding
+ * that state, and after expanding each predecessor. If the property reads registers or statistics, the state gets a
+ * vertex for each of these moments.
  */
 
 import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
@@ -16,7 +17,7 @@ import { frameOf, type Node, Seen } from "./seen.ts";
 interface Vertex {
   readonly node: Node;
   readonly moment: Moment;
-  /** Under a view, `node` may be another state than the stored one. */
+  /** The stored state that represents `node`. Under a VIEW the two may differ. */
   readonly stored: Node;
 }
 
@@ -25,7 +26,7 @@ interface Lasso {
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
-/** In place of an action: the step from one moment of a state to its last. */
+/** The pseudo-action of the step from an earlier moment of a state to the moment when it is expanded. */
 const WAITING = 1;
 
 const STOPPED = new Error("the search must end");
@@ -36,10 +37,10 @@ export class OrderedGraph {
   readonly #usesView: boolean;
   readonly #vertices: Vertex[] = [];
   readonly #initial: number[] = [];
-  /** By expanded state: its own vertex, then those of its steps. */
+  /** Maps an expanded state to its own vertex, followed by the vertices of its successors. */
   readonly #targets = new Map<Node, number[]>();
   #steps: Omit<Vertex, "moment">[] = [];
-  /** Whether a step reaches some state at another level than the one that is stored. */
+  /** Whether some step reaches a stored state at a different level. */
   #hasTwoLevels = false;
 
   constructor(program: Program, usesView: boolean) {
@@ -48,7 +49,7 @@ export class OrderedGraph {
     this.#readsRun = useOf([...program.properties, ...program.temporal], ["count", "get"]) !== null;
   }
 
-  /** Returns the graph of the steps of one walk. A run that violates a property there is a run of the spec. */
+  /** Returns the graph of one random walk. Every counterexample in this graph is a behaviour of the spec. */
   static ofWalk(program: Program, walk: readonly Node[]): OrderedGraph {
     const [graph, seen] = [
       new OrderedGraph(program, false),
@@ -65,7 +66,7 @@ export class OrderedGraph {
     return graph;
   }
 
-  /** Notes an initial state, or a step from the state that is being expanded. */
+  /** Adds an initial state, or a successor of the state that is being expanded. */
   add(node: Node, stored: Node): void {
     this.#hasTwoLevels ||= node.level !== stored.level && node.parent !== stored;
     const step = { node: this.#usesView ? node : { ...node, values: stored.values }, stored };
@@ -84,7 +85,7 @@ export class OrderedGraph {
     return steps.map((step) => this.#vertices.push({ ...step, moment }) - 1);
   }
 
-  /** Returns null if the search must end. */
+  /** Checks a temporal property on the graph. Returns null if `mustStop` interrupts the check. */
   decide(name: string, decide: Decide, mustStop: () => boolean): Lasso | "holds" | "vacuous" | null {
     const level = useOf(
       this.#program.properties.filter((one) => one.name === name),
@@ -122,7 +123,7 @@ export class OrderedGraph {
 
   #graph(mustStop: () => boolean): StateGraph {
     const vertices = this.#vertices;
-    // A state that TLCSet("exit") has left in the queue can only stutter.
+    // A state that was still queued when TLCSet("exit") ended the search can only stutter.
     const targetsOf = (stored: Node): readonly number[] => this.#targets.get(stored) ?? [];
     const standsFor = vertices.map(({ stored }, at) => (this.#readsRun ? at : (targetsOf(stored)[0] ?? at)));
     const [first, made, by]: [number[], number[], number[]] = [[], [], []];
@@ -144,7 +145,7 @@ export class OrderedGraph {
       made: Int32Array.from(made),
       by: Int32Array.from(by),
       instances: [],
-      // Each vertex is one part, so no answer is used for another vertex.
+      // Give each vertex a distinct part, so that no memoized result is reused for another vertex.
       partAt: (vertex) => vertex,
       heed,
       ask: (test, before, after, onRead) => {

@@ -1,6 +1,6 @@
 /**
- * The ordered search: breadth-first as TLC with one worker. It evaluates each formula when TLC does and as often, with effects on,
- * and caches nothing. It keeps states as values, so a trace needs no second evaluation.
+ * The ordered search: a breadth-first search in the order of TLC with one worker. It evaluates each formula when and as
+ * often as TLC does, with effects enabled, and caches nothing. It stores states as values, so a trace needs no replay.
  */
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/model/ordered.ts";
@@ -38,7 +38,7 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
     Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
     return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric).search());
   };
-  // A search that has to start again would repeat what it has printed or written.
+  // If symmetry turns out to be invalid, the search restarts without it, and would repeat its prints and writes.
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
   const isSymmetric =
     symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
@@ -57,7 +57,7 @@ class OrderedSearch {
   readonly #tests: Readonly<
     Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
   >;
-  /** The states of the level that is being found. */
+  /** The states found so far for the next level. */
   #found: Node[] = [];
   #hasReadOrder = false;
 
@@ -98,7 +98,7 @@ class OrderedSearch {
     };
   }
 
-  /** Returns null if symmetry must not be applied. */
+  /** Runs the search. Returns null if the spec turns out to be asymmetric, so that symmetry must not be applied. */
   search(): OrderedResult | null {
     const { compiler, init, run } = this.#tla.program;
     const result = this.#result;
@@ -137,7 +137,10 @@ class OrderedSearch {
     }
   }
 
-  /** As in TLC, a step tries the moves in a random order until one has successors within the constraints, and takes one of those. */
+  /**
+   * Runs random walks. As in TLC, each step tries the moves in random order until one has successors within the
+   * constraints, and then picks one of those successors.
+   */
   #walk({ count, depth, seed }: Walks): void {
     const { program } = this.#tla;
     const result = this.#result;
@@ -205,11 +208,11 @@ class OrderedSearch {
     this.#graph?.close(node);
   }
 
-  /** Adds the initial states, or the successors by one move. Returns false if the action has no value. */
+  /** Adds the initial states, or the successors of `parent` by one move. Returns false if the action fails. */
   #solve(solve: Solver, parent: Node | null, move: Move | null): boolean {
     const { program } = this.#tla;
     const add = (built: Frame): boolean => {
-      // After an error the action is evaluated once more without effects, to find the place.
+      // Skip the second evaluation, without effects, that only locates an error.
       if (program.run.isLive)
         this.#add({ values: valuesIn(program, built), level: (parent?.level ?? 0) + 1, parent, move });
       return this.#isOver;
@@ -247,7 +250,7 @@ class OrderedSearch {
       counts.diameter = level;
       levels[level - 1] = (levels[level - 1] ?? 0) + 1;
       this.#found.push(stored);
-      // TLC queues an initial state before it checks it, and another one afterwards.
+      // TLC queues an initial state before checking it, and any other state after checking it.
       if (parent === null) counts.queue++;
     }
     if (stored !== null) this.#graph?.add(node, stored);
@@ -257,7 +260,7 @@ class OrderedSearch {
     if (isQueued && parent !== null && !this.#isOver) counts.queue++;
   }
 
-  /** TLC treats the formulas of _POSSIBLE as the last constraints of their level. */
+  /** Whether all `constraints` hold. Like TLC, it then evaluates the _POSSIBLE formulas of the same level. */
   #allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
     const rejecting = constraints.find(
       (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,
@@ -275,7 +278,7 @@ class OrderedSearch {
         this.#note({ ...as, property: test.name, location: test.place }, node);
   }
 
-  /** Returns null after an error, and when the search is over. */
+  /** Evaluates a test. Returns null if the test throws or the search is over. */
   #answer({ name, holds }: Test, frame: Frame, node: Node, as: Partial<Found> = {}): boolean | null {
     try {
       return this.#isOver ? null : holds(frame, []);
@@ -315,7 +318,7 @@ class OrderedSearch {
   }
 }
 
-/** Describes an error of the spec, and throws any other. */
+/** Returns the message and location of a spec error. Rethrows any other error. */
 function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
   if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
   if (!(error instanceof NoValue)) throw error;

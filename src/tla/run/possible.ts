@@ -1,4 +1,4 @@
-/** How often each formula under _POSSIBLE was true. As in TLC, a register has these counts, so a postcondition can read them. */
+/** Counts how often each _POSSIBLE formula was true. As in TLC, a register holds the counts for postconditions. */
 import type { Program } from "../program.ts";
 import { lookUp, put } from "../values/functions.ts";
 import { force } from "../values/lazy.ts";

@@ -1,37 +1,38 @@
 /**
- * What formulas can see of the check, and change: registers, statistics and the trace. Formulas are also evaluated for samples,
- * by the audit and for replays. There they have no effect, and reading what only the search knows is refused.
+ * TLC's run-time state, which formulas can read and change: registers, statistics and the trace. Formulas are also
+ * evaluated for sampling, audits and replays. Those evaluations have no effects, and are refused if they read a value
+ * that only the search knows.
  */
 import type { Counts } from "../../spec/model/ordered.ts";
 import type { Value } from "../values/value.ts";
 
-/** What a formula can read at one time. */
+/** A snapshot of the statistics and registers. */
 export interface Moment {
   readonly counts: Counts;
-  /** Never changed, but replaced. */
+  /** Immutable: a write replaces the whole map. */
   readonly registers: ReadonlyMap<Value, Value>;
 }
 
 export class Run {
-  /** Whether effects happen. An operator with `effect` must test this before it changes anything. */
+  /** Whether effects are enabled. An operator with effects must test this before it changes anything. */
   isLive = false;
   /** Whether statistics and registers have the values that TLC would give now. */
   isKnown = false;
-  /** Whether registers are written during the search. Otherwise they keep the values of the assumptions. */
+  /** Whether the search writes registers. If it does not, they keep the values that the assumptions set. */
   writesRegisters = true;
   counts: Counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
   registers: Moment["registers"] = new Map();
   mustExit = false;
-  /** Counts the steps of random walks, so that a formula draws other values when a walk meets a state again. */
+  /** Counts the steps of random walks, so that a formula draws new values when a walk revisits a state. */
   turn = 0;
-  /** In milliseconds. The ordered search sets the clock before it expands a state. */
+  /** The current time in milliseconds. The ordered search updates it before it expands a state. */
   now = Date.now();
   startedAt = this.now;
-  /** Returns the states up to the one that is being expanded, or those for which an ALIAS is evaluated. */
+  /** Returns the path to the state that is being expanded, or the trace for which an ALIAS is evaluated. */
   trace: (() => readonly (readonly Value[])[]) | null = null;
   /** The first trace that the ordered search has reported. */
   counterexample: readonly { readonly values: readonly Value[]; readonly action: string }[] = [];
-  /** Called for a Print that has no effect. */
+  /** Called when a Print is evaluated while effects are disabled. */
   onLostPrint = (): void => {};
 
   during<T>(

@@ -9,7 +9,7 @@ import type { Move } from "./moves.ts";
 export interface Node {
   readonly values: readonly Value[];
   readonly level: number;
-  /** Both are null for an initial state. */
+  /** `parent` and `move` are null for an initial state. */
   readonly parent: Node | null;
   readonly move: Move | null;
 }
@@ -30,7 +30,7 @@ export class Seen {
   readonly #nodes = new Map<string, Node>();
   readonly #numbers = new Map<string, number>();
   readonly #values: Value[] = [];
-  /** By the number of a value: those of its renamings. */
+  /** Maps the number of a value to the numbers of its renamings. */
   readonly #renamed: (readonly number[])[] = [];
   readonly #renamings: readonly ((value: Value) => Value)[];
   readonly #viewOf: (node: Node) => readonly Value[];
@@ -41,7 +41,7 @@ export class Seen {
     isSymmetric: boolean,
   ) {
     this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
-    // A view that reads the level or a register can distinguish equal states, so it counts even if it may hide nothing.
+    // A VIEW that reads the level or a register can distinguish equal states, so it counts even without `usesView`.
     const compiled = view && (usesView || factsOf(view.term).hasEffect) ? compiler.value(view.term) : null;
     this.#viewOf = (node) => [
       ...(usesView ? [] : node.values),
@@ -49,7 +49,7 @@ export class Seen {
     ];
   }
 
-  /** Stores a state unless it is known. Returns the stored one. */
+  /** Stores a state if it is new. Returns the stored representative. */
   add(node: Node): { readonly stored: Node; readonly isNew: boolean } {
     const parts = this.#viewOf(node).map((value) => {
       const number = this.#numberOf(value);
@@ -73,7 +73,7 @@ export class Seen {
   }
 }
 
-/** The items of a view repeat far more often than the whole. The length tells a tuple from another value. */
+/** Splits a VIEW tuple into its length and items, which repeat far more often than the tuple. -1 marks a non-tuple. */
 function partsOf(view: Value): readonly Value[] {
   return view instanceof Mapping && view.keys === null ? [view.values.length, ...view.values] : [-1, view];
 }

@@ -1,4 +1,4 @@
-/** Writes the states that the ordered search finds in the formats of TLC's `-dump`. States are numbered from 1. */
+/** Writes the states of the ordered search in the formats of TLC's `-dump`. States are numbered from 1. */
 import type { Dump, Write } from "../../spec/model/ordered.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { quoted, textOf } from "../values/text.ts";
@@ -17,7 +17,7 @@ export class StateDump {
   readonly #tla: TlaModel;
   readonly #dot: Dump["dot"];
   readonly #write: Write;
-  /** A state outside the constraints is not stored, and is known by its text. */
+  /** The numbers of the states. A state outside the constraints is not stored, so its key is its text. */
   readonly #numbers = new Map<Node | string, number>();
   readonly #colours = new Map<string, number>();
   readonly #ranks: string[] = [];
@@ -29,7 +29,7 @@ export class StateDump {
     if (dot !== null) write(HEADER);
   }
 
-  /** `stored` is null outside the constraints. */
+  /** Writes a state and the step to it. `stored` is null if the state is outside the constraints. */
   add(node: Node, stored: Node | null): void {
     const { parent, move, level } = node;
     if (stored === null && (parent === null || !this.#dot?.includes("constrained"))) return;

@@ -36,7 +36,10 @@ export function stepsOf(tla: TlaModel, path: readonly Node[]): OrderedFinding["s
   }));
 }
 
-/** As in TLC, the last state is its own successor, a value that is no record is ignored, and an error becomes a field. */
+/**
+ * Evaluates the ALIAS in each state of a trace. As in TLC, the last state is its own successor, a result that is not a
+ * record is ignored, and an error is shown as a field.
+ */
 export function aliasesOf(program: Program, states: readonly (readonly Value[])[]): ShownState[] {
   const { alias, run, compiler, modelValues } = program;
   if (alias === null || refusalOf(alias.term) !== null) return [];

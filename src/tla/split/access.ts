@@ -1,9 +1,10 @@
 /**
- * Reads and writes the variables of one state of the engine during one run of a formula.
+ * Reads and writes the variables of one engine state during one evaluation of a formula.
  *
- * A run first supposes that there is no misfit (layout.ts), so that a guard which fails at one part depends on that part alone.
- * A part that is not null shows that its variable fits. If the run used a variable without reading a part of it, or if it
- * writes, the cell of misfits is read at its end. Where the supposition was wrong, the run is made again without it.
+ * An evaluation first assumes that no variable has a fallback value (layout.ts), so that a guard that fails at one part
+ * depends only on that part. A non-null part proves the assumption for its variable. If the evaluation writes, or uses
+ * a variable without reading any of its parts, it reads the fallback cell at the end. If the assumption was wrong, the
+ * evaluation is repeated without it.
  */
 
 import { State, type StateView } from "../../spec/state/state.ts";
@@ -16,12 +17,12 @@ import type { Value } from "../values/value.ts";
 import { type Fallbacks, fallbacksOf, type Layout, type Part } from "./layout.ts";
 import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
 
-/** Returns the stored values of a state. */
+/** Reads the stored values of a state by slot. */
 interface Reader {
   read(slot: number): unknown;
 }
 
-/** A state that nothing was assigned in is read from its source, which saves finding each location from its owners. */
+/** Returns a reader for a state. An unmodified state is read directly from its source, which is faster. */
 export function readerOf(layout: Layout, state: StateView): Reader {
   if (state instanceof State && State.operationsOf(state).length === 0) {
     const source = State.sourceOfReturned(state);
@@ -37,7 +38,7 @@ export function readerOf(layout: Layout, state: StateView): Reader {
   };
 }
 
-/** The changes of one step. `fallbacks` is null if the cell stays as it is. */
+/** The changes of one step. `fallbacks` is null if the fallback cell does not change. */
 export interface Step {
   readonly writes: readonly Write[];
   readonly fallbacks: readonly unknown[] | null;
@@ -50,9 +51,9 @@ export class Access implements Parts {
   declare readonly layout: Layout;
   declare readonly state: Reader;
   declare readonly fallbacks: Fallbacks;
-  /** By part. */
+  /** The decoded values that were read so far, indexed by part. */
   declare readonly known: (Value | undefined)[];
-  /** The variables that are supposed to fit; -1 for all of them. */
+  /** The indexes of the variables that are assumed to have no fallback value. -1 stands for all variables. */
   declare readonly supposed: number[];
 
   constructor(layout: Layout, state: Reader, isCareful: boolean) {
@@ -119,7 +120,7 @@ export class Access implements Parts {
         fallbacks[index] = store.encode(force(value));
       }
     }
-    // Under symmetry the audit compares writes, and other names may read other parts.
+    // Under symmetry, keep redundant writes: the audit compares writes, and a renamed state may read other parts.
     if (store.sets.length > 0) return { writes, fallbacks };
     return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
   }
@@ -134,7 +135,7 @@ export function assigned(
   for (const write of writes) {
     const part = parts[write[0]];
     const untyped = state as { set(part: Pick<Part, "kind">, ...ownersAndValue: readonly unknown[]): State };
-    // A kind with fewer owners does not look at the others.
+    // A state variable with fewer than two owners ignores the extra arguments.
     state = untyped.set(
       part,
       part.owners[0],
@@ -154,7 +155,7 @@ export function taken(layout: Layout, from: State, { writes, fallbacks }: Step):
   return assigned(layout, from, [...writes, ...emptied]).set(layout.fallbacks!, fallbacksOf(fallbacks));
 }
 
-/** Runs a formula on a state, or on a step if `after` is given. `run` must read all that it needs before it returns. */
+/** Evaluates a formula on a state, or on a step if `after` is given. `run` must not read after it has returned. */
 export function accessing<T>(
   layout: Layout,
   before: StateView,
@@ -174,12 +175,12 @@ export function accessing<T>(
   }
 }
 
-/** The search tells a step property which parts the step leaves as they are, and remembers its answer under that. */
+/** For a step property, the search reports which slots are unchanged, and makes that part of the cache key. */
 interface StepSource {
   isKept?(slot: number): boolean;
 }
 
-/** Returns the next state as changes to the first one, so that UNCHANGED need not read; null if they are not known. */
+/** Returns the next state as changes to `first`, so that UNCHANGED reads nothing. Null if the changes are unknown. */
 function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
   const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
   const { cuts, parts, fallbacks } = first.layout;

@@ -1,6 +1,6 @@
 /**
- * Sorts any value into one of some buckets by the values of a few fields. Each bucket has a label: a function with those of
- * the fields that its members have. The last bucket has no label, and takes all other values.
+ * Assigns any value to a bucket, based on a few of its fields. Each bucket has a label: a function that holds its
+ * members' values for those fields. The last bucket has no label and takes all remaining values.
  */
 import { positionOf } from "../values/functions.ts";
 import { Mapping, type Value } from "../values/value.ts";
@@ -10,16 +10,16 @@ interface Branch {
   bucket: number;
 }
 
-/** Returns the value of a field. A function whose keys are of another kind than the field does not have it. */
+/** Returns the value of a field, or undefined if it is absent. Keys of a different kind cause no error. */
 export function fieldOf(member: Mapping, field: Value): Value | undefined {
   return member.values[member.keys === null ? positionOf(member, field) : member.keys.indexOf(field)];
 }
 
 export class Buckets {
   readonly fields: readonly Value[];
-  /** Their values are neither sets nor functions. */
+  /** One label for each bucket but the last. The values in a label are never sets or functions. */
   readonly labels: readonly Mapping[];
-  /** Of all buckets. */
+  /** The numbers of all buckets, including the last. */
   readonly numbers: readonly number[];
   readonly #root: Branch = { next: new Map(), bucket: 0 };
 
@@ -36,7 +36,7 @@ export class Buckets {
     }
   }
 
-  /** One value of each bucket. Renaming symmetric values gives the same list in another order. */
+  /** Returns one value from each bucket. Renaming symmetric values only permutes this list. */
   get examples(): Value[] {
     return [...this.labels, false];
   }

@@ -5,14 +5,14 @@ import { Access, assigned, readerOf, taken } from "./access.ts";
 import type { Layout } from "./layout.ts";
 import { addWrites, type Write } from "./views.ts";
 
-/** Most states differ from the one before in their last variables alone, and share the assignments of the others with it. */
+/** Yields the initial states. Consecutive states mostly differ in their last variables, and share the other writes. */
 export function* initialStates(
   layout: Layout,
   blank: State,
   all: readonly (readonly Value[])[],
 ): Generator<State> {
   const access = new Access(layout, readerOf(layout, blank), false);
-  /** By variable: the state in which those before it are assigned. */
+  /** `made[i]` is the state in which the variables before index i are assigned. */
   const made = [blank];
   let before: readonly Value[] = [];
   for (const values of all) {

@@ -1,9 +1,10 @@
 /**
- * Declares the parts of all variables in a Model. The symmetric values in the keys of a part are its owners, so that the engine
- * renames it. Where there is none, the first key is the owner: the engine groups by that.
+ * Declares the parts of all variables in a Model. The symmetric values in a part's keys become its owners, so that the
+ * engine permutes the part. Without symmetric values the first key is the owner, because the engine groups by owner.
  *
- * A variable whose value does not have its shape is a *misfit*. All its parts are null then, and the value stands whole in
- * one cell that all cut variables share. So every state has exactly one form, whatever the shapes are.
+ * A value that does not have its variable's shape is a *fallback value*. All parts of the variable are then null, and
+ * the whole value is stored in the fallback cell, which all split variables share. So every state has exactly one
+ * encoding, whatever the shapes are.
  */
 import { List } from "immutable";
 import { placing } from "../../spec/call-site.ts";
@@ -23,11 +24,11 @@ export interface Part {
   readonly owners: readonly Id[];
   readonly slot: number;
   readonly variable: Variable;
-  /** The keys that lead to it. Of a bucket: to its collection. */
+  /** The keys that lead from the variable to this part. For a bucket, they lead to its collection. */
   readonly keys: readonly Value[];
 }
 
-/** The stored values of misfits by the index of their variables, with null for the others; null if there is no misfit. */
+/** The fallback values by variable index, with null for the other variables. Null if there is no fallback value. */
 export type Fallbacks = List<unknown> | null;
 
 export function fallbacksOf(values: readonly unknown[]): Fallbacks {
@@ -38,11 +39,11 @@ export class Layout {
   readonly store: Store;
   readonly parts: Part[] = [];
   readonly bySlot: ReadonlyMap<number, Part>;
-  /** By variable. */
+  /** How each variable is split, by variable index. */
   readonly cuts: readonly Split[];
-  /** Null if no variable is cut. */
+  /** The cell that holds the fallback values. Null if no variable is split. */
   readonly fallbacks: Cell<Fallbacks> | null;
-  /** The level of the state; null unless a formula asks for it. */
+  /** The cell that holds TLCGet("level"). Null unless a formula uses it. */
   level: Cell<number> | null = null;
   readonly #model: Model;
   readonly #kinds = new Map<string, StateVariable>();
@@ -61,7 +62,7 @@ export class Layout {
       : null;
   }
 
-  /** `domain`: of the first key. */
+  /** Declares the parts for the value at `keys`. `domain` is the domain of the first key, or null without keys. */
   #cut(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
@@ -85,7 +86,7 @@ export class Layout {
     domain: readonly Value[] | null,
   ): number {
     const path = [...keys, ...(label instanceof Mapping ? label.values : [])];
-    // The engine takes the last owner for the one that a part belongs to.
+    // The engine assigns a part to its last owner, so reverse the keys.
     const atoms = path.flatMap((key) => symmetricIn(key)!).reverse();
     const sets = atoms.map(({ orbit }) => this.store.sets[orbit]);
     const owners = atoms.map((atom) => this.store.idOf(atom));
@@ -107,7 +108,7 @@ export class Layout {
     return this.#idSets.get(name)!;
   }
 
-  /** A location of the kind that no part uses stays null. */
+  /** Returns the state variable with this name, declaring it on first use. Slots that no part uses stay null. */
   #kind(name: string, [first, second]: readonly IdSet[]): StateVariable {
     const m = this.#model;
     const variable =

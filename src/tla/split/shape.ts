@@ -1,6 +1,6 @@
 /**
- * Chooses how to cut each variable into parts, by the values that it has in a sample of states. The choice decides the
- * speed alone: layout.ts stores a value of any other shape too. A shape is the same under all renamings of symmetric values.
+ * Chooses how to split each variable into parts, based on its values in a sample of states. The choice only affects
+ * speed, because layout.ts can store a value of any shape. A shape is invariant under renaming of symmetric values.
  */
 
 import { codeOf } from "../values/code.ts";
@@ -27,25 +27,25 @@ export type Shape =
   /** A set, or a function whose domain changes, with its members or keys sorted into buckets. */
   | { readonly kind: "sorted"; readonly collection: Collection; readonly buckets: Buckets };
 
-/** What the text of the specification says about its values. */
+/** Hints from the text of the specification about how it uses its values. */
 export interface Usage {
-  /** The fields by which quantifiers select members, with how often they do. */
+  /** The fields by which quantifiers select members, each with its number of uses. */
   readonly sifted: ReadonlyMap<Value, number>;
   readonly subtractsBags: boolean;
 }
 
 export const WHOLE: Shape = { kind: "whole" };
 
-/** A part of the engine belongs to at most two ids. */
+/** The engine allows at most two owner ids for a part. */
 export const OWNERS_MAX = 2;
 
-/** Each part costs some time in every state. */
+/** Limits the parts of a variable, because each part costs time in every state. */
 const PARTS_MAX = 64;
 
-/** A part with no more values in the sample is not cut further. */
+/** A part with at most this many distinct values in the sample is not split further. */
 const FEW_VALUES = 10;
 
-/** A collection whose sample has fewer different members has too few values to be worth cutting. */
+/** A collection with fewer distinct members in the sample is not worth splitting. */
 const MEMBERS_MIN = 6;
 
 /** Returns the symmetric values in a key, in order; null if a renaming may change their order. */
@@ -63,7 +63,7 @@ export class Shaper {
   readonly #symmetry: Symmetry | null;
   readonly #usage: Usage;
 
-  /** `samples`: the values of each variable. */
+  /** `samples` holds the sampled values of each variable. */
   constructor(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
     this.#symmetry = symmetry;
     this.#usage = usage;
@@ -90,7 +90,7 @@ export class Shaper {
     const needed = keys.map((key) => symmetricIn(key)?.length ?? Number.POSITIVE_INFINITY);
     if (keys.length > parts || needed.some((count) => count > owners)) return WHOLE;
     if (this.#symmetry?.preserves(new FiniteSet(keys)) === false) return WHOLE;
-    // The fields of a record differ in kind, and the values for other keys are alike.
+    // Each field of a record gets its own shape. The values of other keys are alike, so they share a shape.
     const groups = keys.map((key, at) => (isString(key) ? key : needed[at]));
     const shapes = new Map<unknown, Shape>();
     for (const group of new Set(groups)) {
@@ -117,7 +117,7 @@ export class Shaper {
     return labels.length < 2 ? WHOLE : { kind: "sorted", collection, buckets: new Buckets(fields, labels) };
   }
 
-  /** Returns the fields that may be worth sorting by, the best first: tags, processes, and what quantifiers ask for. */
+  /** Returns the candidate fields for buckets, best first: tags, processes, and fields that quantifiers test. */
   #candidates(members: readonly Mapping[]): Value[] {
     const fields = new Set(members.flatMap((one) => one.keys?.filter(isString) ?? keysOf(one)));
     const scored = [...fields].map((field) => {
@@ -141,7 +141,7 @@ export class Shaper {
       .map(({ field }) => field);
   }
 
-  /** Returns the labels of some members, under all names. It stops when they are too many. */
+  /** Returns the labels of `members` and all their renamings. Stops adding renamings at PARTS_MAX labels. */
   #labels(members: readonly Mapping[], fields: readonly Value[]): Mapping[] {
     const labels = new Map<string, Mapping>();
     for (const member of members) {

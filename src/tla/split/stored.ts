@@ -1,9 +1,10 @@
 /**
- * Values in the form that the engine stores. The engine has to see a value's structure only to rename symmetric model
- * values, so a value without any is its code (values/code.ts), a text that is encoded much faster. Numbers and booleans stay as they are.
+ * Converts values to and from the form that the engine stores. The engine needs a value's structure only to rename
+ * symmetric model values. A value without them is stored as its code (values/code.ts), a string that is much faster to
+ * encode. Numbers and booleans are stored unchanged.
  *
- * A symmetric model value is an id. A set with such values is a Set, and a function with them in its keys is a Map. Any other
- * function with them is a List: its code with holes for those values, then the values.
+ * A symmetric model value is stored as an id. A set that contains such values is a Set, and a function with such keys
+ * is a Map. Any other function that contains them is a List: first its code with holes, then the values of the holes.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";
@@ -13,7 +14,7 @@ import type { Names } from "../values/names.ts";
 import { setOf } from "../values/order.ts";
 import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 
-/** The texts whose values are remembered have at most so many characters, in each of two generations. */
+/** The capacity, in characters, of each of the two generations of the cache of decoded values. */
 const MEMOIZED_MAX = 2 ** 23;
 const ENTRY_SIZE = 32;
 
@@ -51,7 +52,7 @@ export class Store {
       return stored;
     }
     const text = codeOf(value);
-    // The text of the first equal value is the one that the engine knows, and finds without comparing characters.
+    // Reuse the string of the first equal value: the engine knows it, and finds it without comparing characters.
     value.code = codeOf(this.#young.get(text) ?? this.#memoize(text, value));
     return value.code;
   }
@@ -93,7 +94,7 @@ export class Store {
         values.map((item) => (item === HOLE ? this.decode(stored.get(at++)) : item)),
       );
     }
-    // `every`, as a loop would tell the audit that an order was read. The items are sorted afterwards.
+    // Use `every`, because the audit would count a loop as a read of the order. The items are sorted afterwards.
     if (isSet(stored)) {
       const members: Value[] = [];
       stored.every((member) => members.push(this.decode(member)) > 0);

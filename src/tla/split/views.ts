@@ -1,6 +1,6 @@
 /**
- * A variable that is cut, as an expression sees it. A view reads a part when its value is needed, and keeps changes beside
- * the parts: `[x EXCEPT ![i] = 0]` reads nothing, and as the value of x' it writes one part.
+ * Lazy proxies for split variables. A proxy reads a part only when its value is needed, and stores changes separately.
+ * So `[x EXCEPT ![i] = 0]` reads nothing, and assigning it to x' writes one part.
  */
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
 import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
@@ -10,7 +10,7 @@ import { FiniteSet, Mapping, mappingOf, type Value } from "../values/value.ts";
 import type { Buckets } from "./buckets.ts";
 import { type Collection, hasKeysOf, isCount } from "./shape.ts";
 
-/** A shape whose parts have numbers. */
+/** A Shape whose parts have been declared and numbered. */
 export type Split = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
 
 interface Keyed {
@@ -23,7 +23,7 @@ interface Sorted {
   readonly kind: "sorted";
   readonly collection: Collection;
   readonly buckets: Buckets;
-  /** By bucket. */
+  /** The part of each bucket. */
   readonly parts: readonly number[];
 }
 
@@ -46,7 +46,7 @@ function collectionOf(contents: Contents): Result {
   return contents.cut.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
 }
 
-/** Returns a value of the next state as changes to the parts of this one; undefined if `changed` gives none. */
+/** Returns a variable's next value as changes to the current `parts`, or undefined if no part has changed. */
 export function changedView(
   cut: Split,
   parts: Parts,
@@ -103,7 +103,7 @@ function distributed({ collection, buckets, parts }: Sorted, value: Value): Valu
   return keys.map((some, at) => mappingOf(some, values[at]));
 }
 
-/** Returns the members of any set that are in the same bucket as `example`. */
+/** Returns the members of `set` that are in the same bucket as `example`. */
 export function slice(set: Result, buckets: Buckets, example: Value): Result {
   const bucket = buckets.of(example);
   if (set instanceof MembersView && set.contents.cut.buckets === buckets && set.only === null)
@@ -124,7 +124,7 @@ interface Changed {
   item(at: number): Result;
 }
 
-/** Compares two views of the same parts where they were changed. Returns null for views of different parts. */
+/** Compares two proxies of the same parts by their changes. Returns null for proxies of different parts. */
 function equalChanges(a: Changed, b: Changed): boolean | null {
   if (a.cut !== b.cut || a.parts !== b.parts) return null;
   for (let at = 0; at < Math.max(a.changes.length, b.changes.length); at++)
@@ -141,7 +141,7 @@ abstract class FunctionView extends LazyFunction {
 class KeyedView extends FunctionView {
   declare readonly cut: Keyed;
   declare readonly parts: Parts;
-  /** By the position of the key. */
+  /** The changed values, indexed by the position of their key. */
   declare readonly changes: readonly (Result | undefined)[];
   declare items: (Result | undefined)[];
   declare written: Mapping | null;
@@ -226,7 +226,7 @@ class Contents {
   }
 }
 
-/** A set, or the domain of a function; or of either the members in some buckets. */
+/** A proxy for a set or for the domain of a function. If `only` is set, it covers only those buckets. */
 class MembersView extends LazySet {
   declare readonly contents: Contents;
   declare readonly only: readonly number[] | null;
@@ -301,7 +301,7 @@ class MembersView extends LazySet {
   }
 }
 
-/** A function whose domain changes. */
+/** A proxy for a function whose domain changes. */
 class EntriesView extends FunctionView {
   declare readonly contents: Contents;
   declare written: Mapping | null;

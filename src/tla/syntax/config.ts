@@ -9,24 +9,26 @@ import { type SourceText, tokensOf } from "./lexer.ts";
 import { KEYWORDS as RESERVED } from "./symbols.ts";
 import type { Name } from "./tree.ts";
 
-/** A list is a set. */
+/** An array stands for a set. */
 export type ConfigValue =
   | boolean
   | number
   | { readonly text: string; readonly isModelValue: boolean }
   | ConfigValue[];
 
-/** `name = value`, `name(args) = value` or `name <- replacement`; `[module]` may stand before the right side. */
+/**
+ * One constant: `name = value`, `name(args) = value` or `name <- replacement`. `[module]` may precede the right side.
+ */
 export interface ConfigConstant extends Name {
   readonly module: Name | null;
   readonly args: readonly ConfigValue[];
-  /** The right side as a text. */
+  /** The right side as text. */
   readonly text: string;
   readonly value: ConfigValue | null;
   readonly replacement: Name | null;
 }
 
-/** In place of a module in `[module]`: the one in which the definition was written, as the Toolbox overrides it. */
+/** `[_]` in a configuration means the module that contains the definition. The Toolbox overrides definitions there. */
 export const DEFINING_MODULE = "_";
 
 const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS", "_PERIODIC"] as const;
@@ -88,7 +90,7 @@ export function parseConfig(source: SourceText): Config {
   return { constants, names, checksDeadlock: checksDeadlock ?? true };
 }
 
-/** Parses a value alone, as it stands after `=`. */
+/** Parses a single value, in the syntax of the right side of `=`. */
 export function parseConfigValue(source: SourceText): ConfigValue {
   const cursor = new Cursor(tokensOf(source));
   const read = value(cursor);
@@ -96,7 +98,7 @@ export function parseConfigValue(source: SourceText): ConfigValue {
   return read;
 }
 
-/** Reads `Name` or `M!Name`. A word that TLA+ reserves is a name here. */
+/** Reads `Name` or `M!Name`. Reserved words of TLA+ are accepted as names. */
 function path(cursor: Cursor): Name {
   const symbol = cursor.symbol();
   const isName = isOperator(symbol) || (RESERVED.has(symbol) && !KEYWORDS.includes(symbol));
@@ -128,7 +130,7 @@ function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, ke
   return { module, text: written(given), value: given, replacement: null };
 }
 
-/** Reads an item. Where it is wrong, or something that begins no item follows it, the user has likely written an expression. */
+/** Reads an item. If the item or the token after it is invalid, the error adds that expressions are not allowed. */
 function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T {
   try {
     const read = item();
@@ -157,7 +159,7 @@ function value(cursor: Cursor): ConfigValue {
   const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
   const { kind, text } = cursor.peek();
   if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`at most ${INTEGER_MAX}`);
-  // A keyword is a model value, unless it begins a section: then the value is missing.
+  // A keyword counts as a model value, unless it begins a section. In that case the value is missing.
   const beginsSection =
     KEYWORDS.includes(text) &&
     cursor.peek(1).kind === "name" &&
@@ -168,7 +170,7 @@ function value(cursor: Cursor): ConfigValue {
   cursor.next();
   if (kind === "number") return isNegative ? 0 - Number(text) : Number(text);
   if (kind === "name" && (text === "TRUE" || text === "FALSE")) return text === "TRUE";
-  // TLC leaves the backslashes in a string of a configuration.
+  // TLC does not interpret backslash escapes in the strings of a configuration.
   return kind === "string"
     ? { text: quoted(text).slice(1, -1), isModelValue: false }
     : { text, isModelValue: true };

@@ -1,4 +1,4 @@
-/** A position in a list of tokens, and the errors that say what was expected there. */
+/** A cursor over a list of tokens. It also builds the "expected ..." syntax errors. */
 import { TlaError } from "../errors.ts";
 import type { Token } from "./lexer.ts";
 import type { Name } from "./tree.ts";
@@ -7,7 +7,7 @@ export class Cursor {
   readonly #tokens: readonly Token[];
   #at = 0;
 
-  /** The last token is of the kind "end". */
+  /** The last token must have the kind "end". */
   constructor(tokens: readonly Token[]) {
     this.#tokens = tokens;
   }
@@ -22,7 +22,7 @@ export class Cursor {
     return token;
   }
 
-  /** Returns the symbol or keyword at a position, or "" if something else stands there. */
+  /** Returns the symbol or keyword `ahead` tokens from here, or "" for any other kind of token. */
   symbol(ahead = 0): string {
     const { kind, text } = this.peek(ahead);
     return kind === "symbol" ? text : "";
@@ -34,7 +34,7 @@ export class Cursor {
     return true;
   }
 
-  /** `opening`: the token that needs this one, as IF needs THEN. */
+  /** Consumes `symbol` or throws. `opening` is the token that requires the symbol, as IF requires THEN. */
   expect(symbol: string, opening?: Token): void {
     if (this.take(symbol)) return;
     const reason = opening && ` for the ${opening.text} at ${opening.place.line}:${opening.place.column}`;
@@ -51,14 +51,14 @@ export class Cursor {
     return { name: text, place };
   }
 
-  /** Reads one item or more, with commas between them. */
+  /** Reads one or more items, separated by commas. */
   list<T>(item: () => T): T[] {
     const items = [item()];
     while (this.take(",")) items.push(item());
     return items;
   }
 
-  /** Reads an item, and returns it with its text on one line and without comments. */
+  /** Reads an item. Also returns its source text, on one line and without comments. */
   withText<T>(item: () => T): [T, string] {
     const from = this.#at;
     const read = item();

@@ -1,12 +1,12 @@
-/** Finds the cause of a full stack: the parser reads a chain such as `a + b + c` in a loop, but later stages recurse into it. */
+/** Finds the cause of a stack overflow. The parser reads a chain like `a + b + c` in a loop; later stages recurse. */
 import { type Place, type TlaError, unsupported } from "../errors.ts";
 import type { SourceText } from "./lexer.ts";
 import { parseModule } from "./parser.ts";
 
-/** A syntax tree of fewer nested objects cannot fill the stack alone. */
+/** A syntax tree up to this depth cannot overflow the stack by itself. */
 const HARMLESS_MAX = 500;
 
-/** Returns the refusal of a specification whose loading has filled the stack. */
+/** Returns the error for a specification that overflowed the stack while it was loaded. */
 export function tooDeep(modules: readonly SourceText[]): TlaError {
   const parsed = modules.map((source) => parseModule(source).module);
   let place = parsed[0].place;

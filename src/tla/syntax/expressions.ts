@@ -1,5 +1,5 @@
 /**
- * Parses expressions by precedence. An item of a list of `/\` or `\/` ends before the first token that does not stand to
+ * Parses expressions by precedence. An item of a bulleted `/\` or `\/` list ends before the first token that is not to
  * the right of its bullet.
  */
 import { type Place, TlaError } from "../errors.ts";
@@ -12,7 +12,7 @@ import type { Applied, BoundSyntax, Expression, Name, Unit } from "./tree.ts";
 /** The operator whose operand is being read. */
 type Waiting = Precedence & { readonly symbol: string };
 
-/** All later stages go through an expression by recursion. */
+/** Limits the nesting of expressions, because all later stages traverse them recursively. */
 const NESTING_MAX = 400;
 
 const CHAINS = new Map<string, Operator>(
@@ -51,7 +51,7 @@ export class Expressions {
     return left;
   }
 
-  /** Reads an expression, or an operator symbol that stands alone. */
+  /** Reads an expression, or an operator symbol without operands. */
   argument(): Expression {
     const symbol = this.#in.symbol();
     const isAlone = [",", ")"].includes(this.#in.symbol(1));
@@ -75,7 +75,7 @@ export class Expressions {
     return isTuple ? [{ names, isTuple, set }] : names.map((name) => ({ names: [name], isTuple, set }));
   }
 
-  /** Returns the next symbol if it may continue the expression. */
+  /** Returns the next symbol, or "" if the token is not to the right of the innermost bullet. */
   #following(): string {
     return this.#in.peek().indent > this.#margin ? this.#in.symbol() : "";
   }
@@ -243,7 +243,7 @@ export class Expressions {
     return made;
   }
 
-  /** Whether `|->` stands within the brackets that were just opened. */
+  /** Whether the brackets that were just opened contain `|->` at their top level. */
   #isFunctionAhead(): boolean {
     for (let ahead = 0, depth = 0; depth >= 0 && this.#in.peek(ahead).kind !== "end"; ahead++) {
       const symbol = this.#in.symbol(ahead);
@@ -269,7 +269,7 @@ export class Expressions {
     return form("tuple", items, opening.place);
   }
 
-  /** `isOfFairness`: the parentheses after the last name hold the action, unless others follow them. */
+  /** Reads a subscript. After WF_ or SF_ (`isOfFairness`), the last pair of parentheses holds the action. */
   #subscript(isOfFairness = false): Expression {
     const { kind, place } = this.#in.peek();
     if (kind !== "name" || !isOfFairness) return this.#primary();
@@ -347,7 +347,7 @@ function named(part: Applied, place = part.place): Expression {
   return { kind: "name", parts: [part], place };
 }
 
-/** Returns `x \in S` or `<<x, y>> \in S` as a bound; null for any other expression. */
+/** Converts `x \in S` or `<<x, y>> \in S` to a bound. Returns null for any other expression. */
 function asBound(expression: Expression): BoundSyntax | null {
   if (expression.kind !== "name" || expression.parts[0].name !== "\\in") return null;
   const [left, set] = expression.parts[0].args;

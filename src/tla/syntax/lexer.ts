@@ -1,25 +1,25 @@
-/** Turns the text of a module or a configuration into tokens. Comments are dropped, and with them PlusCal. */
+/** Turns the text of a module or a configuration into tokens. Drops comments, and so PlusCal too. */
 import { type Place, TlaError } from "../errors.ts";
 import { KEYWORDS, SPELLINGS } from "./symbols.ts";
 
 export interface SourceText {
   readonly file: string;
   readonly text: string;
-  /** Of a text that is generated from the file: for each of its lines, the line of the file. */
+  /** Set if the text was generated from the file: maps each line of the text to a line of the file. */
   readonly lines?: readonly number[] | undefined;
 }
 
 export interface Token {
-  /** Keywords are symbols, and so are the lines `----` and `====`. A step is the number of a step of a proof. */
+  /** "symbol" includes keywords and the lines `----` and `====`. "step" labels a proof step, as in `<1>2`. */
   readonly kind: "name" | "symbol" | "number" | "decimal" | "string" | "step" | "end";
-  /** Of a symbol its usual spelling; of a string its content; of a number its decimal digits. */
+  /** The canonical spelling of a symbol, the content of a string, or the decimal digits of a number. */
   readonly text: string;
-  /** As it stands in the file. */
+  /** The source text of the token. */
   readonly written: string;
   readonly place: Place;
-  /** The column by which lists of `/\` and `\/` are aligned: a tab leads to the next multiple of eight. */
+  /** The column that aligns bulleted `/\` and `\/` lists. A tab advances to the next multiple of eight. */
   readonly indent: number;
-  /** Whether it may begin an item of such a list, which `\land` and `\lor` may not. */
+  /** Whether the token may begin an item of a bulleted list. `\land` and `\lor` may not. */
   readonly isBullet: boolean;
 }
 
@@ -29,7 +29,7 @@ const SYMBOL_LENGTH_MAX = Math.max(...[...SPELLINGS.keys()].map(({ length }) => 
 const ESCAPES = new Map(Object.entries({ '"': '"', "\\": "\\", n: "\n", t: "\t", r: "\r", f: "\f" }));
 const NUMBER_SETS = new Map(Object.entries({ ℕ: "Nat", ℤ: "Int", ℝ: "Real" }));
 
-/** Returns the tokens of the module in a file. The text before and after it is not read. */
+/** Returns the tokens of the module in a file. Ignores the text before and after the module. */
 export function tokensOfModule(source: SourceText): Token[] {
   const lexer = new Lexer(source);
   const tokens: Token[] = [];

@@ -1,4 +1,4 @@
-/** Parses a module: its declarations and definitions. Of a proof it finds the end and nothing else. */
+/** Parses the declarations and definitions of a module. Skips proofs. */
 import { Cursor } from "./cursor.ts";
 import { Expressions, isOperator } from "./expressions.ts";
 import { type SourceText, type Token, tokensOf, tokensOfModule } from "./lexer.ts";
@@ -8,7 +8,7 @@ import type { Declared, Expression, InstanceSyntax, ModuleSyntax, Name, Unit } f
 export interface ParsedFile {
   readonly module: ModuleSyntax;
   readonly tokens: readonly Token[];
-  /** The modules of other files that it extends, then those that it instantiates. */
+  /** The modules in other files that this module extends, followed by the modules that it instantiates. */
   readonly imports: readonly Name[];
 }
 
@@ -25,7 +25,7 @@ export function parseExpression(source: SourceText): Expression {
 
 class Parser {
   readonly imports: Name[] = [];
-  /** The names of the modules within the module. */
+  /** The names of the submodules. */
   readonly inner = new Set<string>();
   readonly #in: Cursor;
   readonly #read: Expressions;
@@ -165,7 +165,7 @@ class Parser {
     return { kind: "unsupported", construct: "ASSUME ... PROVE as a formula", place: opening.place };
   }
 
-  /** Every list of steps ends with QED and its proof, so a proof is over when no step follows these. */
+  /** Skips a proof. Every list of steps ends with QED and its proof, so the proof ends if no step follows them. */
   #skipProof(): void {
     for (;;) {
       if (this.#in.peek().kind === "step") this.#skipTo("QED");

@@ -1,7 +1,7 @@
-/** The operator symbols of TLA+: their spellings, and their precedence as SANY has it. */
+/** The operator symbols of TLA+: their spellings, and their precedence in SANY. */
 
 export interface Precedence {
-  /** Two operators whose ranges overlap need parentheses, unless they are the same associative one. */
+  /** Operators with overlapping precedence ranges need parentheses, except for a repeated associative operator. */
   readonly low: number;
   readonly high: number;
   readonly isAssociative: boolean;
@@ -51,7 +51,7 @@ export const POSTFIX: ReadonlySet<string> = new Set(["'", "^+", "^*", "^#"]);
 
 const PUNCTUATION = String.raw`( ) [ ] ]_ { } << >> >>_ , : :: . ! @ == <- -> |-> \A \E \AA \EE`;
 
-/** Each entry is the spelling that the parser knows, and then the others. */
+/** Each entry lists the canonical spelling of a symbol, then its synonyms. */
 const SYNONYMS = String.raw`~ \lnot \neg ¬; [] □; <> ◇; /\ \land ∧; \/ \lor ∨; <=> \equiv ≡ ⇔ ⟺; => ⇒ ⟹; # /= ≠;
   <= =< \leq ≤; >= \geq ≥; \X \times ×; \cap \intersect ∩; \cup ${"\\union"} ∪; \o \circ ∘; (+) \oplus ⊕; (-) \ominus ⊖;
   (.) \odot ⊙; (/) \oslash ⊘; (\X) \otimes ⊗; \approx ≈; := ≔; \asymp ≍; \bigcirc ◯; ::= ⩴; \bullet ●; \cdot ⋅; \cong ≅;
@@ -60,7 +60,7 @@ const SYNONYMS = String.raw`~ \lnot \neg ¬; [] □; <> ◇; /\ \land ∧; \/ \l
   \sqsupset ⊐; \sqsupseteq ⊒; \star ⋆; \subset ⊂; \subseteq ⊆; \supset ⊃; \supseteq ⊇; ${"\\uplus"} ⊎; || ‖; \wr ≀; ^+ ⁺;
   == ≜; <- ← ⟵; -> → ⟶; |-> ↦ ⟼; << ⟨; >> ⟩; >>_ ⟩_; :: ∷; \A \forall ∀; \E \exists ∃; \AA ∀∀; \EE ∃∃`;
 
-/** Maps every spelling of a symbol to the one that the parser knows. */
+/** Maps every spelling of a symbol to its canonical spelling. */
 export const SPELLINGS: ReadonlyMap<string, string> = new Map(
   [...INFIX.keys(), ...PREFIX.keys(), ...POSTFIX, ...PUNCTUATION.split(" "), ...SYNONYMS.split(";")].flatMap(
     (entry) => {

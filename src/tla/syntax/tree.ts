@@ -1,4 +1,4 @@
-/** The syntax tree of a module. Names are texts here; terms/resolve.ts finds what they mean. Proofs are left out. */
+/** The syntax tree of a module, without proofs. Names are plain strings here; terms/resolve.ts resolves them. */
 import type { Place } from "../errors.ts";
 import type { Binder, Operator } from "../terms/term.ts";
 
@@ -7,7 +7,7 @@ export interface Name {
   readonly place: Place;
 }
 
-/** `x`, `Op(_, _)` or `_ + _`. */
+/** A declared name with its arity: `x`, `Op(_, _)` or `_ + _`. */
 export interface Declared extends Name {
   readonly arity: number;
 }
@@ -15,7 +15,7 @@ export interface Declared extends Name {
 /** One part of `M(a)!Op(b)`. */
 export interface Applied extends Name {
   readonly args: readonly Expression[];
-  /** The texts of arguments that stand in parentheses. */
+  /** The source text of each argument, if the arguments are written in parentheses. */
   readonly written?: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export type Expression = { readonly place: Place } & (
   | { readonly kind: "string"; readonly text: string }
   /** A name or an operator symbol with its arguments. */
   | { readonly kind: "name"; readonly parts: readonly Applied[] }
-  /** An operator that has a notation of its own. */
+  /** An operator with special syntax, such as IF or a tuple. */
   | { readonly kind: "form"; readonly operator: Operator; readonly args: readonly Expression[] }
   | {
       readonly kind: "binder";
@@ -57,7 +57,7 @@ export interface DefinitionSyntax extends Name {
   readonly kind: "definition";
   readonly isLocal: boolean;
   readonly parameters: readonly Declared[];
-  /** `f[x \in S] == e`: the body is the function, which may apply itself. */
+  /** True for `f[x \in S] == e`. The body is then the function, which may be recursive. */
   readonly isFunction: boolean;
   readonly body: Expression;
 }

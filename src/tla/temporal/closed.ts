@@ -1,4 +1,4 @@
-/** Takes apart terms that have no free names, as the formulas of a configuration are. */
+/** Decomposes closed terms, which have no free names, such as the formulas of a configuration. */
 
 import { TlaError } from "../errors.ts";
 import type { Program } from "../program.ts";
@@ -8,14 +8,14 @@ import { isOperation, type Local, literal, type Term, type TermOf, type Variable
 import { textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
 
-/** The body of a quantifier for some values of its names. */
+/** The body of a quantifier with values substituted for its bound names. */
 export interface Case {
   readonly term: Term;
-  /** `i = n1`, for each name. */
+  /** The text of each binding, such as `i = n1`. */
   readonly given: readonly string[];
 }
 
-/** Returns the cases of \A or \E; null unless its sets are constant. */
+/** Expands a \A or \E into one case for each combination of values. Returns null unless its sets are constant. */
 export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): Case[] | null {
   let rows: (readonly [Local, Value])[][] = [[]];
   for (const { locals, isTuple, set } of bounds) {

@@ -1,9 +1,9 @@
-/** Strongly connected components of parts of a graph, by Tarjan's algorithm with a stack of its own. */
+/** Finds the strongly connected components of subgraphs, by an iterative version of Tarjan's algorithm. */
 
-/** A test of an edge that leaves a node. */
+/** A predicate on an outgoing edge of `node`. */
 export type EdgeTest = (node: number, edge: number) => boolean;
 
-/** The index of a node that is outside the part, or whose component is known. */
+/** The index of a node that is outside the subgraph, or whose component is complete. */
 const DONE = 2 ** 31 - 1;
 
 export class Components {
@@ -21,10 +21,13 @@ export class Components {
     this.#nextEdge = new Int32Array(first.length);
   }
 
-  /** Yields the components that some nodes form by the edges that pass a test, each sorted. The caller may split one further. */
+  /**
+   * Yields the components of the subgraph of `nodes` and the edges that pass the test. Each component is sorted. The
+   * caller may call this again on a component while iterating.
+   */
   *of(nodes: Int32Array, passes: EdgeTest): Generator<Int32Array> {
     const { members, ends } = this.#split(nodes, passes);
-    // Components near the initial nodes were completed last.
+    // Yield in reverse, so that the components nearest to the initial nodes come first.
     for (let at = ends.length - 1; at >= 0; at--) yield members.subarray(ends[at - 1] ?? 0, ends[at]).sort();
   }
 

@@ -1,10 +1,10 @@
 /**
- * ACTION_CONSTRAINT, and the order of constraints. A step that an action constraint rejects sets a cell that is no variable of
- * the spec, and a constraint on states excludes the successor by it. So the successor is generated and checked, and its state is
- * no deadlock, as in TLC.
+ * Implements ACTION_CONSTRAINT and TLC's order of constraints. A step that an action constraint rejects sets a hidden
+ * cell, and a state constraint on that cell excludes the successor. So, as in TLC, the successor is generated and
+ * checked, and its predecessor is not a deadlock.
  *
- * TLC tries the constraints on states in their order, then those on steps, up to the first that is false. So a later one need
- * have no value there.
+ * TLC evaluates the state constraints in order, then the action constraints, and stops at the first false one. So a
+ * later constraint may have no value in that state.
  */
 import { placing } from "../../spec/call-site.ts";
 import type { PredicateDefinition } from "../../spec/model/definitions.ts";
@@ -29,7 +29,7 @@ export function completeConstraints(tla: TlaModel): void {
     placing(place, () => model.constraint(name, (state) => state.get(rejectedBy) !== at));
     return tla.stepPredicate(term);
   });
-  // A walk by hand goes on from a rejected step, so every step sets the cell.
+  // Every step sets the cell, because an interactive walk can continue after a rejected step.
   const judged = (state: State, next: State): State =>
     next.set(
       rejectedBy,
@@ -42,7 +42,7 @@ export function completeConstraints(tla: TlaModel): void {
     };
 }
 
-/** Runs a test. If it throws where an earlier constraint excludes the state, it passes. */
+/** Returns the result of `test`. If it throws in a state that an earlier constraint excludes, returns true instead. */
 function behind(earlier: readonly PredicateDefinition[], state: StateView, test: () => boolean): boolean {
   try {
     return test();

@@ -1,6 +1,6 @@
 /**
- * Decides whether every run of a graph that satisfies the specification's fairness satisfies a property. A counterexample is
- * judged once more before it is returned: by the definition of each formula, with nothing that was remembered.
+ * Decides whether every fair behaviour of a graph satisfies a property. Each counterexample is verified before it is
+ * returned, by evaluating the formulas directly and without memoized results.
  */
 
 import { UnsupportedError } from "../../spec/errors.ts";
@@ -17,11 +17,10 @@ export interface Assumed {
   readonly others: readonly Formula[];
 }
 
-/** A conjunct of a property. */
 export interface Claim {
   readonly formula: Formula;
   readonly place: Place;
-  /** Tells it from the other conjuncts, in a sentence; may be empty. */
+  /** A sentence that says which conjunct this is. Empty if the property has only one. */
   readonly message: string;
 }
 
@@ -39,7 +38,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       best = { ...lasso, message, fair: run.whyFair(fairness) };
     }
     if (best !== null) return best;
-    // Actions of Next can always be taken in turns, unless a constraint refuses their steps.
+    // A fair behaviour exists if all fair actions belong to Next and no constraint blocks a step: take them in turns.
     const hasFairRun =
       others.length === 0 &&
       fairness.every(({ enabled }) => enabled.shortcut !== undefined) &&
@@ -64,7 +63,7 @@ class Run {
   readonly #graph: StateGraph;
   readonly #loopTo: number;
   readonly #stutters: boolean;
-  /** The states before and after each step. */
+  /** For each step, the state before it and the state after it. */
   readonly #steps: [number, number][] = [];
 
   constructor(graph: StateGraph, { start, steps, loopTo }: Lasso) {

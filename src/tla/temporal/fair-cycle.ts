@@ -1,9 +1,9 @@
 /**
- * Finds a run of a graph that satisfies a formula: a way to a cycle of the product with the formula's tableau.
+ * Finds a behaviour of a graph that satisfies a formula: a lasso in the product of the graph and the formula's tableau.
  *
- * A cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every []<>p that any
- * of its cycles does. If it fails for lack of a <>[]p, the edges without p are taken away, and the components of the rest are
- * looked at. Where that <>[]p is one of several alternatives, the others are tried as well.
+ * Every cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every
+ * []<>p that any of its cycles does. If that cycle violates a required <>[]p, the edges without p are removed and the
+ * remaining components are searched. If the <>[]p is one of several disjuncts, the other disjuncts are tried too.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -16,20 +16,22 @@ import { isPromise, Tableau } from "./tableau.ts";
 
 export type Lasso = Pick<GraphLasso, "start" | "steps" | "loopTo">;
 
-/** Returns a run with a shortest way to its cycle, without stuttering steps; null if no run satisfies the formula. */
+/** Returns a lasso that satisfies the formula, with a shortest prefix and no stuttering steps, or null. */
 export function runSatisfying(formula: Formula, graph: StateGraph, labelling: Labelling): Lasso | null {
   return new CycleSearch(formula, graph, labelling).find();
 }
 
-/** A part of the product: nodes in ascending order, and the edges among them that pass a test. */
+/** A subgraph of the product: `nodes`, in ascending order, and the edges between them that pass the test. */
 interface Region {
   readonly nodes: Int32Array;
   readonly passes: EdgeTest;
 }
 
 /**
- * What a condition needs of a component: null if no cycle of it will do. Otherwise `visits` are the []<>p that a cycle must
- * satisfy, `forced` the <>[]p that are false and needed, and `choice` a false one that may help, or null if the condition holds.
+ * The requirements of an acceptance condition on a component, or null if no cycle in the component can satisfy it.
+ * - `visits`: the formulas []<>p that the cycle must satisfy
+ * - `forced`: the formulas <>[]p that are required but false on the whole component
+ * - `choice`: a false <>[]p that may satisfy the condition on a smaller component; null if the condition already holds
  */
 type Need = {
   readonly visits: readonly Formula[];
@@ -45,12 +47,12 @@ class CycleSearch {
   readonly #tableau: Tableau;
   readonly #product: Product;
   readonly #components: Components;
-  /** By state of the tableau. A run never loses a condition, so all nodes of a component have the same one. */
+  /** Indexed by tableau state. A behaviour never drops a condition, so all nodes of a component have the same ones. */
   readonly #acceptanceConditions: readonly {
     readonly condition: Formula;
     readonly promises: readonly EdgeTest[];
   }[];
-  /** By node: equal to `#stamp` within the component at hand. */
+  /** Indexed by node. Equals `#stamp` for the nodes of the current component. */
   readonly #marks: Int32Array;
   #stamp = 0;
   #best: (Region & { readonly goals: readonly EdgeTest[] }) | null = null;
@@ -88,7 +90,7 @@ class CycleSearch {
     return { start: state[node], steps: before.concat(loop.filter(isChange)), loopTo: before.length };
   }
 
-  /** `givenUp`: formulas <>[]p whose cycles have been looked at. */
+  /** Checks each component of a region. `givenUp` lists the formulas <>[]p whose cycles were already searched. */
   #split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
     for (const component of this.#components.of(nodes, passes))
       this.#judge({ nodes: component, passes }, givenUp);
@@ -138,7 +140,7 @@ class CycleSearch {
     };
   }
 
-  /** Returns the test for the p of []<>p or <>[]p. */
+  /** Returns an edge test for the p of []<>p or <>[]p. */
   #testOf(limit: Formula): EdgeTest {
     const { state, step } = this.#product;
     const truth = this.#labelling.of(coreOf(limit));
@@ -150,7 +152,7 @@ class CycleSearch {
     for (const node of nodes) this.#marks[node] = this.#stamp;
   }
 
-  /** Whether an edge of the marked region passes a test. */
+  /** Whether some edge of the marked region passes `test`. */
   #has({ nodes, passes }: Region, test: EdgeTest): boolean {
     const { first, to } = this.#product;
     for (const node of nodes)
@@ -159,7 +161,7 @@ class CycleSearch {
     return false;
   }
 
-  /** Returns the edges of a cycle from the first node: again and again to the nearest goal that is left, then back. */
+  /** Returns the edges of a cycle through the first node, built by repeatedly going to the nearest unmet goal. */
   #loop({ nodes, passes }: Region, goals: readonly EdgeTest[]): number[] {
     const { to } = this.#product;
     this.#mark(nodes);

@@ -1,19 +1,19 @@
 /**
- * Temporal formulas, with negations on the atoms alone. A formula is true or false of a sequence of steps; an atom speaks of
- * the first step, or of the state before it. Every atom about a step has the form <<A>>_v, so stuttering makes it false.
+ * Temporal formulas in negation normal form. A formula is evaluated on a sequence of steps. An atom refers to the first
+ * step or to the state before it. Every step atom has the form <<A>>_v, so it is false of a stuttering step.
  */
 import type { StateGraph, StepTest } from "../../spec/model/front-end.ts";
 
 export interface Atom {
   readonly isStep: boolean;
   readonly test: StepTest;
-  /** Set for <<A>>_v and ENABLED <<A>>_v if A consists of actions of Next: the steps of the graph then have the answer. */
+  /** Set for <<A>>_v and ENABLED <<A>>_v if A consists of actions of Next. The graph's edges then decide the atom. */
   readonly shortcut?: Shortcut;
 }
 
 export interface Shortcut {
   readonly isOfAction: (instance: StateGraph["instances"][number]) => boolean;
-  /** The locations of v if it is a tuple of variables; else the atom that says that it changes. */
+  /** The slots of v if v is a tuple of variables; otherwise an atom that is true if v changes. */
   readonly changes: readonly number[] | Atom;
 }
 
@@ -81,12 +81,12 @@ export function fair({ strength, enabled, taken }: Fairness): Formula {
     : or([always(eventually(holds(taken))), eventually(always(disabled))]);
 }
 
-/** Whether the first step decides a formula. */
+/** Whether a formula has no temporal operators, so that the first step decides it. */
 export function isNow(formula: Formula): boolean {
   return "of" in formula ? formula.of.every(isNow) : formula.op === "atom";
 }
 
-/** Whether the set of steps that a run takes infinitely often decides a formula: it is made of []<>p and <>[]p. */
+/** Whether a formula is built from []<>p and <>[]p, so that only the steps that occur infinitely often matter. */
 export function isLimit(formula: Formula): boolean {
   if ("of" in formula) return formula.of.every(isLimit);
   return (
@@ -99,7 +99,7 @@ export function coreOf(formula: Formula): Formula {
   return "body" in formula ? coreOf(formula.body) : formula;
 }
 
-/** Evaluates a formula by its definition, at each position of a run that returns from its last position to `loopTo`. */
+/** Returns the truth of a formula at each position of a lasso, whose last position is followed by `loopTo`. */
 export function truthAlong(
   formula: Formula,
   length: number,
@@ -113,7 +113,7 @@ export function truthAlong(
   }
   const body = truthAlong(formula.body, length, loopTo, isTrue);
   const sought = formula.op === "eventually";
-  // The last position at which the body may have the value that is sought.
+  // Scan backwards, lazily, for the last position at which the body has the value `sought`.
   let last = length - 1;
   let isFound = false;
   return (at) => {

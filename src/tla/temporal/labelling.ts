@@ -1,20 +1,20 @@
 /**
- * The values of atoms on the states and steps of a graph. An atom is evaluated when it is first asked for, and its answer is
- * remembered under the parts that it read.
+ * Labels the states and steps of a graph with the values of atoms. An atom is evaluated on first use, and its result is
+ * memoized under the values of the parts that it read.
  */
 import type { StateGraph } from "../../spec/model/front-end.ts";
 import type { Atom, Formula, Shortcut } from "./formula.ts";
 
-/** Whether something is true of a step, which begins in that state. */
+/** A predicate on a step and the state in which the step begins. */
 export type Truth = (state: number, step: number) => boolean;
 
-/** A decision tree. `read` is twice a location, plus 1 for the state after the step. */
+/** A decision tree. `read` is 2 * slot for the state before the step, and 2 * slot + 1 for the state after it. */
 type Tree = boolean | { readonly read: number; readonly next: Map<number, Tree> };
 
-/** Nodes of all decision trees together. */
+/** Limits the total number of nodes in all decision trees. */
 const NODES_MAX = 400_000;
 
-/** How often a shortcut is compared with its atom's definition, for each of the two answers. */
+/** How many true and how many false results of a shortcut are cross-checked against the atom's definition. */
 const COMPARED = 4;
 
 export class Labelling {
@@ -26,7 +26,7 @@ export class Labelling {
     this.#graph = graph;
   }
 
-  /** Takes a formula without temporal operators. */
+  /** Returns the predicate for an atom, or for a formula without temporal operators. */
   of(asked: Formula | Atom): Truth {
     let truth = this.#known.get(asked);
     if (truth === undefined) {
@@ -66,7 +66,7 @@ export class Labelling {
     };
   }
 
-  /** A step of another action is a step of A, too, if A can make the same state. */
+  /** Evaluates an atom from the graph's edges. Any step counts as an A step if A can produce the same successor. */
   #bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
     const { first, made, by, instances, partAt, ask } = this.#graph;
     const isOwn = instances.map(isOfAction);

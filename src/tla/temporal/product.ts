@@ -1,6 +1,7 @@
 /**
- * The product of a state graph and a tableau. A node is a state of each; an edge is a step and a move whose guard the step
- * satisfies. Nodes are numbered by their distance from the initial ones, in which stuttering does not count.
+ * The product of a state graph and a tableau. A node pairs a graph state with a tableau state. An edge pairs a step
+ * with a move whose guard the step satisfies. Nodes are numbered by their distance from the initial nodes, not counting
+ * stuttering steps.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -9,15 +10,15 @@ import type { Labelling, Truth } from "./labelling.ts";
 import type { Tableau } from "./tableau.ts";
 
 export interface Product {
-  /** By node: its state of the graph, and of the tableau. */
+  /** Indexed by node: its graph state (`state`) and its tableau state (`acceptanceConditions`). */
   readonly state: Int32Array;
   readonly acceptanceConditions: Int32Array;
-  /** By node: the node and the step by which it was first reached; -1 for an initial one. */
+  /** Indexed by node: the node and the step by which it was first reached; -1 for an initial node. */
   readonly parent: Int32Array;
   readonly reachedBy: Int32Array;
-  /** The edges of node n are those from `first[n]` to before `first[n + 1]`. A node that no accepted run returns to has none. */
+  /** Node n has the edges `first[n]` to `first[n + 1] - 1`. A node with a transient tableau state has none. */
   readonly first: Int32Array;
-  /** By edge. */
+  /** Indexed by edge: its target node, graph step and tableau move. */
   readonly to: Int32Array;
   readonly step: Int32Array;
   readonly move: Int32Array;
@@ -31,7 +32,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labell
     new IntList(),
   ];
   const [first, targets, steps, moves] = [new IntList(), new IntList(), new IntList(), new IntList()];
-  /** By state of the tableau and of the graph: the node plus 1. */
+  /** The node number plus 1, indexed by tableau state and then by graph state. 0 means that there is no node yet. */
   const numbers: Int32Array[] = [];
   const guards: Truth[] = [];
   const isPassing: boolean[] = [];

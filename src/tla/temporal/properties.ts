@@ -1,6 +1,6 @@
 /**
- * Declares the formulas under PROPERTY. As in TLC, the conjuncts that speak of initial states, of all states ([]P) and of all
- * steps ([][A]_v) are checked during the search, without regard to fairness. The others are decided afterwards.
+ * Declares the formulas under PROPERTY. As in TLC, the conjuncts about initial states, all states ([]P) and all steps
+ * ([][A]_v) are checked during the search, ignoring fairness. The other conjuncts are checked after the search.
  */
 import { placing } from "../../spec/call-site.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
@@ -21,10 +21,10 @@ import { safetyOf, safetyTest, stepTest } from "./safety.ts";
 import { hasEventually, Implications } from "./trivial.ts";
 import { unchangedFirst } from "./unchanged-first.ts";
 
-/** The name of a property while it is declared: a model refuses a name that it has. */
+/** A temporary name for each part of a property, because a Model refuses duplicate names. */
 const UNNAMED = "#part";
 
-/** Returns warnings for the properties that hold whatever the actions do. */
+/** Declares all properties. Returns a warning for each property that holds regardless of the actions. */
 export function declareProperties(tla: TlaModel): Remark[] {
   const { program, model } = tla;
   const declaring = new Declaring(tla);
@@ -70,7 +70,7 @@ class Declaring {
       const test = stepTest(tla, safetyTest(property.term, "steps", unchangedFirst)!, steps);
       this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, test));
     }
-    // A formula whose constant condition is false, or whose set is empty, is listed all the same.
+    // List the property even if it checks nothing, because of a false constant condition or an empty set.
     if (others.length === 0 && (initial ?? states ?? steps) === null) this.#add(property, {});
     if (others.length === 0) return;
     const claims = others.map(({ term, given }) => ({
@@ -105,7 +105,7 @@ class Declaring {
       });
   }
 
-  /** The warning waits for a counterexample that stutters, because some properties hold without fairness. */
+  /** Wraps `decide` to warn of missing fairness only if a counterexample stutters, as some properties need none. */
   #warningOfStuttering({ name, place }: Named, decide: Decide): Decide {
     const { slips, program } = this.#tla;
     const cause =
@@ -121,7 +121,7 @@ class Declaring {
     };
   }
 
-  /** Declares a formula that is decided when the search is over; see OfRun. */
+  /** Declares a formula that is checked after the search; see OfRun. */
   declareLast(property: Named, role: "postcondition" | "possible"): void {
     const refusal = refusalOf(property.term);
     if (refusal === null) this.#add(property, { kind: "temporal", role });
@@ -156,7 +156,7 @@ class Declaring {
   }
 }
 
-/** Such a formula would draw anew, and so fail to recognize the steps that the search took. */
+/** Refuses a random formula. It would draw new values, and so would not recognize the steps that the search took. */
 function expectNoDraw(term: Term): void {
   if (!factsOf(term).draws) return;
   const { definition, place } = drawsIn([term])[0];

@@ -1,4 +1,4 @@
-/** Turns terms into temporal formulas. Throws a TlaError, with construct and place, for one that cannot be decided. */
+/** Turns terms into temporal formulas. Throws a TlaError with the construct and place if a term is unsupported. */
 import { TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
@@ -36,7 +36,7 @@ export class FormulaReader {
     this.#tla = tla;
   }
 
-  /** Returns the conjuncts of a formula, also those under \A and under a constant condition. */
+  /** Returns the conjuncts of a formula, expanding \A and resolving constant conditions. */
   conjunctsOf(whole: Term, given: readonly string[] = []): Case[] {
     if (levelOf(whole) !== LEVEL.temporal) return [{ term: whole, given }];
     const term = this.#chosen(whole);
@@ -46,7 +46,7 @@ export class FormulaReader {
     return this.#casesOf(term).flatMap((one) => this.conjunctsOf(one.term, [...given, ...one.given]));
   }
 
-  /** Unfolds a term, and takes the branch that a constant condition chooses. */
+  /** Unfolds a term. For an IF or `=>` with a constant condition, returns the selected branch. */
   #chosen(whole: Term): Term {
     const term = unfolded(whole);
     if (!isOperation(term, "if") && !isOperation(term, "=>")) return term;
@@ -144,7 +144,7 @@ export class FormulaReader {
     return { isStep: false, test };
   }
 
-  /** Returns a number that is equal only for atoms that mean the same. */
+  /** Returns a number for an atom. Atoms with the same number are equivalent. */
   numberOf({ test }: Atom): number {
     return this.#numbers.of(this.#meanings.get(test)!);
   }

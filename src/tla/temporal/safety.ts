@@ -1,4 +1,4 @@
-/** Finds the conjuncts of a property that the search can check: those of initial states, of all states, and of all steps. */
+/** Finds the conjuncts of a property that the search itself can check: P, []P and [][A]_v. */
 
 import type { StepTest } from "../../spec/model/front-end.ts";
 import { NoValue } from "../errors.ts";
@@ -9,7 +9,7 @@ import { isOperation, literal, type Term } from "../terms/term.ts";
 
 export type SafetyKind = "initial" | "states" | "steps";
 
-/** Returns what P, []P or [][A]_v asks of a state or a step; null for other formulas. */
+/** Returns the state or step predicate of P, []P or [][A]_v. Returns null for other formulas. */
 export function safetyOf(term: Term): { readonly kind: SafetyKind; readonly test: Term } | null {
   if (levelOf(term) <= LEVEL.state) return { kind: "initial", test: term };
   if (!isOperation(term, "[]")) return null;
@@ -19,8 +19,9 @@ export function safetyOf(term: Term): { readonly kind: SafetyKind; readonly test
 }
 
 /**
- * Returns one test for all conjuncts of a kind, or null. It descends as FormulaReader.conjunctsOf does, but keeps the
- * quantifiers: under symmetry no test may name a member of their sets.
+ * Returns one predicate for all conjuncts of a kind, or null if there are none. It descends like
+ * FormulaReader.conjunctsOf, but keeps the quantifiers, because under symmetry a predicate must not name a member of
+ * their sets.
  */
 export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term) => test): Term | null {
   const term = levelOf(whole) === LEVEL.temporal ? unfolded(whole) : whole;
@@ -42,8 +43,8 @@ export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term)
 }
 
 /**
- * Compiles a test of steps in two equivalent forms. Where the quick one has no value, the one in TLC's order decides: the
- * values of a subscript before and after a step may not be comparable.
+ * Compiles a step predicate from two equivalent forms. If `quick` has no value, evaluates `written`, which is in TLC's
+ * order. This can happen when the values of the subscript before and after a step are incomparable.
  */
 export function stepTest(tla: TlaModel, quick: Term, written: Term): StepTest {
   const first = tla.stepPredicate(quick);

@@ -1,7 +1,7 @@
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Variable } from "../terms/term.ts";
 
-/** Returns the locations that hold some variables; null if they hold others as well. */
+/** Returns the slots that hold `variables`, or null if those slots also hold other variables. */
 export function slotsOf(tla: TlaModel, variables: readonly Variable[]): number[] | null {
   const kinds = new Set(variables.flatMap((variable) => tla.kindsOf(variable)));
   const others = tla.program.variables.filter((variable) => !variables.includes(variable));

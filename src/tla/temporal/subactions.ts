@@ -11,7 +11,7 @@ import { TermNumbers } from "./term-numbers.ts";
 export class Subactions {
   readonly #tla: TlaModel;
   readonly #numbers = new TermNumbers();
-  /** By the number of its term: an action with values for its parameters. */
+  /** Maps the number of a term to the key of the action instance that has this term. */
   readonly #steps = new Map<number, string>();
 
   constructor(tla: TlaModel) {
@@ -23,7 +23,7 @@ export class Subactions {
       }
   }
 
-  /** Returns the test for the instances whose steps together are those of an action; null if it has others. */
+  /** Returns a predicate for the instances of Next that make up `action`, or null if `action` has other steps. */
   instancesOf(action: Term): Shortcut["isOfAction"] | null {
     const keys = new Set<string>();
     if (!this.#collect(action, keys)) return null;

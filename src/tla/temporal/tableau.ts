@@ -1,26 +1,26 @@
 /**
- * The tableau of a formula: an automaton whose states are the formulas that the rest of a run must satisfy. It is built as far
- * as it is used. Formulas made of []<> and <>[], as fairness is, are not taken apart: they stay among the duties, and
- * fair-cycle.ts asks them of cycles. So the automaton does not grow with the number of fair actions.
+ * The tableau of a formula: an automaton whose states are the formulas that the rest of a behaviour must satisfy. It is
+ * built on demand. Formulas made of []<> and <>[], such as fairness, are not decomposed. They remain acceptance
+ * conditions, which fair-cycle.ts checks on cycles. So the automaton does not grow with the number of fair actions.
  */
 import { and, type Formula, isLimit, isNow } from "./formula.ts";
 
-/** Moves of a whole tableau. */
+/** Limits the total number of moves in a tableau. */
 const MOVES_MAX = 100_000;
 
 export class TooLarge extends Error {}
 
 export interface Move {
-  /** Must be true of the step. */
+  /** The move is allowed only on steps that satisfy this formula. */
   readonly guard: Formula;
-  /** Whether the guard speaks only of the state before the step. */
+  /** Whether the guard depends only on the state before the step. */
   readonly isOfState: boolean;
   readonly to: number;
-  /** Formulas <>F of which the move leaves F for later. No run may do so for ever. */
+  /** The obligations <>F that this move defers. An accepted behaviour must not defer one forever. */
   readonly postponed: readonly Formula[];
 }
 
-/** A way to satisfy some formulas, as far as they have been taken apart. */
+/** One branch in the expansion of a tableau state: a partly decomposed choice of how to satisfy its formulas. */
 interface Way {
   readonly open: Formula[];
   readonly seen: Set<Formula>;
@@ -28,7 +28,7 @@ interface Way {
   readonly next: Formula[];
 }
 
-/** Whether a duty is a <>F that the moves must fulfil. */
+/** Whether a condition is an obligation <>F, which the moves must eventually fulfil. */
 export function isPromise(condition: Formula): boolean {
   return condition.op === "eventually" && !isLimit(condition);
 }
@@ -38,14 +38,14 @@ function isOfState(formula: Formula): boolean {
 }
 
 export class Tableau {
-  /** By state; the first is the initial one. */
+  /** The formulas of each tableau state. State 0 is the initial state. */
   readonly acceptanceConditions: (readonly Formula[])[] = [];
   readonly moves: Move[] = [];
   readonly #movesFrom: (readonly number[] | undefined)[] = [];
   readonly #states = new Map<string, number>();
   readonly #numbers = new Map<Formula, number>();
 
-  /** The formulas under a [], which can become duties again and again. */
+  /** The subformulas under a [], which can be required repeatedly. */
   readonly #recurring = new Set<Formula>();
 
   constructor(formula: Formula) {
@@ -58,14 +58,14 @@ export class Tableau {
     this.#stateOf(formula.op === "and" ? formula.of : [formula]);
   }
 
-  /** Whether every accepted run leaves a state for good: it has a <>F to fulfil that does not come back. */
+  /** Whether a state is transient: it has an obligation that cannot recur, so accepted behaviours leave it forever. */
   isPassing(state: number): boolean {
     return this.acceptanceConditions[state].some(
       (condition) => isPromise(condition) && !this.#recurring.has(condition),
     );
   }
 
-  /** Returns positions in `moves`. Throws TooLarge. */
+  /** Returns the indexes in `moves` of a state's outgoing moves. Throws TooLarge at MOVES_MAX moves. */
   movesFrom(state: number): readonly number[] {
     this.#movesFrom[state] ??= this.#expand(this.acceptanceConditions[state]);
     return this.#movesFrom[state];

@@ -1,11 +1,11 @@
-/** Numbers terms so that copies of a term, as substitution makes them, have one number. Terms with one number mean the same. */
+/** Numbers terms so that copies made by substitution share a number. Terms with equal numbers are equivalent. */
 import { childrenOf, type Definition, type Local, localsOf, type Term } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 
 export class TermNumbers {
   readonly #numbers = new Map<unknown, number>();
   readonly #known = new Map<Term | Definition, number>();
-  /** A bound name is known by its text and the place that binds it. */
+  /** Identifies a bound name by its text and the place of its binder. */
   readonly #names = new Map<Local, string>();
 
   of(term: Term): number {
@@ -59,7 +59,7 @@ export class TermNumbers {
     }
   }
 
-  /** A recursive operator is equal to itself alone. */
+  /** Numbers a definition by its body. A recursive operator is equal only to itself. */
   #ofDefinition(definition: Definition): number {
     if (!this.#known.has(definition)) {
       this.#known.set(definition, this.#numberOf(definition));

@@ -1,13 +1,10 @@
-/**
- * Recognizes, by their form, temporal formulas that are true of every run or that follow from others. The rules are sound and
- * incomplete, and serve only for warnings.
- */
+/** Recognizes tautologies and implications by syntax. The rules are sound but incomplete, and only cause warnings. */
 import { type Atom, type Formula, not } from "./formula.ts";
 
 export class Implications {
   readonly #keyOf: (atom: Atom) => unknown;
 
-  /** `keyOf` returns equal keys for atoms that mean the same. */
+  /** `keyOf` must return equal keys only for equivalent atoms. */
   constructor(keyOf: (atom: Atom) => unknown) {
     this.#keyOf = keyOf;
   }
@@ -36,7 +33,7 @@ export class Implications {
   }
 }
 
-/** Whether a formula demands that something happens. */
+/** Whether a formula contains <>. */
 export function hasEventually(formula: Formula): boolean {
   if ("of" in formula) return formula.of.some(hasEventually);
   return formula.op === "eventually" || (formula.op === "always" && hasEventually(formula.body));

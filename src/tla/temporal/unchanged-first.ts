@@ -1,16 +1,17 @@
 /**
- * Rewrites the test of a step so that it reads less. The search knows which variables a step changes, so UNCHANGED of a variable is
- * the cheapest test there is. Asked first, it rules out most disjuncts of a refined action before their guards read anything.
+ * Rewrites a step predicate so that it reads fewer parts. The search knows which variables a step changes, so UNCHANGED
+ * of a variable is the cheapest test. Tested first, it rules out most disjuncts of a refined action before their guards
+ * read anything.
  */
 import { opened } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, operation, type Term, termsIn } from "../terms/term.ts";
 
-/** So many subterms of one formula are rewritten. Expanded, its definitions may have exponentially many. */
+/** The most subterms rewritten in one formula. Expanding its definitions can give exponentially many. */
 const VISITS_MAX = 1000;
 
-/** Returns a formula that is equivalent to `[A]_v`. One with an Assert stays as it is: TLC reports each that it meets. */
+/** Returns a formula equivalent to `[A]_v`. Skips a formula with an Assert, as TLC reports each Assert it reaches. */
 export function unchangedFirst(step: Term): Term {
   if (termsIn(step).some((one) => one.kind === "native" && one.native.name === "Assert")) return step;
   let visits = 0;
@@ -37,7 +38,7 @@ function unchanged(term: Term): Term {
   return operation("UNCHANGED", [term], term.place);
 }
 
-/** UNCHANGED of a tuple is a conjunct for each item. */
+/** Returns the conjuncts of a term. UNCHANGED of a tuple gives one conjunct for each item. */
 function conjunctsOf(term: Term): Term[] {
   if (isOperation(term, "and")) return term.args.flatMap(conjunctsOf);
   const kept = isOperation(term, "UNCHANGED") ? unfolded(term.args[0]) : null;
@@ -50,7 +51,7 @@ function keepsVariable(term: Term): boolean {
   return isOperation(term, "UNCHANGED") && unfolded(term.args[0]).kind === "variable";
 }
 
-/** An expression keeps its value if its variables keep theirs. */
+/** Rewrites `UNCHANGED e` to first test the variables of e. If they are unchanged, so is e. */
 function byVariables(kept: Term): Term {
   const uses = new Map(
     termsIn(kept).flatMap((one) => (one.kind === "variable" ? [[one.variable, one]] : [])),

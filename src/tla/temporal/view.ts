@@ -1,6 +1,6 @@
 /**
- * VIEW. TLC goes on from the first state that it finds with a view, and drops the others. That loses nothing if the view only
- * leaves out variables on which nothing else depends. This file looks whether the text of the spec shows that.
+ * VIEW. TLC continues from the first state that it finds for each view, and drops the others. That loses nothing if the
+ * view only hides variables on which nothing else depends. This file checks that condition on the spec's text.
  */
 import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
@@ -12,18 +12,18 @@ import { textOf } from "../values/text.ts";
 import { variablesOf } from "./closed.ts";
 import { slotsOf } from "./slots.ts";
 
-/** Returns the variables that the view leaves out, if it is a tuple of the others; else null. */
+/** Returns the variables that the view hides, or null unless there is a view and it is a tuple of variables. */
 export function hiddenVariables({ view, variables }: Program): Variable[] | null {
   const shown = view && variablesOf(view.term);
   return shown && variables.filter((variable) => !shown.includes(variable));
 }
 
-/** Returns null if there is no view, or if it has all variables. */
+/** Returns the spec's view. Returns null if there is none, or if it cannot change which states are distinct. */
 export function viewOf(tla: TlaModel): View | null {
   const { view } = tla.program;
   const hidden = hiddenVariables(tla.program);
   if (view === null || hidden?.length === 0) return null;
-  // A tuple with every variable hides nothing, but it may distinguish more states, as by TLCGet("level").
+  // A tuple with every variable hides nothing, but an item such as TLCGet("level") may distinguish more states.
   const shown = itemsOf(view.term).flatMap((item) => variablesOf(item) ?? []);
   const showsAll = tla.program.variables.every((variable) => shown.includes(variable));
   if (showsAll && !factsOf(view.term).hasEffect) return null;
@@ -71,7 +71,7 @@ function mentioned(term: Term, hidden: readonly Variable[]): Variable[] {
   );
 }
 
-/** Returns the hidden variables to which an action may give values. Adds to `reads` those that it uses for anything else. */
+/** Returns the hidden variables that an action may assign. Adds every other use of a hidden variable to `reads`. */
 function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]): Variable[] {
   const read = (term: Term): Variable[] => {
     reads.push(...mentioned(term, hidden));
@@ -87,7 +87,7 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
   switch (operator) {
     case "and": {
       const assigned = args.flatMap((one) => [...new Set(within(one))]);
-      // A second equation for a variable is a condition.
+      // A second equation for a variable is a test, so it reads the variable.
       reads.push(...assigned.filter((variable, at) => assigned.indexOf(variable) !== at));
       return assigned;
     }
@@ -105,7 +105,7 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
       const asserts = termsIn(args[1]).some(
         (one) => one.kind === "native" && one.native.name.startsWith("Assert"),
       );
-      // A set may be empty.
+      // The right side can disable the action if it is an empty set, or stop the check if it has an Assert.
       if (operator === "\\in" || asserts) read(args[1]);
       return [target];
     }

@@ -1,6 +1,4 @@
-/**
- * The uses of TLCGet, TLCSet and IOEnv. They are known by their form; every other use of these operators stays refused.
- */
+/** Translates the supported uses of TLCGet, TLCSet and IOEnv, which it recognizes by syntax. Other uses are refused. */
 import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
 import { EXIT, GET_REGISTER, GETTERS, SET_REGISTER } from "../run/operators.ts";
@@ -8,39 +6,39 @@ import type { Names } from "../values/names.ts";
 import { EMPTY_TUPLE, isString, mappingOf } from "../values/value.ts";
 import { isOperation, lambda, literal, operation, type Term } from "./term.ts";
 
-/** The environment variables that a specification names; undefined for one that is not set. */
+/** The environment variables that a specification names. The value is undefined if the variable is not set. */
 export type Environment = ReadonlyMap<string, string | undefined>;
 
 const ARITIES = { IOEnv: 0, TLCGet: 1, TLCSet: 2 } as const;
 
 export class Answers {
-  /** The first place of an answer that is true only of a breadth-first search. */
+  /** Where the spec first asks for the search mode. The answer, "bfs", is correct only in a breadth-first search. */
   modeAskedAt: Place | null = null;
   readonly #names: Names;
   readonly #environment: Environment;
   readonly #replaced: readonly string[];
 
-  /** `replaced`: the names to which the configuration gives another meaning. */
+  /** `replaced` lists the names that the configuration overrides. */
   constructor(names: Names, environment: Environment, replaced: readonly string[]) {
     this.#names = names;
     this.#environment = environment;
     this.#replaced = replaced.map((name) => name.split("!").at(-1)!);
   }
 
-  /** Returns the answer to a term, or the term itself. */
+  /** Returns the translation of a supported use. Returns any other term unchanged. */
   to(term: Term): Term {
     return this.#setting(term) ?? this.#ofRun(term) ?? this.#variable(term) ?? term;
   }
 
   #setting(term: Term): Term | null {
     const { place } = term;
-    // Specifications assume this one before they use \cdot.
+    // Specifications ASSUME that this TLC option is on before they use \cdot.
     if (stringIn(this.#argsOf(term, "TLCGet")?.[0]) === "-Dtlc2.tool.impl.Tool.cdot")
       return literal(this.#names.string("true"), place);
     if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0], "TLCGet")?.[0]) !== "config")
       return null;
     const field = stringIn(term.args[1]);
-    // Any number of our workers find what one finds, a shortest trace included.
+    // Report one worker: any number of our workers give the same result as one, including a shortest trace.
     if (field === "worker") return literal(1, place);
     if (field !== "mode") return null;
     this.modeAskedAt ??= place;
@@ -53,7 +51,8 @@ export class Answers {
     if (key === undefined) return null;
     const name = stringIn(key);
     const isRegister = name === null || name.startsWith("s:");
-    // A definition whose body is a native term would be taken for a library's, which hands on its own parameters.
+    // The IF hides the native term. A definition with a native body would be mistaken for a library operator, which
+    // passes its own parameters through.
     const call = (native: Native, ...args: Term[]): Term =>
       operation(
         "if",
@@ -62,7 +61,7 @@ export class Answers {
       );
     if (value === undefined)
       return isRegister ? call(GET_REGISTER, key) : GETTERS.has(name) ? call(GETTERS.get(name)!) : null;
-    // Properties of Java only tune the output of TLC.
+    // These Java properties only affect TLC's output.
     if (name?.startsWith("-Dtlc2.output.")) return literal(true, place);
     if (!isRegister && name !== "exit") return null;
     return call(
@@ -84,7 +83,7 @@ export class Answers {
     return part && { ...term, args: [a, operation("DOMAIN", [part], b.place)] };
   }
 
-  /** Returns IOEnv restricted to one name. */
+  /** Returns IOEnv restricted to the name `key`. Returns null if `whole` is not IOEnv or the name is unknown. */
   #partOfEnvironment(whole: Term, key: Term): Term | null {
     const name = stringIn(key);
     if (this.#argsOf(whole, "IOEnv") === null || name === null || !this.#environment.has(name)) return null;
@@ -94,11 +93,11 @@ export class Answers {
     return literal(part, whole.place);
   }
 
-  /** Returns the arguments of a call of a module's refused operator, or null for any other term. */
+  /** Returns the arguments if `term` calls the unsupported library operator `name`; else null. */
   #argsOf(term: Term, name: keyof typeof ARITIES): readonly Term[] | null {
     if (term.kind !== "call" || this.#replaced.includes(name)) return null;
     const { body } = term.definition;
-    // A constant that has no value yet is refused without a remedy.
+    // A constant that has no value yet is also "unsupported", but its remedy is empty.
     const isRefused = body.kind === "unsupported" && body.construct === name && body.remedy !== "";
     return isRefused ? term.args.slice(term.args.length - ARITIES[name]) : null;
   }

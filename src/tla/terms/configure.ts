@@ -1,4 +1,4 @@
-/** Puts the constants and replacements of a configuration into the definitions of the modules. */
+/** Applies the constant values and replacements of a configuration to the definitions of the modules. */
 
 import { type Place, TlaError } from "../errors.ts";
 import { LIBRARY } from "../library/index.ts";
@@ -25,7 +25,7 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
     const scope = module === null || isAtSource ? modules.root : modules.scopes.get(module.name);
     if (scope === undefined)
       throw misconfigured(module!.place, `the specification has no module ${module!.name}`);
-    // TLC takes a value for a name that does not exist, and published models have such lines.
+    // TLC ignores a value for an unknown name, and published models contain such lines.
     if (value !== null && !isAtSource && scope.find(name.split("!")[0]) === undefined) continue;
     const { definition, origin } = definitionNamed(scope, constant);
     const arity = definition.parameters.length;
@@ -66,7 +66,10 @@ function withAliases(modules: Modules, one: Definition): Definition[] {
   return [one, ...(modules.aliases.get(one) ?? []).flatMap((alias) => withAliases(modules, alias))];
 }
 
-/** A definition that an INSTANCE provides is replaced in its own module, and any other as by `name <- replacement`. */
+/**
+ * Returns the definitions that `name <- [_] replacement` replaces. A definition that comes from an INSTANCE is replaced
+ * in its own module. Any other definition is replaced as by `name <- replacement`.
+ */
 function replacedAtSource(modules: Modules, definition: Definition, isOfInstance: boolean): Definition[] {
   const [original] = [...modules.aliases].find(([, aliases]) => aliases.includes(definition)) ?? [];
   if (original !== undefined) return replacedAtSource(modules, original, true);
@@ -74,7 +77,7 @@ function replacedAtSource(modules: Modules, definition: Definition, isOfInstance
   return isOfInstance ? copies.flatMap((one) => withAliases(modules, one)) : copies;
 }
 
-/** Whether a definition is built in, or stands in a file that takes the place of a built-in module. */
+/** Whether a definition is built in, or comes from a file that replaces a built-in module. */
 function isOfLibrary({ builtIn, files }: Modules, definition: Definition, origin: object): boolean {
   return (
     builtIn.has(definition) ||
@@ -113,7 +116,7 @@ function replacing(
   all: readonly ConfigConstant[],
 ): BodyOf {
   const { name, place } = constant.replacement!;
-  // As in TLC, these also replace an operator, whose arguments are then ignored.
+  // As in TLC, a built-in constant may also replace an operator. The arguments are then ignored.
   if (BUILT_IN_CONSTANTS.includes(name)) {
     const term = modules.term({ kind: "name", parts: [{ name, place, args: [] }], place });
     return () => term;

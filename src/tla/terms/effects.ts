@@ -6,7 +6,7 @@ import { childrenOf, type Term, termsIn } from "./term.ts";
 
 export type Use = OfRun["order"];
 
-/** Returns the first use of an operator with one of these effects. `isRepeated`: not within a constant, which is computed once. */
+/** Returns the first use of an operator with one of `effects`, or null. `isRepeated` skips constants, computed once. */
 export function useOf(
   formulas: readonly (Term | { readonly term: Term } | null)[],
   effects: readonly Effect[],

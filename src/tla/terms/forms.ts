@@ -1,4 +1,4 @@
-/** Recognizes and takes apart some forms of terms. */
+/** Recognizes and decomposes common forms of terms. */
 import { compare } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
 import { factsOf } from "./level.ts";
@@ -9,7 +9,7 @@ export function isFunctionTerm(term: Term): term is TermOf<"binder"> & { readonl
   return term.kind === "binder" && term.binder === "function";
 }
 
-/** Returns the terms `[x \in S |-> e]` that may be the value of a term, through IF, CASE and LET. */
+/** Returns the constructors `[x \in S |-> e]` that a term may evaluate to, looking through IF, CASE and LET. */
 export function functionsGivenBy(term: Term): TermOf<"binder">[] {
   if (term.kind === "let") return functionsGivenBy(term.body);
   if (isOperation(term, "if") || isOperation(term, "case")) return term.args.flatMap(functionsGivenBy);
@@ -20,14 +20,14 @@ export function appliesItself({ self, body }: TermOf<"binder">): boolean {
   return self !== null && factsOf(body).free.has(self);
 }
 
-/** Follows definitions without parameters. */
+/** Unfolds a term as long as it names a definition without parameters. */
 export function meant(term: Term): Term {
   const isName = (term.kind === "call" || term.kind === "local") && term.args.length === 0;
   const next = isName ? unfold(term) : null;
   return next === null ? term : meant(next);
 }
 
-/** Returns `F` of `LAMBDA a, b : F(a, b)` if it is a parameter; else null. */
+/** Returns `F` if the term is `LAMBDA a, b : F(a, b)` and `F` is a parameter; else null. */
 export function operatorNamedBy({ parameters, body }: TermOf<"lambda">): Local | null {
   if (body.kind !== "local" || body.args.length !== parameters.length) return null;
   return body.args.every((arg, at) => nameIn(arg) === parameters[at]) ? body.local : null;
@@ -48,7 +48,7 @@ export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
     .sort(([one], [other]) => compare(one, other));
 }
 
-/** Returns `f` and `S` of `[k \in DOMAIN f \ S |-> f[k]]`, which takes keys out of a function; else null. */
+/** Matches `[k \in DOMAIN f \ S |-> f[k]]`, which removes keys from a function. Returns `f` and `S`, or null. */
 export function removalIn({ bounds, body }: TermOf<"binder">): [f: Term, keys: Term] | null {
   const { set, locals, isTuple } = bounds[0];
   if (bounds.length > 1 || isTuple || set === null || !isOperation(set, "\\") || !isOperation(body, "apply"))
@@ -59,7 +59,7 @@ export function removalIn({ bounds, body }: TermOf<"binder">): [f: Term, keys: T
   return isOfSame && nameIn(key) === locals[0] ? [f, gone] : null;
 }
 
-/** Returns the variable or local that a term names, or else the term. */
+/** Returns the variable or local that a term names. Returns any other term unchanged. */
 function nameIn(term: Term): object {
   return term.kind === "variable"
     ? term.variable

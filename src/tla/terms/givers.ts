@@ -1,13 +1,14 @@
 /**
- * Marks the arguments that a module gives to an operator of an instance which has ENABLED, fairness or `\cdot`. TLA+ renames the
- * instance's variables there before the arguments are put in, so the marks separate two uses of one variable; see shared-variables.ts.
+ * Marks an argument with its *giver*, the module that passes it to an operator of an instance, if the operator uses
+ * ENABLED, fairness or `\cdot`. TLA+ renames the instance's variables in those constructs before it substitutes the
+ * arguments. The marks therefore separate two uses of one variable; see shared-variables.ts.
  */
 import { isFixed } from "./level.ts";
 import { type Definition, type Giver, type Term, termsIn } from "./term.ts";
 
 const owners = new WeakMap<Definition, ReadonlySet<Giver>>();
 
-/** Whether a definition uses an ENABLED, WF, SF or `\cdot` that stands in the text of another instance. */
+/** Whether a definition uses an ENABLED, WF, SF or `\cdot` that is written in an instance other than `giver`. */
 export function bindsElsewhere(definition: Definition, giver: Giver): boolean {
   if (!owners.has(definition)) {
     const all = termsIn(definition.body).flatMap((one) =>
@@ -18,7 +19,10 @@ export function bindsElsewhere(definition: Definition, giver: Giver): boolean {
   return [...owners.get(definition)!].some((owner) => owner !== giver);
 }
 
-/** Returns an argument with its giver, unless it has one. Substitution replaces names, so the mark goes to their meanings. */
+/**
+ * Marks an argument with the module that passes it, unless it is already marked. For a name, marks the term that the
+ * name stands for, because substitution replaces names.
+ */
 export function marked(argument: Term, givenBy: Giver): Term {
   if (argument.givenBy !== undefined || isFixed(argument)) return argument;
   if (argument.kind === "lambda") return { ...argument, body: marked(argument.body, givenBy) };

@@ -1,20 +1,20 @@
-/** The level of a term and the locals that it uses. Ask only when the specification is loaded: answers are kept. */
+/** Computes the level of a term and its free locals. Results are cached, so call this only after the spec is loaded. */
 import { childrenOf, type Definition, type Local, localsOf, type Operator, type Term } from "./term.ts";
 
 export const LEVEL = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
 
 export interface Facts {
-  /** Free parameters count as constants. */
+  /** A value of LEVEL. Free parameters count as constants. */
   readonly level: number;
-  /** Includes the locals that called definitions and the meanings of other locals use. */
+  /** The free locals, including the locals that the term uses through called definitions and through other locals. */
   readonly free: ReadonlySet<Local>;
-  /** The free parameters whose level would raise that of the term. */
+  /** The free parameters whose argument can raise the level of the term. */
   readonly carried: ReadonlySet<Local>;
-  /** Whether it has ENABLED or `\cdot`, which solve the actions that parameters stand for. */
+  /** Whether the term contains ENABLED or `\cdot`. Both need to see the actions that parameters stand for. */
   readonly hasEnabled: boolean;
-  /** Whether it must be evaluated each time; see Effect. */
+  /** Whether the term has an effect (see Effect), so that its value must not be cached. */
   readonly hasEffect: boolean;
-  /** Whether one of these effects is a random draw. */
+  /** Whether the term draws random numbers. */
   readonly draws: boolean;
 }
 
@@ -39,13 +39,13 @@ export function levelOf(term: Term): number {
   return factsOf(term).level;
 }
 
-/** Whether a term has one value, wherever it stands. */
+/** Whether a term has the same value everywhere: constant level, no free locals and no effects. */
 export function isFixed(term: Term): boolean {
   const { level, free, hasEffect } = factsOf(term);
   return level === LEVEL.constant && free.size === 0 && !hasEffect;
 }
 
-/** Whether a definition is a constant that is drawn once for the whole search. Its body must not replace its name. */
+/** Whether a definition is a random constant. It is drawn once for the whole search, so it must not be inlined. */
 export function isDrawnOnce(definition: Definition): boolean {
   const { level, free, draws } = ofBody(definition);
   return draws && level === LEVEL.constant && free.size + definition.parameters.length === 0;
@@ -60,7 +60,7 @@ export function factsOf(term: Term, cache = known): Facts {
   return facts;
 }
 
-/** Returns the locals around a definition that its body uses. */
+/** Returns the locals of enclosing scopes that the body of a definition uses. */
 export function capturedBy(definition: Definition): Local[] {
   return [...without(ofBody(definition).free, definition.parameters)];
 }
@@ -95,7 +95,7 @@ function ofBody(definition: Definition): Facts {
   return ofBodies.get(definition)!;
 }
 
-/** Finds the least facts that fit definitions which call each other. */
+/** Computes the facts of mutually recursive definitions as a least fixed point. */
 function settle(definitions: readonly Definition[]): void {
   const amountOf = (facts: Facts): number =>
     facts.level +
@@ -126,7 +126,7 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
     const args = children.map((arg, at) => (body.carried.has(parameters[at]) ? arg : levelless(arg)));
     return args.reduce(joined, outside(body, parameters));
   }
-  // A definition of a LET has a level where it is used.
+  // A LET definition contributes its level only where it is used.
   if (term.kind === "let") children[0] = levelless(children[0]);
   const facts = outside(children.reduce(joined, CONSTANT), localsOf(term));
   const atLeast = (level: number): Facts => ({ ...facts, level: Math.max(level, facts.level) });

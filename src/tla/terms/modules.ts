@@ -1,6 +1,6 @@
 /**
- * Gives meaning to modules: declarations, definitions, EXTENDS and INSTANCE. A module is read once for each instance of it,
- * with its constants and variables standing for what the instance substitutes.
+ * Resolves modules: declarations, definitions, EXTENDS and INSTANCE. A module is read once for each of its instances,
+ * with the substitutions of that instance applied to its constants and variables.
  */
 
 import { type Place, TlaError } from "../errors.ts";
@@ -36,16 +36,16 @@ export class Modules {
   readonly mapped: { name: string; index: number; place: Place }[] = [];
   readonly constants: Definition[] = [];
   readonly assumptions: Named[] = [];
-  /** By the name of a module: its scope in some instance. */
+  /** Maps the name of a module to its scope in one of its instances. */
   readonly scopes = new Map<string, Scope>();
-  /** By origin. */
+  /** Maps the origin of a definition to its copies, one for each instance of its module. */
   readonly copies = new Map<object, Definition[]>();
   readonly aliases = new Map<Definition, Definition[]>();
   /** The definitions of modules that have constants or variables. */
   readonly dependent = new Set<Meaning>();
   /** The operators of built-in modules, each with the name of its module. */
   readonly builtIn = new Map<Definition, string>();
-  /** By place: the definitions that are ignored because their names had a definition already. */
+  /** The definitions that are ignored because their name was already defined, keyed by their place. */
   readonly conflicts = new Map<object, Name>();
   /** The modules that are being read. */
   readonly open: ModuleSyntax[] = [];
@@ -62,7 +62,7 @@ export class Modules {
     for (const [at, variable] of this.mapped.entries()) variable.index = this.variables.length + at;
   }
 
-  /** Resolves an expression as if it stood at the end of the root module. */
+  /** Resolves an expression in the scope at the end of the root module. */
   term(expression: Expression): Term {
     return this.#resolver.term(expression, this.root);
   }
@@ -72,7 +72,7 @@ export class Modules {
     return { kind: "definition", definition, origin, role };
   }
 
-  /** Adds a name of another module to a scope, and notes it if another definition is kept instead. */
+  /** Imports a name from another module into a scope. Records a conflict if an earlier definition takes precedence. */
   adopt(scope: Scope, name: Name, meaning: Meaning, isLocal: boolean): void {
     scope.adopt(name, meaning, isLocal);
     const kept = scope.find(name.name)!;
@@ -112,7 +112,7 @@ function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void 
   if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
 }
 
-/** `defined`: the parameters of the later definition, which say whether an argument is an operator. */
+/** Returns a placeholder for a declared name. `defined` holds the later definition's parameters, for their arities. */
 function undefinedYet({ name, place, arity }: Declared, defined: readonly Declared[] = []): Definition {
   const parameters = Array.from({ length: arity }, (_, at) => newLocal("_", "parameter", defined[at]?.arity));
   return { name, place, parameters, body: { kind: "unsupported", construct: name, remedy: "", place } };
@@ -125,11 +125,11 @@ class Instance implements Environment {
   readonly own: Variable[];
   readonly resolver = new Resolver(this);
   readonly #all: Modules;
-  /** Returns what stands for a constant or variable. Null for the root. */
+  /** Returns the term that is substituted for a constant or variable. Null for the root module. */
   readonly #substitute: ((declared: Declared) => Term) | null;
   readonly #declared = new Map<string, Meaning>();
   readonly #scopes = new Map<ModuleSyntax, Scope>();
-  /** The variables outside that stand for one of this instance. */
+  /** The outer variables that are already substituted for a variable of this instance. */
   readonly #taken = new Set<Variable>();
   readonly #parent: Giver;
   /** The scopes around the submodules that this instance has read. */
@@ -179,7 +179,7 @@ class Instance implements Environment {
     return this.#scopes.get(module) ?? this.read(module, inner?.scope ?? null);
   }
 
-  /** `module` is null in a LET. */
+  /** Adds the declarations and definitions in `units` to a scope. `module` is null in a LET. */
   defineAll(units: readonly Unit[], scope: Scope, module: ModuleSyntax | null = null): Local[] {
     const locals: Local[] = [];
     const announced = new Map<string, Definition>();
@@ -235,7 +235,7 @@ class Instance implements Environment {
     return alias;
   }
 
-  /** As in TLC, modules that are extended together and declare the same name mean the same. */
+  /** Declares a name only once. As in TLC, modules that are extended together share a name that they both declare. */
   #once({ name }: Declared, declare: () => Meaning): Meaning {
     if (!this.#declared.has(name)) this.#declared.set(name, declare());
     return this.#declared.get(name)!;
@@ -271,7 +271,7 @@ class Instance implements Environment {
     return { kind: "mapped", variable, args: [{ kind: "call", definition, args: [], place }], place };
   }
 
-  /** Returns the local, if the definition became one. */
+  /** Adds a definition to the scope. Returns the local that a LET definition became, or an empty list. */
   #define(
     unit: DefinitionSyntax,
     scope: Scope,
@@ -300,7 +300,7 @@ class Instance implements Environment {
       return [local];
     } else {
       const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
-      // Where TLC evaluates the text instead, a replacement would change the result.
+      // TLC may evaluate the TLA+ text of this operator, so replacing an operator that it uses would change the result.
       if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)
         this.#all.builtIn.set(meaning.definition, module.name);
       scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);
@@ -364,7 +364,7 @@ class Instance implements Environment {
     if (unit.name !== null) scope.add(unit.name, { kind: "instance", parameters, scope: target }, isLocal);
   }
 
-  /** An INSTANCE without a name defines operators anew: to replace one of them leaves its uses within the module. */
+  /** An unnamed INSTANCE creates new definitions. Replacing one of them does not affect its uses inside the module. */
   #renewed(meaning: Meaning): Meaning {
     if (meaning.kind !== "definition" || meaning.role !== "defined" || !this.#all.dependent.has(meaning))
       return meaning;

@@ -1,4 +1,4 @@
-/** Turns expressions into terms: finds what each name means, and checks the number and arity of arguments. */
+/** Turns expressions into terms: resolves each name, and checks the number and arity of arguments. */
 
 import type { Place } from "../errors.ts";
 import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
@@ -19,21 +19,21 @@ import {
   type Variable,
 } from "./term.ts";
 
-/** What the module around an expression contributes. */
+/** The services that the enclosing module provides to the resolver. */
 export interface Environment {
   readonly names: Names;
   readonly answers: Answers;
-  /** See `own` of a Term. */
+  /** The mapped variables of the enclosing instance; see `own` in Term. */
   readonly own: readonly Variable[];
-  /** Returns the module around a submodule, if a name has its meaning from there; else null. */
+  /** Inside a submodule, returns the enclosing module if the name is defined there; else null. */
   enclosingOf(name: string, meaning: Meaning): Giver | null;
-  /** Adds the definitions of a LET to a scope, and returns those that became locals. */
+  /** Adds the definitions of a LET to a scope. Returns the locals that were created for them. */
   defineAll(units: readonly Unit[], scope: Scope): Local[];
-  /** Returns a definition as it is seen from outside instances with these parameters. */
+  /** Returns a definition as seen from outside its instances, with the instances' `parameters` before its own. */
   alias(definition: Definition, parameters: readonly Local[]): Definition;
 }
 
-/** A name that waits for its last arguments. */
+/** A resolved name that still needs its last list of arguments. */
 interface Callee {
   readonly arities: readonly number[];
   readonly call: (args: readonly Term[]) => Term;
@@ -43,7 +43,7 @@ const VALUES = new Map<string, Value>(
   Object.entries({ TRUE: true, FALSE: false, BOOLEAN: new FiniteSet([false, true]) }),
 );
 
-/** The operators of the language that are written as a symbol, by their arity. */
+/** The built-in operators that are written as a symbol or keyword, indexed by arity. */
 const SYMBOLS: readonly (readonly Operator[])[] = [
   ["STRING"],
   ["~", "'", "[]", "<>", "ENABLED", "UNCHANGED", "SUBSET", "UNION", "DOMAIN"],
@@ -126,7 +126,7 @@ export class Resolver {
     }
   }
 
-  /** `name`: of the function that is being defined, or null. */
+  /** Resolves a binder. `name` is the function's name in a definition `f[x \in S] == e`, and otherwise null. */
   binder(
     { binder, bounds: written, body, place }: ExpressionOf<"binder">,
     scope: Scope,
@@ -142,7 +142,7 @@ export class Resolver {
     return { kind: "binder", binder, bounds, self, body: this.term(body, inner), place };
   }
 
-  /** Returns a term for arity 0, and else a lambda. */
+  /** Resolves an argument: to a plain term if `arity` is 0, and otherwise to a lambda. */
   argument(expression: Expression, arity: number, scope: Scope): Term {
     if (arity === 0) return this.term(expression, scope);
     const { place } = expression;

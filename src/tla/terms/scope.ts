@@ -1,4 +1,4 @@
-/** The names that are known at a place in a module. As in SANY, a name cannot be given a second meaning. */
+/** The names that are visible at a place in a module. As in SANY, a name cannot be redefined. */
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { type Place, TlaError } from "../errors.ts";
 import { moduleThatDefines } from "../library/index.ts";
@@ -8,14 +8,14 @@ import type { Definition, Local, Term } from "./term.ts";
 export interface DefinitionMeaning {
   readonly kind: "definition";
   readonly definition: Definition;
-  /** The same for all copies that instances of a module have of one definition. */
+  /** Identifies the definition in the source. The copies in all instances of the module have the same origin. */
   readonly origin: object;
   /**
-   * Versions of the community modules differ in their names, so a spec may define one that is `community`. One that such a module
-   * has `passed` on from another also gives way to a later import.
+   * A spec may redefine a `community` name, because versions of the community modules define different names. A
+   * `passed` name is re-exported by a community module; a later import may override it too.
    */
   readonly role: "defined" | "constant" | "standard" | "community" | "passed";
-  /** Its text, for the names of subexpressions. */
+  /** The syntax of the definition, for resolving subexpression names such as `Def!2`. */
   readonly source?: { readonly body: Expression; readonly scope: Scope };
 }
 
@@ -41,7 +41,7 @@ export class Scope {
   readonly exported = new Map<string, Meaning>();
   readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: Scope }>();
 
-  /** `mayHide`: the text is read after names were added to `outer` that stand below it in the module. */
+  /** `mayHide` allows shadowing. It is set if `outer` already holds names that are defined later in the module. */
   constructor(outer: Scope | null = null, mayHide = false) {
     this.#outer = outer;
     this.#mayHide = outer === null ? mayHide : mayHide || outer.#mayHide;
@@ -73,7 +73,7 @@ export class Scope {
     if (!isLocal) this.exported.set(name, meaning);
   }
 
-  /** Adds a name of another module. Of two definitions the first one stays. */
+  /** Imports a name from another module. If the name is defined twice, the first definition wins. */
   adopt({ name, place }: Name, meaning: Meaning, isLocal: boolean): void {
     const before = this.find(name);
     const kept =

@@ -1,7 +1,7 @@
 /**
- * Finds the ENABLED and `\cdot` of an instance that cannot be evaluated on the variables of the spec. With `p <- z` the evaluation has
- * one next value for p and z. TLA+ has two, if the instance's text primes p and an argument from outside primes z.
- * See Lamport, Specifying Systems, section 17.8.
+ * Finds the uses of ENABLED and `\cdot` in an instance that cannot be evaluated on the spec's variables. With `p <- z`,
+ * our evaluation has one next value for both p and z. TLA+ has two if the instance primes p and an outside argument
+ * primes z. See Lamport, Specifying Systems, section 17.8.
  */
 import { marked } from "./givers.ts";
 import { LEVEL, levelOf } from "./level.ts";
@@ -21,11 +21,14 @@ import {
 
 export interface Sharing {
   readonly variable: Variable;
-  /** An ENABLED of the conjuncts before the first that shares the variable. Where it is false, so is the whole in either meaning. */
+  /** ENABLED of the conjuncts before the variable is shared. If it is false, so is the whole ENABLED, in TLA+ too. */
   readonly weaker: Term;
 }
 
-/** Returns null if an ENABLED means the same with one next value for each variable. If it is true so, it is true in TLA+. */
+/**
+ * Returns the variable that two modules prime under an ENABLED. Returns null if there is none, so that one next value
+ * for each variable is exact. Even with a shared variable, a result of TRUE is also TRUE in TLA+.
+ */
 export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   if (!hasMarks(enabled)) return null;
   const { own = [], place } = enabled;
@@ -40,7 +43,7 @@ export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   return null;
 }
 
-/** Returns a variable whose value between the steps of `\cdot` is not that of a variable of the spec, or null. */
+/** Returns a variable whose value between the two steps of `\cdot` no variable of the spec can hold, or null. */
 export function unrepresentedIn(composition: TermOf<"operator">): Variable | null {
   const { own = [], args } = composition;
   for (const one of termsIn(...args))
@@ -70,7 +73,7 @@ function conjunctsOf(term: Term, own: Giver): Term[] {
   return inner === null ? [term] : conjunctsOf(inner, own);
 }
 
-/** Unfolds a term once. The arguments of a call stay those of `giver`, also in the body of a LAMBDA from outside. */
+/** Unfolds a term once. Marks the arguments of a call as passed by `giver`, also inside a LAMBDA from outside. */
 function unfoldedBy(term: Term, giver: Giver): Term | null {
   return unfold(term.kind === "call" ? { ...term, args: term.args.map((arg) => marked(arg, giver)) } : term);
 }
@@ -98,7 +101,7 @@ class Uses {
         this.add(child, giver, isPrimed || primes(term, at));
   }
 
-  /** Counts every variable of the call as primed. */
+  /** Adds a recursive call. Counts every variable in the call as primed. */
   #addRecursive({ definition, args, definedBy }: TermOf<"call">, giver: Giver): void {
     for (const arg of args) this.add(arg, giver, true);
     if (this.#entered.has(definition)) return;

@@ -1,4 +1,4 @@
-/** Finds the part of a definition that `Def!2`, `Def!label` or `Def!:` names. Parts below a bound name are not found. */
+/** Finds the subexpression that `Def!2`, `Def!label` or `Def!:` names. Does not look inside binders. */
 import type { Applied, Expression } from "../syntax/tree.ts";
 
 export function subexpression(whole: Expression, [first, ...others]: readonly Applied[]): Expression | null {
@@ -15,7 +15,7 @@ function operandsOf(expression: Expression): readonly Expression[] {
   if (expression.kind === "name") return expression.parts.length === 1 ? expression.parts[0].args : [];
   if (expression.kind !== "form" || ["record", "records", "case"].includes(expression.operator)) return [];
   const { operator, args, place } = expression;
-  // Without bullets, a /\ b /\ c is (a /\ b) /\ c. It then begins where its first operand does.
+  // Without bullets, a /\ b /\ c means (a /\ b) /\ c. Such a chain has the same place as its first operand.
   const isChain = (operator === "and" || operator === "or") && args.length > 2 && place === args[0].place;
   return isChain ? [{ ...expression, args: args.slice(0, -1) }, args.at(-1)!] : args;
 }

@@ -1,4 +1,4 @@
-/** Substitution in terms, and the expansion of definitions. Each copied term gets locals of its own, so none is captured. */
+/** Substitution in terms, and expansion of definitions. Each copied term gets fresh locals, to avoid capture. */
 import { bindsElsewhere, marked } from "./givers.ts";
 import { capturedBy, factsOf, isDrawnOnce, isFixed, isRecursive, LEVEL } from "./level.ts";
 import { type Definition, type Local, type Term, type TermOf, use } from "./term.ts";
@@ -9,7 +9,10 @@ export function substitute(term: Term, replacements: ReadonlyMap<Local, Term>): 
   return new Substitution(replacements).of(term);
 }
 
-/** Returns what a call, a LET or a name stands for, with all arguments put in; null for other terms, for recursion, and for a drawn constant. */
+/**
+ * Returns the term that a call, a LET or a name stands for, with all arguments substituted. Returns null for any other
+ * term, for a recursive call and for a random constant.
+ */
 export function unfold(term: Term): Term | null {
   switch (term.kind) {
     case "call":
@@ -34,7 +37,7 @@ export function unfolded(term: Term): Term {
 
 const expansions = new WeakMap<Term, Term>();
 
-/** Returns the body of a call. Unlike `unfold` it names the arguments, so that each is computed once. */
+/** Returns the body of a call. Unlike `unfold`, binds the arguments to locals, so that each is computed only once. */
 export function expand(call: TermOf<"call">): Term {
   const known = expansions.get(call);
   if (known !== undefined) return known;
@@ -53,7 +56,7 @@ export function expand(call: TermOf<"call">): Term {
   return made;
 }
 
-/** Returns the arguments of a call, as an ENABLED or a fairness condition in its body must see them. */
+/** Returns the arguments of a call, instantiated and marked if its body has an ENABLED or a fairness condition. */
 function argumentsOf({ definition, args, own }: TermOf<"call">): readonly Term[] {
   if (own === undefined || args.length === 0) return args;
   const { hasEnabled, level } = factsOf(definition.body);
@@ -68,7 +71,9 @@ function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, 
 
 class Substitution {
   readonly #replacements: ReadonlyMap<Local, Term>;
-  /** Copies of definitions, each with the replacements of its captured locals. Shared with inner substitutions. */
+  /**
+   * The copies of definitions, each with the replacements of its captured locals. Inner substitutions share the list.
+   */
   readonly #copies: {
     readonly of: Definition;
     readonly under: readonly unknown[];
@@ -90,7 +95,7 @@ class Substitution {
         if (by === undefined)
           return local.meaning === null ? { ...term, args: all(args) } : this.of(local.meaning);
         if (by.kind !== "lambda") return by;
-        // A call, as the arguments may use copies of definitions that are not complete yet.
+        // Build a call instead of substituting now: the arguments may use copies of definitions that are incomplete.
         const definition = { name: local.name, place: by.place, parameters: by.parameters, body: by.body };
         return { kind: "call", definition, args: all(args), place: term.place };
       }
@@ -132,7 +137,7 @@ class Substitution {
     return false;
   }
 
-  /** Returns the substitution for an inner scope, and the function that gives it a new local for an old one. */
+  /** Returns the substitution for an inner scope, and a function that gives a local a fresh copy in that scope. */
   #within({ place }: Term | Definition): [Substitution, (local: Local) => Local] {
     const replacements = new Map(this.#replacements);
     const rename = (local: Local): Local => {

@@ -1,4 +1,4 @@
-/** Refuses a formula that uses something unsupported, or that primes an action, before any state is explored. */
+/** Refuses a formula that uses an unsupported construct or primes an action, before any state is explored. */
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import { useOf } from "./effects.ts";
 import { bindsElsewhere } from "./givers.ts";
@@ -51,7 +51,10 @@ export function expectSupported(formula: Term): void {
   for (const term of seen) accepted.add(term);
 }
 
-/** A recursive call is not expanded, so an ENABLED within cannot see which module gave the action. */
+/**
+ * Whether a call passes an action to an ENABLED inside a recursive operator of another instance. Recursive calls are
+ * not expanded, so the ENABLED cannot see which module passed the action.
+ */
 function hidesAction({ definition, args, own }: TermOf<"call">): boolean {
   if (own === undefined || !args.some((arg) => levelOf(arg) === LEVEL.action)) return false;
   return termsIn(definition.body).some(

@@ -1,6 +1,6 @@
 /**
- * Terms: expressions whose names are resolved. Instances of modules are expanded, and the configuration's constants and
- * replacements are in place. A name is an object, so two names with the same text never mix.
+ * Terms are expressions with resolved names. Module instances are expanded, and the configuration's constants and
+ * replacements are applied. A name is an object, so two names with the same text are never confused.
  */
 import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
@@ -10,8 +10,11 @@ import type { Variable } from "./variable.ts";
 export type { Variable };
 
 /**
- * A name within a definition. `bound`: by a quantifier or the like, so it stands for a value. `parameter`: of an operator.
- * `let`: a definition without parameters. `argument`: the same, made for an argument when a call was expanded.
+ * A name inside a definition. Its role is one of:
+ * - `bound`: bound to a value by a quantifier or another binder
+ * - `parameter`: a parameter of an operator
+ * - `let`: a LET definition without parameters
+ * - `argument`: like `let`, but created for an argument when a call is expanded
  */
 export interface Local {
   readonly name: string;
@@ -22,12 +25,12 @@ export interface Local {
   readonly meaning: Term | null;
 }
 
-/** An operator or a constant. The body of an operator in a LET may use the locals around it. */
+/** An operator or a constant. The body of an operator in a LET may use the locals of enclosing scopes. */
 export interface Definition {
   readonly name: string;
   readonly place: Place;
   parameters: readonly Local[];
-  /** Final once the specification is loaded. */
+  /** Does not change after the specification is loaded. */
   body: Term;
 }
 
@@ -41,8 +44,8 @@ export interface Bound {
 
 /**
  * The operators of the language itself. `and`, `or` and `product` take any number of arguments. `case` takes pairs of
- * condition and result, then OTHER if there is one; `record` and `records` take pairs of field and term. `[A]_v`, `<<A>>_v`,
- * `WF` and `SF` take the action first and the subscript second. `r.a` is `apply` with a string.
+ * condition and result, then OTHER if there is one; `record` and `records` take pairs of field and term. `[A]_v`,
+ * `<<A>>_v`, `WF` and `SF` take the action first and the subscript second. `r.a` is `apply` with a string.
  */
 export type Operator =
   | ("and" | "or" | "~" | "=>" | "<=>" | "=" | "#" | "if" | "case")
@@ -54,10 +57,10 @@ export type Operator =
 /** `filter` is `{x \in S : body}`, `map` is `{body : x \in S}`, `function` is `[x \in S |-> body]`. */
 export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | "\\AA" | "\\EE";
 
-/** The root module or an instance, as the list of its mapped variables. Each has a list of its own, so identity distinguishes them. */
+/** Identifies the root module or an instance by its list of mapped variables. The lists are compared by identity. */
 export type Giver = readonly Variable[];
 
-/** `givenBy`: see givers.ts. */
+/** `givenBy` is the module that passed the term as an argument; see givers.ts. */
 export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
   | { readonly kind: "value"; readonly value: Value }
   | { readonly kind: "variable"; readonly variable: Variable }
@@ -66,21 +69,21 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
       readonly kind: "call";
       readonly definition: Definition;
       readonly args: readonly Term[];
-      /** The texts of the arguments, for the names of steps. */
+      /** The source text of each argument, for the names of steps. */
       readonly written?: readonly string[];
-      /** The mapped variables of the instance in whose text the call stands. */
+      /** The mapped variables of the instance that contains the call. */
       readonly own?: readonly Variable[];
-      /** Set where a submodule calls a definition of the module around it: that module. */
+      /** The enclosing module, if a submodule calls one of that module's definitions. */
       readonly definedBy?: Giver;
     }
   | {
       readonly kind: "operator";
       readonly operator: Operator;
       readonly args: readonly Term[];
-      /** Of ENABLED, WF, SF and `\cdot` in an instance: its mapped variables, whose next values are free. */
+      /** For ENABLED, WF, SF and `\cdot`: the enclosing instance's mapped variables, whose next values are free. */
       readonly own?: readonly Variable[];
     }
-  /** A variable of an instantiated module. The one argument is the term that is substituted for it. */
+  /** A variable of an instantiated module. Its only argument is the term that is substituted for it. */
   | { readonly kind: "mapped"; readonly variable: Variable; readonly args: readonly Term[] }
   /** An operator of a standard or community module that is computed in TypeScript. */
   | { readonly kind: "native"; readonly native: Native; readonly args: readonly Term[] }
@@ -103,7 +106,7 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
       readonly old: Local;
       readonly body: Term;
     }
-  /** Refused if a formula that is checked uses it. */
+  /** A construct that is refused only if a checked formula uses it. */
   | { readonly kind: "unsupported"; readonly construct: string; readonly remedy: string }
 );
 
@@ -133,7 +136,7 @@ export function newLocal(name: string, role: "bound" | "parameter", arity = 0): 
   return { name, role, arity, meaning: null };
 }
 
-/** Returns the term that names a local. An operator is wrapped in a lambda, as every operator that is an argument is. */
+/** Returns a term that refers to a local. Wraps an operator in a lambda, like every operator that is an argument. */
 export function use(local: Local, place: Place): Term {
   if (local.arity === 0) return { kind: "local", local, args: [], place };
   return lambda(local.arity, (args) => ({ kind: "local", local, args, place }), place);
@@ -144,7 +147,7 @@ export function lambda(arity: number, bodyOf: (args: readonly Term[]) => Term, p
   return { kind: "lambda", parameters, body: bodyOf(parameters.map((one) => use(one, place))), place };
 }
 
-/** Returns the terms that stand directly within a term. The body of a called definition is not among them. */
+/** Returns the direct subterms of a term. The body of a called definition is not a subterm. */
 export function childrenOf(term: Term): readonly Term[] {
   switch (term.kind) {
     case "value":
@@ -180,7 +183,7 @@ export function localsOf(term: Term): readonly Local[] {
   }
 }
 
-/** Returns some terms, and all that are within them or within what they use. */
+/** Returns the given terms and all their subterms, following calls and locals into their definitions. */
 export function termsIn(...terms: readonly Term[]): Term[] {
   const all = new Set(terms);
   for (const one of all) {

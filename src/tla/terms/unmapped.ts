@@ -1,11 +1,11 @@
 /**
- * Replaces the mapped variables of instances in an argument by the terms that they stand for. An ENABLED in an instance chooses next
- * values for the variables of its own text. An argument from outside is instantiated already, even if it is a definition of that
- * same instance.
+ * Replaces the mapped variables in an argument by the terms that are substituted for them. An ENABLED in an instance
+ * chooses next values only for the variables in its own text. An argument from outside is already instantiated, even if
+ * it is a definition of the same instance.
  */
 import { childrenOf, type Term, type Variable } from "./term.ts";
 
-/** `kept`: the mapped variables of the module that gives the argument. `unfold`: see substitute.ts. */
+/** `kept` lists the mapped variables of the module that passes the argument. For `unfold`, see substitute.ts. */
 export function unmapped(
   argument: Term,
   kept: readonly Variable[],
@@ -39,7 +39,7 @@ export function unmapped(
   return visit(argument);
 }
 
-/** Whether a term uses a mapped variable that is not kept, other than under an ENABLED that binds it. */
+/** Whether a term uses a mapped variable that is not in `kept`, except under an ENABLED that binds the variable. */
 function hasOthers(term: Term, kept: readonly Variable[]): boolean {
   const all = new Set([term]);
   for (const one of all) {

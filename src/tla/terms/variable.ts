@@ -1,9 +1,8 @@
 import type { Place } from "../errors.ts";
 
-/** A variable that a module declares. */
 export interface Variable {
   readonly name: string;
-  /** Position among the variables of the specification. Mapped variables of instances come after them. */
+  /** The position among the variables of the specification. The mapped variables of instances are numbered last. */
   readonly index: number;
   readonly place: Place;
 }

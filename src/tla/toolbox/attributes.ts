@@ -1,4 +1,4 @@
-/** Reads the XML of a Toolbox `.launch` file. Whatever it does not understand is refused, since it might be a property to check. */
+/** Reads the XML of a Toolbox `.launch` file. Refuses unknown syntax, because it might hide a property to check. */
 import { type Place, TlaError } from "../errors.ts";
 import type { SourceText } from "../syntax/lexer.ts";
 
@@ -10,7 +10,7 @@ export interface Entry {
 const ENTITIES: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 const MODEL_TYPE = "org.lamport.tla.toolbox.tool.tlc.modelCheck";
 
-/** Returns the values by their keys. An attribute that is no list has one. */
+/** Returns the values of each attribute, by key. An attribute that is not a list has one value. */
 export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
   const attributes = new Map<string, Entry[]>();
   const piece = /\s+|<\?.*?\?>|<!--.*?-->|<(\/?\w+)((?:\s+\w+="[^"]*")*)\s*\/?>/sy;

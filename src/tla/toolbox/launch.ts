@@ -1,13 +1,14 @@
 /**
- * Makes a module and a configuration of a Toolbox `.launch` file. They have their parts in the order in which the Toolbox writes
- * MC.tla and MC.cfg, because that decides TLC's order of strings and model values. The settings of the run are not read.
+ * Converts a Toolbox `.launch` file to a module and a configuration. Their parts are in the order in which the Toolbox
+ * writes MC.tla and MC.cfg, because that determines TLC's order of strings and model values. TLC's run options in the
+ * file are ignored.
  */
 import { TlaError } from "../errors.ts";
 import { DEFINING_MODULE } from "../syntax/config.ts";
 import type { SourceText } from "../syntax/lexer.ts";
 import { attributesOf, type Entry } from "./attributes.ts";
 
-/** A constant or a definition with its value, which the file has as `name;parameters;value;is a model value;is symmetric`. */
+/** The value of a constant or definition, stored as `name;parameters;value;is a model value;is symmetric`. */
 interface Assignment extends Entry {
   readonly name: string;
   readonly parameters: string;
@@ -15,7 +16,7 @@ interface Assignment extends Entry {
   readonly isSymmetric: boolean;
 }
 
-/** By `modelBehaviorSpecType`: the sections, each with the key of its formula. */
+/** Maps each `modelBehaviorSpecType` to its .cfg sections, each with the attribute key of its formula. */
 const BEHAVIOURS = new Map(
   Object.entries<Readonly<Record<string, string>>>({
     0: {},
@@ -34,7 +35,7 @@ const SETTINGS = {
 };
 const CHECKED = { INVARIANT: "modelCorrectnessInvariants", PROPERTY: "modelCorrectnessProperties" };
 
-/** `root`: the name of the module that is checked. */
+/** Converts a `.launch` file. `root` is the name of the module that is checked. */
 export function modelOfLaunch(launch: SourceText, root: string): { module: SourceText; config: SourceText } {
   const attributes = attributesOf(launch);
   const all = (key: string): Entry[] => attributes.get(key)?.filter(({ text }) => text.trim() !== "") ?? [];
@@ -72,7 +73,7 @@ export function modelOfLaunch(launch: SourceText, root: string): { module: Sourc
     model.module(one, `ASSUME PrintT(${model.define("expression", one)})`);
   for (const [section, key] of Object.entries(behaviour))
     for (const one of all(key)) model.formula(section, one);
-  // A formula has 0 before it if its box is not checked, and else 1.
+  // Each formula is prefixed with 1 if its checkbox is ticked, and with 0 otherwise.
   for (const [section, key] of Object.entries(hasBehaviour ? CHECKED : {}))
     for (const one of all(key).filter(({ text }) => !text.startsWith("0")))
       model.formula(section, { ...one, text: one.text.replace(/^1/, "") });
@@ -95,7 +96,7 @@ function assignmentOf({ text, place }: Entry): Assignment {
   };
 }
 
-/** Collects the two texts. Each part has the place of the entry that it comes from. */
+/** Builds the module and the configuration. Each part keeps the place of its entry in the `.launch` file. */
 class ModelWriter {
   readonly #module: Entry[] = [];
   readonly #config: Entry[] = [];
@@ -109,7 +110,7 @@ class ModelWriter {
     this.#config.push({ text, place });
   }
 
-  /** Returns the name of a new definition. Its body begins a line, so that bullets stay aligned. */
+  /** Adds a definition and returns its name. The body starts on a new line, so that its bullets stay aligned. */
   define(kind: string, body: Entry, parameters = ""): string {
     const count = (this.#counts.get(kind) ?? 0) + 1;
     this.#counts.set(kind, count);
@@ -144,7 +145,7 @@ class ModelWriter {
     if (first !== undefined) this.config(first, `SYMMETRY ${this.define("symmetry", { ...first, text })}`);
   }
 
-  /** A number or a Boolean stands in the configuration, so that reports show it. */
+  /** Adds a constant. A number or a Boolean goes directly into the configuration, so that reports show its value. */
   constant(one: Assignment): void {
     const isPlain = one.parameters === "" && /^\s*(\d{1,9}|TRUE|FALSE)\s*$/.test(one.text);
     const right = isPlain ? `= ${one.text}` : `<- ${this.define("constant", one, one.parameters)}`;

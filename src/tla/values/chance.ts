@@ -1,6 +1,7 @@
 /**
- * Random numbers that every thread can repeat. Each evaluation of a formula has a stream of its own, which the seed, the formula, its
- * arguments and the whole state decide. So the cache, the audit and a replay see a function of the state, as for any other formula.
+ * Random numbers that every thread can reproduce. Each evaluation of a formula has its own stream, determined by the
+ * seed, the formula, its arguments and the whole state. So to the cache, the audit and a replay, a random formula is a
+ * function of the state like any other.
  */
 
 type Words = [number, number, number, number];
@@ -16,7 +17,7 @@ class Stream {
     this.#key = key;
   }
 
-  /** Returns a function that makes streams by name. They do not depend on what this one has drawn. */
+  /** Returns a factory of named substreams. They are independent of the numbers that this stream has drawn. */
   fork(): (name: () => string) => Stream {
     const number = this.#forks++;
     return (name) =>
@@ -69,8 +70,9 @@ export function drawing<T>(key: () => string, run: () => T): T {
 }
 
 /**
- * Makes a function that is called on demand give one result for each argument, whenever and however often it is called. One that
- * `draws` nothing must not use the stream: it may be part of a constant, which only the first evaluation in a thread computes.
+ * Wraps a lazily called function so that its random draws depend only on its argument, not on when or how often it is
+ * called. If `draws` is false, the stream must stay untouched: the function may belong to a constant, which only the
+ * first evaluation in a thread computes.
  */
 export function settled<A, T>(
   draws: boolean | undefined,
@@ -87,7 +89,7 @@ export function settled<A, T>(
     : compute;
 }
 
-/** Returns a number from 0 to below 1. */
+/** Returns a random number in [0, 1). */
 export function fraction(): number {
   drawCount++;
   return ((current!.next() >>> 11) * 2 ** 32 + current!.next()) / 2 ** 53;

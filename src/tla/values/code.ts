@@ -1,16 +1,18 @@
 /**
- * The code of a value: a short text that is equal exactly for equal values of one specification. Members and keys stand in
- * their order, so reading needs no sorting.
+ * Encodes a value as a short string, its *code*. Two values of one specification are equal exactly if their codes are.
+ * Members and keys are written in sorted order, so decoding needs no sorting.
  *
- * `!` and `"` are FALSE and TRUE; `{...}` is a set, `(...)` a sequence, `&keys|values)` another function. A number from 0 is its
- * digits of five bits, the last one from another range of characters than the others. `-` stands before the number of a
- * negative one, `$` before the rank of a string and `%` before that of a model value; `'` and `#` before the length and text of a
- * string or model value that has no rank.
+ * - `!` is FALSE and `"` is TRUE.
+ * - `{...}` is a set, `(...)` a sequence, and `&keys|values)` any other function.
+ * - A natural number is written in base 32. Its last digit uses a different range of characters than the others.
+ * - `-` precedes the magnitude of a negative number.
+ * - `$` precedes the rank of a string, and `%` the rank of a model value.
+ * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
 import { COMPUTED, type Names } from "./names.ts";
 import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";
 
-/** Stands for a value that is stored beside the code. */
+/** A placeholder in a code for a value that is stored separately. */
 export const HOLE = new Atom("?", true, -1);
 HOLE.code = "*";
 
@@ -38,7 +40,7 @@ function composed(value: Atom | FiniteSet | Mapping): string {
   if (value instanceof Atom) {
     const { rank, text, isModelValue } = value;
     if (rank !== COMPUTED) return (isModelValue ? "%" : "$") + digits(rank);
-    // JSON has a form for half a surrogate pair, which the engine does not store.
+    // JSON escapes lone surrogates, which the engine cannot store.
     const written = JSON.stringify(text);
     return (isModelValue ? "#" : "'") + digits(written.length) + written;
   }

@@ -1,4 +1,4 @@
-/** The operators on functions, which tuples, sequences and records are too. */
+/** The operators on functions, including tuples, sequences and records. */
 
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, type Place } from "../errors.ts";
@@ -10,10 +10,10 @@ import { Interval, isIn, isListable, members } from "./sets.ts";
 import { brief } from "./text.ts";
 import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value.ts";
 
-/** Among up to so many keys a string or model value is found faster by identity than by order. */
+/** Up to this many keys, a linear scan by identity finds a string or model value faster than a binary search. */
 const SCANNED_MAX = 16;
 
-/** Returns the position of a key in a function, or a number below 0. */
+/** Returns the index of a key in a function, or a negative number if the key is not in the domain. */
 export function positionOf({ keys, values }: Mapping, key: Value): number {
   if (keys === null) return typeof key === "number" && key <= values.length ? key - 1 : -1;
   if (keys.length > SCANNED_MAX || !(key instanceof Atom)) return search(keys, key);
@@ -62,7 +62,7 @@ export function tabulate(set: Result, rule: (key: Value) => Result): Mapping {
   return mappingOf(keys, values);
 }
 
-/** Returns the function with these pairs of key and value, whose keys differ. It sorts the array. */
+/** Returns the function with these key-value pairs. The keys must be distinct. Sorts `entries` in place. */
 export function fromEntries(entries: (readonly [Value, Value])[]): Mapping {
   entries.sort((a, b) => compare(a[0], b[0]));
   return mappingOf(
@@ -76,8 +76,8 @@ export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
 }
 
 /**
- * Returns `[f EXCEPT !path = change(@)]`. A `change` without a parameter does not need the old value, which is then not
- * read. Outside the domain nothing changes, and the miss is reported with `place`.
+ * Returns `[f EXCEPT !path = change(@)]`. If `change` declares no parameter, the old value is not read. For a key
+ * outside the domain, returns `f` unchanged and reports a miss at `place`.
  */
 export function except(
   f: Result,
@@ -130,10 +130,10 @@ export function merge(f: Result, g: Result): Result {
   return added.reduce<Result>((all, [key, value]) => put(all, key, value), f);
 }
 
-/** A defined function forgets its values when it has so many. */
+/** A DefinedFunction clears its memoized values when it has this many. */
 const MEMOIZED_MAX = 2 ** 18;
 
-/** A function whose values are computed when they are asked for: it is recursive, or its domain may be large. */
+/** A function that computes its values on demand, because it is recursive or its domain may be large. */
 export class DefinedFunction extends LazyFunction {
   readsOrder = false;
   readonly #domain: Result;

@@ -1,6 +1,6 @@
 /**
- * Sets and functions that are not written out: infinite or large ones, recursive ones, and variables of which only some
- * parts have been read. An expression may give one; a state, a set or a function never holds one.
+ * Lazy sets and functions: infinite, large or recursive values, and split variables that are read part by part. An
+ * expression may evaluate to a lazy value, but a state, a FiniteSet or a Mapping never contains one.
  */
 import { noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { fail } from "../errors.ts";
@@ -11,15 +11,15 @@ import { Atom, FiniteSet, Mapping, type Value } from "./value.ts";
 export type Result = Value | LazySet | LazyFunction;
 
 export abstract class Lazy {
-  /** Returns the value written out. */
+  /** Computes and returns the explicit value. */
   abstract force(): Value;
 
-  /** Returns whether it equals another value; null if both have to be written out to know that. */
+  /** Returns whether this value equals `other`, or null if that cannot be decided without forcing both. */
   equals(_other: Lazy): boolean | null {
     return null;
   }
 
-  /** Whether it stands for parts of a stored state, so that it means the same whenever it is forced. */
+  /** Whether this is a proxy for parts of a stored state. A proxy has the same value whenever it is forced. */
   get isView(): boolean {
     return false;
   }
@@ -28,7 +28,7 @@ export abstract class Lazy {
 export abstract class LazySet extends Lazy {
   declare written: FiniteSet | null;
   declare readsOrder: boolean;
-  /** Whether it is a constant, so that values may refer to it without keeping a state alive. */
+  /** Whether the set is a constant, so that values may refer to it without keeping a state alive. */
   declare isLasting: boolean;
 
   constructor() {
@@ -56,19 +56,22 @@ export abstract class LazySet extends Lazy {
   }
 
   /**
-   * Returns a subset with all members that matter. `mayMatter` is asked about a function that has some of the keys of
-   * some members, with their values.
+   * Returns a subset that may omit irrelevant members. `mayMatter` gets some fields that a group of members have in
+   * common, as a function, and returns false if the group can be omitted.
    */
   sifted(_mayMatter: (known: Mapping) => boolean): Result {
     return this;
   }
 
-  /** Returns `{x \in this : test(x)}` if that needs no listing; else null. `decide` is like `mayMatter`, with null for "it depends". */
+  /**
+   * Returns `{x \in this : test(x)}`, or null if that requires listing the set. `decide` gets the common fields of a
+   * group of members, and returns the result of `test` for the whole group, or null if it depends on other fields.
+   */
   selected(_decide: (known: Mapping) => boolean | null, _test: (member: Value) => boolean): Result | null {
     return null;
   }
 
-  /** Returns the same set with more or fewer members, if that needs no listing; else null. */
+  /** Returns the set with `members` added or removed, or null if that requires listing the set. */
   changed(_members: FiniteSet, _areAdded: boolean): Result | null {
     return null;
   }
@@ -92,15 +95,15 @@ export abstract class LazyFunction extends Lazy {
   /** Returns the function with another value for a key of its domain. */
   abstract with(key: Value, value: Result): Result;
 
-  /** Returns the function with a key added, replaced or (for undefined) removed, if that needs no listing; else null. */
+  /** Returns the function with a key added, replaced or (for undefined) removed; null if that requires forcing it. */
   changed(_key: Value, _value: Value | undefined): Result | null {
     return null;
   }
 }
 
 /**
- * Computes a value for a cache, and marks the cache if that went through symmetric values in their order. The audit has to
- * hear of it again whenever the cache is used.
+ * Computes a value for a cache, and sets `cache.readsOrder` if the computation read the order of symmetric values. Each
+ * later use of the cache must report that read to the audit again.
  */
 export function noting<T>(cache: { readsOrder: boolean }, compute: () => T): T {
   const wasRead = takeOrderRead();

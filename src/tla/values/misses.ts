@@ -1,4 +1,4 @@
-/** Reports an EXCEPT outside the domain of its function, and an UNCHANGED of a variable that the step has changed. */
+/** Collects *misses*: an EXCEPT outside its function's domain, or an UNCHANGED of a variable that the step changed. */
 import type { Place } from "../errors.ts";
 
 let misses: Place[] | null = null;
@@ -7,7 +7,7 @@ export function missed(place: Place): void {
   if (misses?.includes(place) === false) misses.push(place);
 }
 
-/** Runs an evaluation, and adds the places of its misses to a list. */
+/** Calls `run(given)`, and adds the places of its misses to `into`. */
 export function collectingMisses<Given, T>(into: Place[], run: (given: Given) => T, given: Given): T {
   const outer = misses;
   misses = into;
@@ -18,7 +18,7 @@ export function collectingMisses<Given, T>(into: Place[], run: (given: Given) =>
   }
 }
 
-/** Keeps the misses of what a thread evaluates only once, perhaps before a search begins: constants and the initial predicate. */
+/** Holds the misses in constants and Init, which a thread evaluates only once, possibly before the search begins. */
 export class LastingMisses {
   readonly #places = new Set<Place>();
   #listener: ((place: Place) => void) | null = null;
@@ -33,7 +33,7 @@ export class LastingMisses {
     return result;
   }
 
-  /** Reports the misses so far, and all later ones. */
+  /** Passes all misses so far, and all later ones, to `next`. */
   forwardTo(next: (place: Place) => void): void {
     this.#listener = next;
     for (const place of this.#places) next(place);

@@ -1,6 +1,7 @@
 /**
- * The strings and model values of one specification. TLC orders them by when it first read their text, and CHOOSE takes the
- * first in that order. Strings that are computed come after all others, by length and text; open-order.ts refuses results that depend on that.
+ * The strings and model values of one specification. TLC orders them by their first occurrence in its input, and CHOOSE
+ * picks the first in that order. Here, computed strings come after all others, ordered by length and text.
+ * open-order.ts refuses results that depend on the order of computed strings.
  */
 import { textOf } from "./text.ts";
 import { Atom, type Value } from "./value.ts";
@@ -11,13 +12,13 @@ export const COMPUTED = 2 ** 29;
 const OF_SANY =
   /^(["\\].|\$+\w|N_[A-Z]\w\w|Formal_\d|[-=]{4}|--\w.*--$|\*\*\*I|Token [=\\]|\w+!\S+$|<[\d+*]+>)|^(MODULE|Not a node|null(ODN|OpArg|LabelNode)|[^\w\s]+\.|[¬×÷\u2016-\u22ff□◇◯●\u2a00-\u2aff]\.?)$/;
 
-/** Whether a text looks like one that SANY makes for itself, at a place in the order that we do not follow. */
+/** Whether a string looks like one that SANY creates internally. We do not know the rank of such strings in TLC. */
 export function isUnplaced(text: string): boolean {
   return OF_SANY.test(text);
 }
 
 export class Names {
-  /** Whether this thread has met a string whose place in TLC's order is open. */
+  /** Whether this thread has created a string whose rank in TLC's order is unknown. */
   hasOpenOrder = false;
   readonly #texts: readonly string[];
   readonly #ranks = new Map<string, number>();
@@ -25,7 +26,7 @@ export class Names {
   readonly #modelValues = new Map<string, Atom>();
   readonly #fieldLists = new Map<string, readonly Value[]>();
 
-  /** `texts`: in the order in which TLC reads them. */
+  /** `texts` must be in the order in which TLC reads them. */
   constructor(texts: Iterable<string>) {
     this.#texts = [...new Set(texts)];
     for (const text of this.#texts) this.#ranks.set(text, this.#ranks.size);
@@ -47,7 +48,7 @@ export class Names {
     return [...this.#modelValues.keys()];
   }
 
-  /** Returns one array for all equal lists of fields, so that records compare fast. */
+  /** Interns a list of field names, so that the keys of records can be compared by identity. */
   shared(fields: readonly Value[]): readonly Value[] {
     const key = fields.map(textOf).join();
     if (!this.#fieldLists.has(key)) this.#fieldLists.set(key, fields);

@@ -1,6 +1,6 @@
 /**
- * Where TLC's order of values is open. TLC orders the strings that a specification computes by when its run first makes them,
- * which no other search can repeat, and it does not sort a kSubset. A result that depends on such an order is refused.
+ * Refuses results that depend on an *open* order, one in which we cannot reproduce TLC. TLC orders computed strings by
+ * when its search first creates them, and it does not sort a kSubset.
  */
 
 import { BeyondLimits } from "../errors.ts";
@@ -13,7 +13,7 @@ import { Atom, FiniteSet, keysOf, Mapping, tupleOf, type Value } from "./value.t
 
 type Pair = readonly [Atom, Atom];
 
-/** Returns two strings whose order may decide that of two different values, or null. */
+/** Returns two strings whose unknown order may decide the order of the distinct values `a` and `b`, or null. */
 function openBetween(a: Value, b: Value): Pair | null {
   if (a instanceof Atom && b instanceof Atom)
     return ((a.rank === COMPUTED && b.rank === COMPUTED) || a.isUnplaced || b.isUnplaced) &&
@@ -53,7 +53,7 @@ function isKSubset(set: Result): boolean {
   return UNSORTED.get(asSet(set)) === "kSubset";
 }
 
-/** Whether TLC lists the members of a kSubset, which are in our order, the other way round: it compares their last members first. */
+/** Whether TLC lists two members of a kSubset in the reverse of our order. TLC compares their last elements first. */
 function areExchanged(earlier: Value, later: Value): boolean {
   return compare(tupleOf(members(earlier).toReversed()), tupleOf(members(later).toReversed())) > 0;
 }
@@ -64,7 +64,7 @@ function refuseKSubset(construct: string): never {
   );
 }
 
-/** Refuses a set whose members TLC may list in another order, unless that `isHarmless`. */
+/** Refuses a set whose members TLC may list in a different order, unless `isHarmless()` returns true. */
 export function expectOrder(construct: string, names: Names, set: Result, isHarmless = () => false): void {
   const all = members(set);
   const pair = names.hasOpenOrder ? openWithin(all) : null;
@@ -80,7 +80,7 @@ export function mayBeOpen(names: Names, set: Result): boolean {
   return names.hasOpenOrder || isKSubset(set);
 }
 
-/** Refuses the choice of the member at `first` if TLC might meet a later member before it that `fits` too. */
+/** Refuses to choose the member at `first` if another member also `fits` and may come earlier in TLC's order. */
 export function expectFirst(
   construct: string,
   set: Result,

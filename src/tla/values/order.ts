@@ -1,12 +1,12 @@
 /**
- * TLC's order of values, and equality. TLA+ does not say whether 1 equals "a", so to compare them is an error, as in TLC.
- * A model value can be compared with anything, unless it has a type: a letter and `_` before its name.
+ * TLC's order of values, and equality. TLA+ does not say whether 1 equals "a", so comparing them is an error, as in
+ * TLC. A model value can be compared with any value, unless it is typed: its name begins with a letter and `_`.
  */
 import { fail } from "../errors.ts";
 import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
 
-/** Returns a number below, at or above 0. Smaller sets and functions come first. */
+/** Returns a negative number if `a` comes first, 0 if the values are equal. Smaller sets and functions come first. */
 export function compare(a: Value, b: Value): number {
   if (a === b) return 0;
   if (typeof a === "number") {
@@ -42,7 +42,7 @@ function compareAll(some: readonly Value[], others: readonly Value[]): number {
 
 let isTolerant = false;
 
-/** For printing: orders values that cannot be compared by their text. Different parts of one set may hold such values. */
+/** Calls `run` with incomparable values ordered by their text. For printing: a split set may hold such values. */
 export function tolerantly<T>(run: () => T): T {
   isTolerant = true;
   try {
@@ -67,7 +67,7 @@ export function isUntyped(value: unknown): boolean {
   return isModelValue(value) && value.type === 0;
 }
 
-/** Whether two values are the same one. Values that cannot be compared are not. */
+/** Whether two values are equal. Returns false for incomparable values instead of throwing. */
 export function same(a: Value, b: Value): boolean {
   if (a === b) return true;
   if (a instanceof FiniteSet) return b instanceof FiniteSet && areSame(a.members, b.members);
@@ -83,7 +83,7 @@ export function areSame(some: readonly Value[] | null, others: readonly Value[] 
   return true;
 }
 
-/** Returns the position of a value in a sorted list; if it is not there, the complement (`~`) of where it belongs. */
+/** Returns the index of a value in a sorted list. If it is absent, returns `~i`, where i is the insertion point. */
 export function search(sorted: readonly Value[], value: Value): number {
   let low = 0;
   for (let high = sorted.length; low < high; ) {
@@ -99,7 +99,7 @@ export function search(sorted: readonly Value[], value: Value): number {
 /** Up to this length, sorting by insertion is faster than `Array.sort`. */
 const SHORT = 12;
 
-/** Returns the set of some values. It takes the array for its own. */
+/** Returns the set of `values`. Takes ownership of the array. */
 export function setOf(values: Value[]): FiniteSet {
   if (values.length > SHORT) values.sort(compare);
   let count = 0;

@@ -5,12 +5,12 @@ import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts"
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
 
-/** A larger set would fill the memory of a thread. */
+/** The largest set that is listed. A larger set would exhaust the memory of a thread. */
 const LISTED_MAX = 10_000_000;
 
 let listedMax = LISTED_MAX;
 
-/** Runs something that is given up rather than list a larger set. */
+/** Calls `run` with a lower limit on the size of listed sets. Listing more than `count` members throws. */
 export function listingAtMost<T>(count: number, run: () => T): T {
   listedMax = count;
   try {
@@ -27,10 +27,10 @@ export function expectListable(count: number): void {
     );
 }
 
-/** A set that is given by a test for membership and, unless it is infinite, by a way to list it. */
+/** A set that is defined by a membership test and, if it is finite, a function that lists it. */
 export class DescribedSet extends LazySet {
   declare readonly test: (member: Result) => boolean;
-  /** The name of the set, if it cannot be listed. */
+  /** A function that lists the set, or the name of the set if it cannot be listed. */
   declare readonly listing: (() => FiniteSet) | string;
 
   constructor(test: (member: Result) => boolean, listing: (() => FiniteSet) | string) {
@@ -56,7 +56,7 @@ export class DescribedSet extends LazySet {
 export class Interval extends LazySet {
   declare readonly low: number;
   declare readonly high: number;
-  /** Whether it comes from `..`, so that TLC prints it in that form. */
+  /** Whether the interval comes from `..`. TLC prints such a set in that form. */
   declare readonly isWritten: boolean;
 
   constructor(low: number, high: number, isWritten = false) {
@@ -87,7 +87,7 @@ export class Interval extends LazySet {
   }
 }
 
-/** Answers for a value of another kind than the members of a set: only a model value is certainly none of them. */
+/** Tests membership for a value of the wrong kind: returns false for an untyped model value, and otherwise throws. */
 export function noMember(kind: string, found: Result): false {
   return isUntyped(found) ? false : expected(kind, found);
 }
@@ -106,7 +106,7 @@ export function isIn(member: Result, set: Result): boolean {
   return set instanceof LazySet ? set.has(member) : expected("a set", set);
 }
 
-/** Up to this length a list of strings or model values is gone through by identity. */
+/** Up to this length, a list of strings or model values is scanned linearly by identity. */
 const SCANNED_MAX = 16;
 
 function isAmong(member: Result, sorted: readonly Value[]): boolean {
@@ -114,7 +114,7 @@ function isAmong(member: Result, sorted: readonly Value[]): boolean {
   if (!(member instanceof Atom) || length === 0 || length > SCANNED_MAX)
     return search(sorted, force(member)) >= 0;
   for (let at = 0; at < length; at++) if (sorted[at] === member) return true;
-  // The search finds nothing either, but fails if the member cannot be compared with the others.
+  // The search cannot find the member, but it throws if the member is incomparable with the others.
   return !member.isLike(sorted[length - 1]) && search(sorted, member) >= 0;
 }
 
@@ -126,7 +126,7 @@ export function isListable(set: Result): boolean {
   return !(set instanceof LazySet) || set.isListable;
 }
 
-/** Intervals up to this size are listed at once. */
+/** Intervals up to this size are listed eagerly. */
 const SMALL = 1024;
 
 function isSmall(set: Result): boolean {
@@ -137,7 +137,7 @@ export function isSubset(some: Result, all: Result): boolean {
   if (some instanceof Interval && all instanceof Interval)
     return some.size === 0 || (all.has(some.low) && all.has(some.high));
   if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
-  // An invariant about types asks again and again about the same members, as a set changes by few.
+  // Cache the result in each member: a type invariant tests mostly the same members in every state.
   if (all.readsOrder) noteOrderRead();
   for (const member of members(some)) {
     if (typeof member !== "object" || member instanceof Atom) {
@@ -155,7 +155,7 @@ export function union(a: Result, b: Result): Result {
   return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b], (member) => isInEither(member, a, b));
 }
 
-/** TLC asks a written-out operand first, so `-1 \in [id : S] \cup {-1}` is true, although -1 is no record. */
+/** TLC tests an explicit operand first, so `-1 \in [id : S] \cup {-1}` is true although -1 is not a record. */
 function isInEither(member: Result, a: Result, b: Result): boolean {
   try {
     if (isIn(member, a)) return true;
@@ -191,7 +191,7 @@ function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
 
 type Unsorted = "union" | "kSubset";
 
-/** The sets that TLC may go through in another order: a union that it has not written out only in a fold, a kSubset always. */
+/** The sets that TLC may iterate in a different order: a lazy union (only in a fold) and a kSubset (always). */
 export const UNSORTED = new WeakMap<FiniteSet | LazySet, Unsorted>();
 
 export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {

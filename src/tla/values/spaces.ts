@@ -1,4 +1,4 @@
-/** Sets of sets and of functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They are listed in TLC's order. */
+/** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";
@@ -49,7 +49,7 @@ export class PowerSet extends LazySet {
   }
 }
 
-/** Appends the subsets of one size, in their order. */
+/** Appends the subsets of `all` that have `size` members to `subsets`, in sorted order. */
 export function addSubsets(all: readonly Value[], size: number, subsets: Value[]): Value[] {
   const chosen: Value[] = [];
   const extend = (from: number): void => {
@@ -64,9 +64,9 @@ export function addSubsets(all: readonly Value[], size: number, subsets: Value[]
   return subsets;
 }
 
-/** The functions that have, for each key, a value in the set of that key. */
+/** The set of functions that map each key to a member of that key's set. */
 export class Product extends LazySet {
-  /** As in a Mapping. */
+  /** Sorted. Null if the domain is 1..n. */
   declare readonly keys: readonly Value[] | null;
   declare readonly sets: readonly Result[];
 
@@ -139,7 +139,7 @@ export function sequencesOf(set: Result): Result {
   return new DescribedSet(has, isEmpty ? () => new FiniteSet([EMPTY_TUPLE]) : "Seq(S)");
 }
 
-/** Returns all orders of some values, sorted if the values are. */
+/** Returns all permutations of `values`. The result is sorted if `values` is. */
 export function ordersOf(values: readonly Value[]): Value[][] {
   if (values.length === 0) return [[]];
   expectListable(values.reduce<number>((count, _, at) => count * (at + 1), 1));

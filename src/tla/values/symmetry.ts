@@ -8,15 +8,15 @@ import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Valu
 
 type Permutation = ReadonlyMap<Atom, Atom>;
 
-/** The most elements of a group that are listed to find out which group it is. */
+/** The largest permutation group that is enumerated to check that it contains all renamings. */
 const LISTED_MAX = 100_000;
 
 export class Symmetry {
   readonly orbits: readonly (readonly Atom[])[];
-  /** The exchanges of neighbours, which generate all renamings. */
+  /** The transpositions of adjacent model values. They generate all renamings. */
   readonly #swaps: readonly Permutation[];
 
-  /** Marks the model values as symmetric. Returns null unless the permutations generate all renamings within some sets. */
+  /** Marks the model values as symmetric. Returns null unless `given` generates all permutations of each orbit. */
   static of(given: Value, place: Place): Symmetry | null {
     const permutations = (given instanceof FiniteSet ? given.members : [false]).map((one) => {
       const isPermutation =
@@ -48,7 +48,7 @@ export class Symmetry {
     );
   }
 
-  /** Returns the value under each of some renamings that generate all. */
+  /** Returns the images of a value under each adjacent transposition; none if it contains no symmetric model value. */
   neighbours(value: Value): Value[] {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
   }
@@ -67,7 +67,7 @@ export class Symmetry {
       .map((by) => (value) => (hasSymmetric(value) ? renamed(value, by) : value));
   }
 
-  /** Whether each renaming of each of the values is among them. */
+  /** Whether the list of values is closed under renaming. */
   preservesAll(values: readonly Value[]): boolean {
     const texts = new Set(values.map(textOf));
     return values.every((value) => this.neighbours(value).every((other) => texts.has(textOf(other))));
@@ -101,7 +101,7 @@ function orbitsOf(permutations: readonly Permutation[]): Atom[][] {
 
 function generatesAll(permutations: readonly Permutation[], orbits: readonly (readonly Atom[])[]): boolean {
   const atoms = orbits.flat();
-  // Exchanges that connect a set generate all its permutations.
+  // Transpositions that connect a set generate all its permutations.
   const exchanged = orbitsOf(permutations.filter(({ size }) => size === 2));
   if (exchanged.length === orbits.length && exchanged.flat().length === atoms.length) return true;
   const order = orbits.flatMap((orbit) => orbit.map((_, at) => at + 1)).reduce((a, b) => a * b, 1);

@@ -1,22 +1,22 @@
 /**
- * The values of TLA+ as they stand in a state or within another value. They never change. Each value has one form: a
- * set has its members in TLC's order (order.ts), and tuples and records are functions.
+ * Explicit TLA+ values, as stored in a state or inside another value. They are immutable and canonical: a set holds its
+ * members in TLC's order (order.ts), and tuples and records are functions.
  */
 export type Value = boolean | number | Atom | FiniteSet | Mapping;
 
-/** A string or a model value. There is one object for each (names.ts), so `===` compares them. */
+/** A string or a model value. Atoms are interned (names.ts), so `===` compares them. */
 export class Atom {
   readonly text: string;
   readonly isModelValue: boolean;
   /** Position in TLC's order. */
   readonly rank: number;
-  /** A cache of code.ts. */
+  /** Caches `codeOf`. */
   code: string | undefined;
-  /** The code of the letter that gives a model value its type, as in `a_1`; else 0. */
+  /** The character code of a typed model value's type letter, as in `a_1`; else 0. */
   readonly type: number;
-  /** The number of the symmetry set that has this model value, or -1. */
+  /** The index of the symmetry set that contains this model value, or -1. */
   orbit = -1;
-  /** See names.ts. */
+  /** Whether SANY may create this string internally, so that its rank in TLC is unknown; see names.ts. */
   isUnplaced = false;
 
   constructor(text: string, isModelValue: boolean, rank: number) {
@@ -33,11 +33,11 @@ export class Atom {
 }
 
 export class FiniteSet {
-  /** Sorted, each once. */
+  /** Sorted, without duplicates. */
   declare readonly members: readonly Value[];
-  /** A cache of code.ts. */
+  /** Caches `codeOf`. */
   declare code: string | undefined;
-  /** A cache of `isSubset`: a set that has this value. */
+  /** A constant set that is known to contain this value. A cache for `isSubset`. */
   declare within: object | null;
 
   constructor(members: readonly Value[]) {
@@ -49,12 +49,12 @@ export class FiniteSet {
 
 /** A function with a finite domain. */
 export class Mapping {
-  /** Sorted. Null exactly if the domain is 1..n for some n from 0: the function is a sequence. */
+  /** Sorted. Null exactly if the function is a sequence: its domain is 1..n with n >= 0. */
   declare readonly keys: readonly Value[] | null;
   declare readonly values: readonly Value[];
-  /** A cache of code.ts. */
+  /** Caches `codeOf`. */
   declare code: string | undefined;
-  /** A cache of `isSubset`: a set that has this value. */
+  /** A constant set that is known to contain this value. A cache for `isSubset`. */
   declare within: object | null;
 
   constructor(keys: readonly Value[] | null, values: readonly Value[]) {
@@ -72,7 +72,7 @@ export function tupleOf(values: readonly Value[]): Mapping {
   return new Mapping(null, values);
 }
 
-/** Returns the function with these keys, which are sorted. */
+/** Returns the function with these keys and values. The keys must be sorted. */
 export function mappingOf(keys: readonly Value[], values: readonly Value[]): Mapping {
   const count = keys.length;
   return new Mapping(count === 0 || (keys[0] === 1 && keys[count - 1] === count) ? null : keys, values);
