@@ -36,7 +36,7 @@ export interface TlaSources {
 /** For tests. */
 export interface TlaOptions {
   /** If false, variables are not split. */
-  readonly cut?: boolean;
+  readonly split?: boolean;
   /** If false, the formulas under PROPERTY are ignored. */
   readonly properties?: boolean;
 }
@@ -101,10 +101,10 @@ function declare(
   model: Model,
   program: Program,
   { modules, config }: TlaSources,
-  { cut = true, properties = true }: TlaOptions,
+  { split = true, properties = true }: TlaOptions,
 ): void {
   const tla = declareModel(model, program, {
-    cut: cut && orderIn(program, false) === null,
+    split: split && orderIn(program, false) === null,
     apart: new Set(hiddenVariables(program)),
   });
   const trivial = properties ? declareProperties(tla) : [];

@@ -30,7 +30,7 @@ test.each([
   ],
 ])("%s is %s", (line, words) => {
   expect(read(line).words.join(" ")).toBe(words);
-  expect([...read(line).idle]).toEqual([]);
+  expect([...read(line).ignored]).toEqual([]);
 });
 
 test("the directories of TLA-Library and of the class path that have modules are libraries", () => {
@@ -47,7 +47,7 @@ test("an absolute path of the spec puts its directory first for the configuratio
 test("every option without an effect is listed", () => {
   const line =
     "-Xmx4g -XX:+UseParallelGC -Dfile.encoding=UTF-8 -fp 3 -gzip -cleanup -depth 4 -metadir m Raft";
-  expect([...read(line).idle.keys()].join(", ")).toBe(
+  expect([...read(line).ignored.keys()].join(", ")).toBe(
     "-Xmx4g, -XX:+UseParallelGC, -Dfile.encoding=UTF-8, -fp 3, -gzip, -cleanup, -depth, -metadir",
   );
 });

@@ -19,9 +19,9 @@ function evaluator(definitions = "", seed = 1): (expression: string) => string {
   return (expression) => textOf(program.constant(program.expression({ file: "e", text: expression })));
 }
 
-function modelOf(one: TlaCase, seed = 1, cut = true): Model {
+function modelOf(one: TlaCase, seed = 1, split = true): Model {
   const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
-  const spec = specOfTla({ modules, config: config! }, { cut });
+  const spec = specOfTla({ modules, config: config! }, { split });
   return spec.instantiate(
     spec.resolve(Object.hasOwn(spec.parameters, "random-seed") ? { "random-seed": seed } : {}),
   );
@@ -111,8 +111,8 @@ describe("in a search", () => {
       7,
     ],
   ])("a draw is independent for %s", (_, text, count) => {
-    for (const cut of [true, false])
-      expect(resultOf(modelOf(drawing(text), 1, cut))).toBe(`${count} generated, ${count} distinct`);
+    for (const split of [true, false])
+      expect(resultOf(modelOf(drawing(text), 1, split))).toBe(`${count} generated, ${count} distinct`);
   });
 
   test("a name keeps its value within a step", () => {

@@ -15,9 +15,9 @@ export function programOf(text: string, config = ""): Program {
   return loadProgram({ modules: [{ file: "M.tla", text }], config: { file: "M.cfg", text: config } });
 }
 
-export function modelOf(one: TlaCase, cut = true): Model {
+export function modelOf(one: TlaCase, split = true): Model {
   const [config, ...modules] = Object.entries(filesOf(one)).map(([file, text]) => ({ file, text }));
-  const spec = specOfTla({ modules, config: config! }, { cut });
+  const spec = specOfTla({ modules, config: config! }, { split });
   return spec.instantiate(spec.resolve({}));
 }
 

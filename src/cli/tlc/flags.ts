@@ -10,7 +10,7 @@ export interface TlcRun {
   /** The arguments for `dscheck check`: the spec, then the options. */
   readonly words: string[];
   /** Maps each ignored option, as it was written, to the reason why it has no effect. */
-  readonly idle: Map<string, string>;
+  readonly ignored: Map<string, string>;
   /** The values of TLC's options, by their names in lower case. */
   readonly given: Map<string, string[]>;
   /** The format and file of each `-dumpTrace`, which may be repeated. */
@@ -29,7 +29,7 @@ const VALUE_COUNTS = new Map(
 const OF_JVM = "that only tunes the JVM or TLC's storage of fingerprints and states";
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
-const IDLE: readonly (readonly [RegExp, string])[] = [
+const IGNORED: readonly (readonly [RegExp, string])[] = [
   [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
   [/^-Dtlc2\.tool\.queue\./, "dscheck always searches breadth-first"],
@@ -56,7 +56,7 @@ export function wrongFlag(message: string): UserError {
 }
 
 export function translate(line: readonly string[]): TlcRun {
-  const run: TlcRun = { words: [], idle: new Map(), given: new Map(), traces: [] };
+  const run: TlcRun = { words: [], ignored: new Map(), given: new Map(), traces: [] };
   const specs: string[] = [];
   const rest = [...line];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -74,7 +74,7 @@ export function translate(line: readonly string[]): TlcRun {
   return run;
 }
 
-function readFlag(flag: string, rest: string[], { words, idle, given, traces }: TlcRun): void {
+function readFlag(flag: string, rest: string[], { words, ignored, given, traces }: TlcRun): void {
   const [, property, setting = ""] = /^-D([^=]+)=?(.*)$/s.exec(flag) ?? [];
   const name = flag.toLowerCase();
   const hasMore =
@@ -84,12 +84,12 @@ function readFlag(flag: string, rest: string[], { words, idle, given, traces }: 
   if (rest.length < count)
     throw wrongFlag(`${flag} needs ${count === 1 ? "a value" : "a format and a file"}`);
   const values = rest.splice(0, count);
-  const why = IDLE.find(([pattern]) => pattern.test(flag))?.[1];
+  const why = IGNORED.find(([pattern]) => pattern.test(flag))?.[1];
   if (property === "TLA-Library") given.set("-dtla-library", [setting]);
   else if (property === "tlc2.TLC.stopAfter") {
     if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
     given.set("-dstopafter", []);
-  } else if (why !== undefined) idle.set([flag, ...values].join(" "), why);
+  } else if (why !== undefined) ignored.set([flag, ...values].join(" "), why);
   else if (name === "-dumptrace") traces.push([values[0], values[1]]);
   else if (VALUE_COUNTS.has(name)) given.set(name, values);
   else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
@@ -105,7 +105,7 @@ export function numberOf({ given }: TlcRun, flag: string): number | undefined {
 }
 
 /** Returns `--config` and `--library`. TLC also searches the working directory, unless the spec's path is absolute. */
-function fileWords(spec: string, { given, idle }: TlcRun): string[] {
+function fileWords(spec: string, { given, ignored }: TlcRun): string[] {
   const words: string[] = [];
   for (const name of given.get("-config") ?? []) {
     const file = /\.(cfg|tla|launch)$/.test(name) ? name : `${name}.cfg`;
@@ -119,21 +119,21 @@ function fileWords(spec: string, { given, idle }: TlcRun): string[] {
     for (const list of given.get(flag) ?? []) {
       paths.push(...list.split(delimiter));
       if (flag !== "-dtla-library" && /\.jar\b/.test(list))
-        idle.set(`the jars of ${flag}`, "dscheck runs no Java");
+        ignored.set(`the jars of ${flag}`, "dscheck runs no Java");
     }
   return [...words, ...[...new Set(paths)].filter(hasModules).flatMap((path) => ["--library", path])];
 }
 
 function searchWords(run: TlcRun): string[] {
-  const { given, idle, words } = run;
+  const { given, ignored, words } = run;
   const [workers = "1"] = given.get("-workers") ?? [];
   const [strategy = "final"] = given.get("-lncheck") ?? [];
   if (!/final$/i.test(strategy))
-    idle.set(`-lncheck ${strategy}`, "dscheck decides liveness after the search");
+    ignored.set(`-lncheck ${strategy}`, "dscheck decides liveness after the search");
   if (given.has("-simulate") && workers !== "1")
-    idle.set("-workers on speed", "one thread takes the walks of all workers");
+    ignored.set("-workers on speed", "one thread takes the walks of all workers");
   if (given.has("-depth") && !given.has("-simulate"))
-    idle.set("-depth", "as in TLC, it limits only -simulate");
+    ignored.set("-depth", "as in TLC, it limits only -simulate");
   return [
     ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
@@ -145,21 +145,21 @@ function searchWords(run: TlcRun): string[] {
 
 /** Returns the checkpoint options. As in TLC, each run gets a time-stamped directory in `-metadir` or `states`. */
 function checkpointWords(spec: string, run: TlcRun): string[] {
-  const { given, idle } = run;
+  const { given, ignored } = run;
   const minutes = numberOf(run, "-checkpoint") ?? 0;
   const [recovered] = given.get("-recover") ?? [];
   const [metadir] = given.get("-metadir") ?? [];
   const ordered = ["-simulate", "-dump"].find((flag) => given.has(flag));
-  if (ordered && minutes > 0) idle.set("-checkpoint", `dscheck writes no checkpoint with ${ordered}`);
-  const isKept = minutes > 0 && !ordered;
-  if (metadir !== undefined && (!isKept || recovered !== undefined))
-    idle.set(
+  if (ordered && minutes > 0) ignored.set("-checkpoint", `dscheck writes no checkpoint with ${ordered}`);
+  const writesCheckpoints = minutes > 0 && !ordered;
+  if (metadir !== undefined && (!writesCheckpoints || recovered !== undefined))
+    ignored.set(
       "-metadir",
       "dscheck writes there only the checkpoints of a new search with -checkpoint MINUTES",
     );
-  if (!isKept && recovered === undefined) return [];
+  if (!writesCheckpoints && recovered === undefined) return [];
   const started = new Date().toISOString().slice(2, -1).replaceAll(/[T:]/g, "-");
   const directory =
     recovered ?? join(metadir ?? join(isAbsolute(spec) ? dirname(spec) : ".", "states"), started);
-  return ["--checkpoint", directory, ...(isKept ? ["--checkpoint-minutes", String(minutes)] : [])];
+  return ["--checkpoint", directory, ...(writesCheckpoints ? ["--checkpoint-minutes", String(minutes)] : [])];
 }

@@ -27,8 +27,8 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
   const seed = seedOf(run);
   const walks = run.given.has("-simulate") ? walksOf(run, seed ?? randomInt(2 ** 31)) : undefined;
   const [dump, writeTraces] = [dumpOf(run), traceWriter(run)];
-  for (const why of new Set(run.idle.values()))
-    noteIdle([...run.idle].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
+  for (const why of new Set(run.ignored.values()))
+    noteIgnored([...run.ignored].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
   const json = formatOf(given) === "json";
   const command = shellCommand([
     "tlc",
@@ -51,15 +51,15 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
     throw error instanceof UserError && error.isOfConfig ? new UserError(EXIT.option, error.message) : error;
   });
   if (!walks && seed !== undefined && !(SEED in checked.run.parameters))
-    noteIdle("-seed", "the spec draws nothing at random");
+    noteIgnored("-seed", "the spec draws nothing at random");
   if (isCheckpointOptional && checked.result.inOrder)
-    noteIdle("-checkpoint", `dscheck writes no checkpoint of a spec with ${checked.result.inOrder}`);
+    noteIgnored("-checkpoint", `dscheck writes no checkpoint of a spec with ${checked.result.inOrder}`);
   if (!json) await print(closingLines(checked, run.given.has("-tool")));
   writeTraces(checked);
   return given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
 }
 
-function noteIdle(flags: string, why: string): void {
+function noteIgnored(flags: string, why: string): void {
   process.stderr.write(`dscheck: no effect of ${flags}: ${why}\n`);
 }
 

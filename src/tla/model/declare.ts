@@ -33,7 +33,7 @@ import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
 export interface DeclareOptions {
   /** If false, each variable is one part and no formula is divided. The result of the check is the same. */
-  readonly cut?: boolean | undefined;
+  readonly split?: boolean | undefined;
   /** The variables that must not be split. */
   readonly apart?: ReadonlySet<Variable> | undefined;
 }
@@ -55,7 +55,7 @@ class Declaration implements TlaModel {
   readonly #layout: Layout;
   readonly #division: Division;
 
-  constructor(model: Model, program: Program, { cut = true, apart }: DeclareOptions) {
+  constructor(model: Model, program: Program, { split = true, apart }: DeclareOptions) {
     this.model = model;
     this.program = program;
     this.slips = new SlipTable(program);
@@ -65,13 +65,13 @@ class Declaration implements TlaModel {
       model.namedIds(`{${orbit.map(textOf).join(", ")}}`, orbit.map(textOf), false),
     );
     const shapes = new Map(
-      program.variables.map((one) => [one, cut && !apart?.has(one) ? profile.shapes[one.index] : WHOLE]),
+      program.variables.map((one) => [one, split && !apart?.has(one) ? profile.shapes[one.index] : WHOLE]),
     );
     this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
     const level = useOf(searchedIn(program), ["level"]);
     if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
     this.level = level && { ...level, at: this.#layout.level!.kind.firstSlot };
-    this.#division = Division.of(program, this.#layout.cuts, cut);
+    this.#division = Division.of(program, this.#layout.splits, split);
     this.#initial(profile);
     for (const action of this.actions) placing(action.place, () => this.#action(action));
     for (const { name, term, place } of program.invariants) this.invariant(name, term, place);
@@ -133,9 +133,9 @@ class Declaration implements TlaModel {
   }
 
   kindsOf(variable: Variable): StateVariable[] {
-    const { parts, cuts, fallbacks } = this.#layout;
+    const { parts, splits, fallbacks } = this.#layout;
     const own = new Set(parts.filter((part) => part.variable === variable).map(({ kind }) => kind));
-    return cuts[variable.index].kind === "whole" ? [...own] : [...own, fallbacks!.kind];
+    return splits[variable.index].kind === "whole" ? [...own] : [...own, fallbacks!.kind];
   }
 
   pathAt(slot: number): Part | null {

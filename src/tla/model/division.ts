@@ -20,18 +20,18 @@ export class Division {
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
   /** Returns the cached division. Each variable must be whole or have the shape from the sampling profile. */
-  static of(program: Program, cuts: readonly Split[], divides: boolean): Division {
+  static of(program: Program, splits: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
-    const key = [divides, ...cuts.map(({ kind }) => kind)].join();
-    const division = known.get(key) ?? new Division(program, cuts, divides);
+    const key = [divides, ...splits.map(({ kind }) => kind)].join();
+    const division = known.get(key) ?? new Division(program, splits, divides);
     divisions.set(program, known.set(key, division));
     return division;
   }
 
-  constructor(program: Program, cuts: readonly Split[], divides: boolean) {
-    const estimates = divides ? new Estimates(program, cuts, profileOf(program).sample) : null;
+  constructor(program: Program, splits: readonly Split[], divides: boolean) {
+    const estimates = divides ? new Estimates(program, splits, profileOf(program).sample) : null;
     this.#program = program;
-    this.#divider = (kind) => new Divider(program, cuts, estimates?.judge(kind) ?? (() => false));
+    this.#divider = (kind) => new Divider(program, splits, estimates?.judge(kind) ?? (() => false));
   }
 
   action(action: TlaAction): Pieces<Solver> {

@@ -30,12 +30,12 @@ export class Estimates {
   readonly #numbers: readonly (readonly number[])[];
   readonly #costs = new WeakMap<Piece, number>();
 
-  constructor(program: Program, cuts: readonly Split[], sample: readonly Values[]) {
+  constructor(program: Program, splits: readonly Split[], sample: readonly Values[]) {
     this.#program = program;
-    this.#splits = cuts;
+    this.#splits = splits;
     const all = sample.map((state) => {
       const writes: Write[] = [];
-      for (const [index, cut] of cuts.entries()) addWrites(cut, state[index], null, writes);
+      for (const [index, split] of splits.entries()) addWrites(split, state[index], null, writes);
 
       return writes;
     });
@@ -76,7 +76,7 @@ export class Estimates {
         const parts = { read: (part: number) => read.add(part) && state.get(part)! };
         const write = ({ values }: Frame): boolean =>
           !this.#splits.every(
-            (cut, index) => values[index] === KEPT || addWrites(cut, values[index]!, parts, []),
+            (split, index) => values[index] === KEPT || addWrites(split, values[index]!, parts, []),
           );
         const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(this.#splits[index], parts)));
         attempt(() => run(frame, row, write), false);

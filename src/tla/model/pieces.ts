@@ -38,28 +38,28 @@ export class Divider {
   readonly #isWorth: Judge;
   #visits = 0;
 
-  constructor(program: Program, cuts: readonly Split[], isWorth: Judge) {
+  constructor(program: Program, splits: readonly Split[], isWorth: Judge) {
     this.#program = program;
-    this.#splits = cuts;
+    this.#splits = splits;
     this.#isWorth = isWorth;
   }
 
-  /** Divides an action. `kept` is an upper bound on the number of variables that are assigned before `term`. */
-  action(term: Term, table: Table, around: Context = (inner) => inner, kept = 0): Piece[] {
+  /** Divides an action. `assignedMax` is an upper bound on the number of variables that are assigned before `term`. */
+  action(term: Term, table: Table, around: Context = (inner) => inner, assignedMax = 0): Piece[] {
     if (++this.#visits > VISITS_MAX || factsOf(term).draws) return [{ ...table, term: around(term) }];
     const inner = opened(term);
-    if (inner !== null) return this.action(inner, table, around, kept);
+    if (inner !== null) return this.action(inner, table, around, assignedMax);
     const whole = { ...table, term: around(term) };
     if (isOperation(term, "or"))
       return this.#better(
         whole,
-        term.args.flatMap((arg) => this.action(arg, table, around, kept)),
+        term.args.flatMap((arg) => this.action(arg, table, around, assignedMax)),
       );
     if (isOperation(term, "and")) {
       const at = term.args.findIndex((arg) => levelOf(arg) > LEVEL.state && !isOperation(arg, "UNCHANGED"));
       const before = term.args
         .slice(0, at)
-        .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), kept);
+        .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), assignedMax);
       // Divide only if some variable is still unassigned. Otherwise the conjunct is only tested and does not branch.
       if (at >= 0 && before < this.#splits.length)
         return this.action(
@@ -76,14 +76,14 @@ export class Divider {
           term.args[at],
           table,
           (one) => around({ ...term, args: [term.args[0], never, never].with(at, one) }),
-          kept,
+          assignedMax,
         );
       return this.#better(whole, [...arm(1), ...arm(2)]);
     }
     if (term.kind !== "binder" || term.binder !== "\\E") return [whole];
     return this.#better(
       whole,
-      this.#quantified(term, table, around, (...given) => this.action(...given, kept)),
+      this.#quantified(term, table, around, (...given) => this.action(...given, assignedMax)),
     );
   }
 
@@ -142,9 +142,9 @@ export class Divider {
       return inner && { ...inner, set: { ...set, bounds: [{ ...set.bounds[0], set: inner.set }] } };
     }
     const isDomain = isOperation(set, "DOMAIN") || (set.kind === "native" && set.native.name === "BagToSet");
-    const cut = this.#splitOf(isDomain ? set.args[0] : set);
-    if (cut?.kind !== "sorted") return null;
-    const { buckets } = cut;
+    const split = this.#splitOf(isDomain ? set.args[0] : set);
+    if (split?.kind !== "sorted") return null;
+    const { buckets } = split;
     const native = {
       name: "slice",
       arities: [0, 0],

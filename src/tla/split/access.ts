@@ -81,9 +81,9 @@ export class Access implements Parts {
     }
     const fallback = this.fallbacks?.get(index) ?? null;
     if (fallback !== null) return this.layout.store.decode(fallback);
-    const cut = this.layout.cuts[index];
-    if (cut.kind !== "whole" && !this.supposed.includes(index)) this.supposed.push(index);
-    return viewOf(cut, this);
+    const split = this.layout.splits[index];
+    if (split.kind !== "whole" && !this.supposed.includes(index)) this.supposed.push(index);
+    return viewOf(split, this);
   }
 
   read(number: number): Value {
@@ -104,19 +104,19 @@ export class Access implements Parts {
 
   /** Returns the step to a state in which the variables have these values. */
   stepTo(values: readonly (Assigned | undefined)[]): Step {
-    const { cuts, store } = this.layout;
+    const { splits, store } = this.layout;
     if (!this.supposed.includes(-1)) this.supposed.push(-1);
     const writes: Write[] = [];
     let fallbacks = this.fallbacks?.toArray() ?? null;
-    for (let index = 0; index < cuts.length; index++) {
+    for (let index = 0; index < splits.length; index++) {
       const value = values[index]!;
       if (value === KEPT) continue;
       const count = writes.length;
-      if (addWrites(cuts[index], value, this, writes)) {
+      if (addWrites(splits[index], value, this, writes)) {
         if (fallbacks !== null) fallbacks[index] = null;
       } else {
         writes.length = count;
-        fallbacks ??= cuts.map(() => null);
+        fallbacks ??= splits.map(() => null);
         fallbacks[index] = store.encode(force(value));
       }
     }
@@ -183,19 +183,19 @@ interface StepSource {
 /** Returns the next state as changes to `first`, so that UNCHANGED reads nothing. Null if the changes are unknown. */
 function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
   const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
-  const { cuts, parts, fallbacks } = first.layout;
+  const { splits, parts, fallbacks } = first.layout;
   if (source.isKept === undefined || (fallbacks !== null && !source.isKept(fallbacks.kind.firstSlot)))
     return null;
   const changed = (part: number): Value | undefined =>
     source.isKept!(parts[part].slot) ? undefined : second.read(part);
-  const next = new Frame((index) => changedView(cuts[index], first, changed)!);
+  const next = new Frame((index) => changedView(splits[index], first, changed)!);
   next.before = first.frame;
-  for (const _ of cuts) next.values.push(KEPT);
+  for (const _ of splits) next.values.push(KEPT);
   for (const { slot, variable } of parts) if (!source.isKept(slot)) next.values[variable.index] = undefined;
   return next;
 }
 
 export function joined(layout: Layout, partAt: (slot: number) => unknown): Value[] {
   const access = new Access(layout, { read: partAt }, true);
-  return tolerantly(() => layout.cuts.map((_, index) => force(access.load(index))));
+  return tolerantly(() => layout.splits.map((_, index) => force(access.load(index))));
 }

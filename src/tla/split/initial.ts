@@ -20,7 +20,7 @@ export function* initialStates(
     while (index < values.length && values[index] === before[index]) index++;
     const writes = values.slice(index).map((): Write[] => []);
     const fits = writes.every((some, at) =>
-      addWrites(layout.cuts[index + at], values[index + at], null, some),
+      addWrites(layout.splits[index + at], values[index + at], null, some),
     );
     if (fits) for (const some of writes) made[index + 1] = assigned(layout, made[index++], some);
     before = fits ? values : [];

@@ -40,7 +40,7 @@ export class Layout {
   readonly parts: Part[] = [];
   readonly bySlot: ReadonlyMap<number, Part>;
   /** How each variable is split, by variable index. */
-  readonly cuts: readonly Split[];
+  readonly splits: readonly Split[];
   /** The cell that holds the fallback values. Null if no variable is split. */
   readonly fallbacks: Cell<Fallbacks> | null;
   /** The cell that holds TLCGet("level"). Null unless a formula uses it. */
@@ -52,18 +52,18 @@ export class Layout {
   constructor(model: Model, store: Store, plan: ReadonlyMap<Variable, Shape>) {
     this.#model = model;
     this.store = store;
-    this.cuts = [...plan].map(([variable, shape]) =>
-      placing(variable.place, () => this.#cut(variable, shape, [], null)),
+    this.splits = [...plan].map(([variable, shape]) =>
+      placing(variable.place, () => this.#split(variable, shape, [], null)),
     );
     this.bySlot = new Map(this.parts.map((part) => [part.slot, part]));
-    const isCut = this.cuts.some(({ kind }) => kind !== "whole");
-    this.fallbacks = isCut
+    const isSplit = this.splits.some(({ kind }) => kind !== "whole");
+    this.fallbacks = isSplit
       ? placing(this.parts[0].variable.place, () => model.cell("#misfits", fallbacksOf([])))
       : null;
   }
 
   /** Declares the parts for the value at `keys`. `domain` is the domain of the first key, or null without keys. */
-  #cut(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
+  #split(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
       return {
@@ -74,7 +74,7 @@ export class Layout {
     return {
       ...shape,
       children: shape.children.map((child, at) =>
-        this.#cut(variable, child, [...keys, all[at]], domain ?? all),
+        this.#split(variable, child, [...keys, all[at]], domain ?? all),
       ),
     };
   }

@@ -36,52 +36,54 @@ export type Write = readonly [part: number, value: Value];
 
 const UNCHANGED: readonly never[] = [];
 
-export function viewOf(cut: Split, parts: Parts): Result {
-  if (cut.kind === "whole") return parts.read(cut.part);
-  if (cut.kind === "keyed") return new KeyedView(cut, parts, UNCHANGED);
-  return collectionOf(new Contents(cut, parts, UNCHANGED));
+export function viewOf(split: Split, parts: Parts): Result {
+  if (split.kind === "whole") return parts.read(split.part);
+  if (split.kind === "keyed") return new KeyedView(split, parts, UNCHANGED);
+  return collectionOf(new Contents(split, parts, UNCHANGED));
 }
 
 function collectionOf(contents: Contents): Result {
-  return contents.cut.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
+  return contents.split.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
 }
 
 /** Returns a variable's next value as changes to the current `parts`, or undefined if no part has changed. */
 export function changedView(
-  cut: Split,
+  split: Split,
   parts: Parts,
   changed: (part: number) => Value | undefined,
 ): Result | undefined {
-  if (cut.kind === "whole") return changed(cut.part);
-  if (cut.kind === "keyed") {
-    const changes = cut.children.map((child) => changedView(child, parts, changed));
-    return changes.some((one) => one !== undefined) ? new KeyedView(cut, parts, changes) : undefined;
+  if (split.kind === "whole") return changed(split.part);
+  if (split.kind === "keyed") {
+    const changes = split.children.map((child) => changedView(child, parts, changed));
+    return changes.some((one) => one !== undefined) ? new KeyedView(split, parts, changes) : undefined;
   }
-  const changes = cut.parts.map(changed);
+  const changes = split.parts.map(changed);
   return changes.some((one) => one !== undefined)
-    ? collectionOf(new Contents(cut, parts, changes))
+    ? collectionOf(new Contents(split, parts, changes))
     : undefined;
 }
 
 /** Adds the writes that turn `parts` into a value. Returns false if the value does not have the shape. */
-export function addWrites(cut: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
-  if (cut.kind === "whole") return writes.push([cut.part, force(value)]) > 0;
-  if (cut.kind === "keyed") {
+export function addWrites(split: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
+  if (split.kind === "whole") return writes.push([split.part, force(value)]) > 0;
+  if (split.kind === "keyed") {
     const write = (item: Result | undefined, at: number): boolean =>
-      item === undefined || addWrites(cut.children[at], item, parts, writes);
-    if (value instanceof KeyedView && value.cut === cut && value.parts === parts)
+      item === undefined || addWrites(split.children[at], item, parts, writes);
+    if (value instanceof KeyedView && value.split === split && value.parts === parts)
       return value.changes.every(write);
     const whole = force(value);
-    return hasKeysOf(cut.example, whole) && whole.values.every(write);
+    return hasKeysOf(split.example, whole) && whole.values.every(write);
   }
   const contents =
     value instanceof EntriesView || (value instanceof MembersView && value.isVariable)
       ? value.contents
       : null;
   const changes =
-    contents?.cut === cut && contents.parts === parts ? contents.changes : distributed(cut, force(value));
+    contents?.split === split && contents.parts === parts
+      ? contents.changes
+      : distributed(split, force(value));
   changes?.forEach((content, at) => {
-    if (content !== undefined) writes.push([cut.parts[at], content]);
+    if (content !== undefined) writes.push([split.parts[at], content]);
   });
   return changes !== null;
 }
@@ -106,7 +108,7 @@ function distributed({ collection, buckets, parts }: Sorted, value: Value): Valu
 /** Returns the members of `set` that are in the same bucket as `example`. */
 export function slice(set: Result, buckets: Buckets, example: Value): Result {
   const bucket = buckets.of(example);
-  if (set instanceof MembersView && set.contents.cut.buckets === buckets && set.only === null)
+  if (set instanceof MembersView && set.contents.split.buckets === buckets && set.only === null)
     return new MembersView(set.contents, [bucket]);
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
 }
@@ -118,7 +120,7 @@ function changedAt<T>(changes: readonly (T | undefined)[], at: number, value: T)
 }
 
 interface Changed {
-  readonly cut: Split;
+  readonly split: Split;
   readonly parts: Parts;
   readonly changes: readonly (Result | undefined)[];
   item(at: number): Result;
@@ -126,7 +128,7 @@ interface Changed {
 
 /** Compares two proxies of the same parts by their changes. Returns null for proxies of different parts. */
 function equalChanges(a: Changed, b: Changed): boolean | null {
-  if (a.cut !== b.cut || a.parts !== b.parts) return null;
+  if (a.split !== b.split || a.parts !== b.parts) return null;
   for (let at = 0; at < Math.max(a.changes.length, b.changes.length); at++)
     if (a.changes[at] !== b.changes[at] && !equals(a.item(at), b.item(at))) return false;
   return true;
@@ -139,16 +141,16 @@ abstract class FunctionView extends LazyFunction {
 }
 
 class KeyedView extends FunctionView {
-  declare readonly cut: Keyed;
+  declare readonly split: Keyed;
   declare readonly parts: Parts;
   /** The changed values, indexed by the position of their key. */
   declare readonly changes: readonly (Result | undefined)[];
   declare items: (Result | undefined)[];
   declare written: Mapping | null;
 
-  constructor(cut: Keyed, parts: Parts, changes: readonly (Result | undefined)[]) {
+  constructor(split: Keyed, parts: Parts, changes: readonly (Result | undefined)[]) {
     super();
-    this.cut = cut;
+    this.split = split;
     this.parts = parts;
     this.changes = changes;
     this.items = changes.slice();
@@ -156,15 +158,15 @@ class KeyedView extends FunctionView {
   }
 
   domain(): Result {
-    return domain(this.cut.example);
+    return domain(this.split.example);
   }
 
   hasKey(key: Value): boolean {
-    return positionOf(this.cut.example, key) >= 0;
+    return positionOf(this.split.example, key) >= 0;
   }
 
   at(key: Value): Result | undefined {
-    const at = positionOf(this.cut.example, key);
+    const at = positionOf(this.split.example, key);
     return at < 0 ? undefined : this.item(at);
   }
 
@@ -173,16 +175,16 @@ class KeyedView extends FunctionView {
   }
 
   item(at: number): Result {
-    this.items[at] ??= viewOf(this.cut.children[at], this.parts);
+    this.items[at] ??= viewOf(this.split.children[at], this.parts);
     return this.items[at];
   }
 
   with(key: Value, value: Result): Result {
     const kept = value instanceof Lazy && value.isView ? value : force(value);
     return new KeyedView(
-      this.cut,
+      this.split,
       this.parts,
-      changedAt(this.changes, positionOf(this.cut.example, key), kept),
+      changedAt(this.changes, positionOf(this.split.example, key), kept),
     );
   }
 
@@ -192,8 +194,8 @@ class KeyedView extends FunctionView {
 
   force(): Mapping {
     this.written ??= new Mapping(
-      this.cut.example.keys,
-      this.cut.children.map((_, at) => force(this.item(at))),
+      this.split.example.keys,
+      this.split.children.map((_, at) => force(this.item(at))),
     );
     return this.written;
   }
@@ -201,25 +203,25 @@ class KeyedView extends FunctionView {
 
 /** The buckets of a collection, each a set or a function. */
 class Contents {
-  declare readonly cut: Sorted;
+  declare readonly split: Sorted;
   declare readonly parts: Parts;
   declare readonly changes: readonly (Value | undefined)[];
 
-  constructor(cut: Sorted, parts: Parts, changes: readonly (Value | undefined)[]) {
-    this.cut = cut;
+  constructor(split: Sorted, parts: Parts, changes: readonly (Value | undefined)[]) {
+    this.split = split;
     this.parts = parts;
     this.changes = changes;
   }
 
   item(bucket: number): Value {
-    return this.changes[bucket] ?? this.parts.read(this.cut.parts[bucket]);
+    return this.changes[bucket] ?? this.parts.read(this.split.parts[bucket]);
   }
 
   /** Changes the bucket to which a member belongs. */
   changed(member: Value, change: (content: Value) => Result): Contents {
-    const bucket = this.cut.buckets.of(member);
+    const bucket = this.split.buckets.of(member);
     return new Contents(
-      this.cut,
+      this.split,
       this.parts,
       changedAt(this.changes, bucket, force(change(this.item(bucket)))),
     );
@@ -246,11 +248,11 @@ class MembersView extends LazySet {
   }
 
   get isVariable(): boolean {
-    return this.only === null && this.contents.cut.collection === "set";
+    return this.only === null && this.contents.split.collection === "set";
   }
 
   has(member: Result): boolean {
-    const bucket = this.contents.cut.buckets.of(force(member));
+    const bucket = this.contents.split.buckets.of(force(member));
     return this.only?.includes(bucket) !== false && isIn(member, this.setAt(bucket));
   }
 
@@ -270,7 +272,7 @@ class MembersView extends LazySet {
   }
 
   override sifted(mayMatter: (known: Mapping) => boolean): FiniteSet {
-    const { labels, numbers } = this.contents.cut.buckets;
+    const { labels, numbers } = this.contents.split.buckets;
     const all: Value[] = [];
     for (const bucket of this.only ?? numbers)
       if (bucket === labels.length || mayMatter(labels[bucket]))
@@ -279,15 +281,15 @@ class MembersView extends LazySet {
   }
 
   override selected(decide: (known: Mapping) => boolean | null, test: (member: Value) => boolean): Result {
-    const { cut, parts } = this.contents;
-    const { labels, numbers } = cut.buckets;
+    const { split, parts } = this.contents;
+    const { labels, numbers } = split.buckets;
     const changes = this.contents.changes.slice();
     const only = (this.only ?? numbers).filter((bucket) => {
       const decided = bucket === labels.length ? null : decide(labels[bucket]);
       if (decided === null) changes[bucket] = new FiniteSet(members(this.setAt(bucket)).filter(test));
       return decided !== false;
     });
-    return new MembersView(new Contents(cut, parts, changes), only);
+    return new MembersView(new Contents(split, parts, changes), only);
   }
 
   override changed(some: FiniteSet, areAdded: boolean): Result | null {
@@ -317,7 +319,7 @@ class EntriesView extends FunctionView {
   }
 
   override get isBag(): boolean {
-    return this.contents.cut.collection === "bag";
+    return this.contents.split.collection === "bag";
   }
 
   domain(): Result {
@@ -329,7 +331,7 @@ class EntriesView extends FunctionView {
   }
 
   at(key: Value): Result | undefined {
-    return lookUp(this.contents.item(this.contents.cut.buckets.of(key)), key);
+    return lookUp(this.contents.item(this.contents.split.buckets.of(key)), key);
   }
 
   with(key: Value, value: Result): Result {
@@ -344,7 +346,7 @@ class EntriesView extends FunctionView {
   force(): Mapping {
     const { contents } = this;
     this.written ??= fromEntries(
-      contents.cut.parts.flatMap((_, bucket) => entriesOf(contents.item(bucket) as Mapping)),
+      contents.split.parts.flatMap((_, bucket) => entriesOf(contents.item(bucket) as Mapping)),
     );
     return this.written;
   }

@@ -12,7 +12,7 @@ import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";
 import { type Product, productOf } from "./product.ts";
-import { isPromise, Tableau } from "./tableau.ts";
+import { isObligation, Tableau } from "./tableau.ts";
 
 export type Lasso = Pick<GraphLasso, "start" | "steps" | "loopTo">;
 
@@ -50,7 +50,7 @@ class CycleSearch {
   /** Indexed by tableau state. A behaviour never drops a condition, so all nodes of a component have the same ones. */
   readonly #acceptanceConditions: readonly {
     readonly condition: Formula;
-    readonly promises: readonly EdgeTest[];
+    readonly obligations: readonly EdgeTest[];
   }[];
   /** Indexed by node. Equals `#stamp` for the nodes of the current component. */
   readonly #marks: Int32Array;
@@ -68,8 +68,8 @@ class CycleSearch {
     const { move } = this.#product;
     this.#acceptanceConditions = acceptanceConditions.map((all) => ({
       condition: and(all.filter(isLimit)),
-      promises: all
-        .filter(isPromise)
+      obligations: all
+        .filter(isObligation)
         .map((condition) => (_: number, edge: number) => !moves[move[edge]].postponed.includes(condition)),
     }));
   }
@@ -81,11 +81,11 @@ class CycleSearch {
     this.#split({ nodes: nodes.toArray(), passes: () => true }, []);
     const best = this.#best;
     if (best === null) return null;
-    const way: number[] = [];
+    const path: number[] = [];
     let node = best.nodes[0];
-    for (; parent[node] >= 0; node = parent[node]) way.push(reachedBy[node]);
+    for (; parent[node] >= 0; node = parent[node]) path.push(reachedBy[node]);
     const isChange = (one: number): boolean => this.#graph.by[one] >= 0;
-    const before = way.reverse().filter(isChange);
+    const before = path.reverse().filter(isChange);
     const loop = this.#loop(best, best.goals).map((edge) => step[edge]);
     return { start: state[node], steps: before.concat(loop.filter(isChange)), loopTo: before.length };
   }
@@ -101,13 +101,14 @@ class CycleSearch {
     if (this.#best !== null && this.#best.nodes[0] <= nodes[0]) return;
     this.#graph.heed();
     this.#mark(nodes);
-    const { condition, promises } = this.#acceptanceConditions[this.#product.acceptanceConditions[nodes[0]]];
-    if (!this.#has(region, passes) || !promises.every((kept) => this.#has(region, kept))) return;
+    const { condition, obligations } =
+      this.#acceptanceConditions[this.#product.acceptanceConditions[nodes[0]]];
+    if (!this.#has(region, passes) || !obligations.every((fulfils) => this.#has(region, fulfils))) return;
     const need = this.#needOf(condition, region, givenUp);
     if (need === null) return;
     const { visits, forced, choice } = need;
     if (choice === null) {
-      this.#best = { ...region, goals: [passes, ...promises, ...visits.map((one) => this.#testOf(one))] };
+      this.#best = { ...region, goals: [passes, ...obligations, ...visits.map((one) => this.#testOf(one))] };
       return;
     }
     const stays = (forced.length > 0 ? forced : [choice]).reduce((others: EdgeTest, one): EdgeTest => {
@@ -170,7 +171,7 @@ class CycleSearch {
     while (left.length > 0 || here !== nodes[0]) {
       const isGoal: EdgeTest = (node, edge) =>
         left.length === 0 ? to[edge] === nodes[0] : left.some((goal) => goal(node, edge));
-      for (const edge of this.#wayTo(here, passes, isGoal)) {
+      for (const edge of this.#pathTo(here, passes, isGoal)) {
         left = left.filter((goal) => !goal(here, edge));
         edges.push(edge);
         here = to[edge];
@@ -179,7 +180,7 @@ class CycleSearch {
     return edges;
   }
 
-  #wayTo(start: number, passes: EdgeTest, isGoal: EdgeTest): number[] {
+  #pathTo(start: number, passes: EdgeTest, isGoal: EdgeTest): number[] {
     const { first, to } = this.#product;
     const [cameFrom, cameBy] = [new Int32Array(first.length).fill(-1), new Int32Array(first.length)];
     cameFrom[start] = start;
@@ -189,9 +190,9 @@ class CycleSearch {
         const target = to[edge];
         if (this.#marks[target] !== this.#stamp || !passes(node, edge)) continue;
         if (isGoal(node, edge)) {
-          const way = [edge];
-          for (let at = node; at !== start; at = cameFrom[at]) way.push(cameBy[at]);
-          return way.reverse();
+          const path = [edge];
+          for (let at = node; at !== start; at = cameFrom[at]) path.push(cameBy[at]);
+          return path.reverse();
         }
         if (cameFrom[target] >= 0) continue;
         cameFrom[target] = node;

@@ -21,7 +21,7 @@ export interface Move {
 }
 
 /** One branch in the expansion of a tableau state: a partly decomposed choice of how to satisfy its formulas. */
-interface Way {
+interface Branch {
   readonly open: Formula[];
   readonly seen: Set<Formula>;
   readonly now: Formula[];
@@ -29,7 +29,7 @@ interface Way {
 }
 
 /** Whether a condition is an obligation <>F, which the moves must eventually fulfil. */
-export function isPromise(condition: Formula): boolean {
+export function isObligation(condition: Formula): boolean {
   return condition.op === "eventually" && !isLimit(condition);
 }
 
@@ -61,7 +61,7 @@ export class Tableau {
   /** Whether a state is transient: it has an obligation that cannot recur, so accepted behaviours leave it forever. */
   isPassing(state: number): boolean {
     return this.acceptanceConditions[state].some(
-      (condition) => isPromise(condition) && !this.#recurring.has(condition),
+      (condition) => isObligation(condition) && !this.#recurring.has(condition),
     );
   }
 
@@ -83,11 +83,11 @@ export class Tableau {
 
   #expand(acceptanceConditions: readonly Formula[]): number[] {
     const found: number[] = [];
-    const ways: Way[] = [{ open: [...acceptanceConditions], seen: new Set(), now: [], next: [] }];
-    for (let way = ways.pop(); way !== undefined; way = ways.pop()) {
-      const { open, seen, now, next } = way;
+    const branches: Branch[] = [{ open: [...acceptanceConditions], seen: new Set(), now: [], next: [] }];
+    for (let branch = branches.pop(); branch !== undefined; branch = branches.pop()) {
+      const { open, seen, now, next } = branch;
       const otherwise = (first: readonly Formula[], later: readonly Formula[]): void => {
-        ways.push({
+        branches.push({
           open: [...first, ...open],
           seen: new Set(seen),
           now: [...now],
@@ -110,7 +110,7 @@ export class Tableau {
         }
       }
       if (this.moves.length === MOVES_MAX) throw new TooLarge();
-      const postponed = next.filter(isPromise);
+      const postponed = next.filter(isObligation);
       found.push(
         this.moves.push({
           guard: and(now),

@@ -75,10 +75,10 @@ export class Modules {
   /** Imports a name from another module into a scope. Records a conflict if an earlier definition takes precedence. */
   adopt(scope: Scope, name: Name, meaning: Meaning, isLocal: boolean): void {
     scope.adopt(name, meaning, isLocal);
-    const kept = scope.find(name.name)!;
-    if (kept.kind !== "definition" || meaning.kind !== "definition") return;
-    if (kept.role !== "defined" || meaning.role !== "defined") return;
-    const [ours, theirs] = [kept.definition.place, meaning.definition.place];
+    const winner = scope.find(name.name)!;
+    if (winner.kind !== "definition" || meaning.kind !== "definition") return;
+    if (winner.role !== "defined" || meaning.role !== "defined") return;
+    const [ours, theirs] = [winner.definition.place, meaning.definition.place];
     if (ours.file !== theirs.file || ours.line !== theirs.line)
       this.conflicts.set(theirs, { name: name.name, place: theirs });
   }

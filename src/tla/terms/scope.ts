@@ -76,16 +76,16 @@ export class Scope {
   /** Imports a name from another module. If the name is defined twice, the first definition wins. */
   adopt({ name, place }: Name, meaning: Meaning, isLocal: boolean): void {
     const before = this.find(name);
-    const kept =
+    const winner =
       before === undefined ||
       (isPassed(before) && !isPassed(meaning)) ||
       (isOptional(before) && isDeclared(meaning))
         ? meaning
         : before;
-    if (kept !== meaning && !isOptional(meaning) && isDeclared(kept) !== isDeclared(meaning))
+    if (winner !== meaning && !isOptional(meaning) && isDeclared(winner) !== isDeclared(meaning))
       throw wrong(place, `${name} of this module has a meaning here already; rename one of them`);
-    this.#meanings.set(name, kept);
-    if (!isLocal) this.exported.set(name, kept);
+    this.#meanings.set(name, winner);
+    if (!isLocal) this.exported.set(name, winner);
   }
 
   #names(): string[] {
