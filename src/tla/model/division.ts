@@ -1,4 +1,4 @@
-/** The pieces of formulas with their code. A thread declares its model twice, and divides each formula once. */
+/** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 import type { Compiled, Solver } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
 import type { Split } from "../split/views.ts";
@@ -19,19 +19,19 @@ export class Division {
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
-  /** Each variable is whole in `cuts`, or has the shape of the survey. */
-  static of(program: Program, cuts: readonly Split[], divides: boolean): Division {
+  /** Returns the cached division. Each variable must be whole or have the shape from the sampling profile. */
+  static of(program: Program, splits: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
-    const key = [divides, ...cuts.map(({ kind }) => kind)].join();
-    const division = known.get(key) ?? new Division(program, cuts, divides);
+    const key = [divides, ...splits.map(({ kind }) => kind)].join();
+    const division = known.get(key) ?? new Division(program, splits, divides);
     divisions.set(program, known.set(key, division));
     return division;
   }
 
-  constructor(program: Program, cuts: readonly Split[], divides: boolean) {
-    const estimates = divides ? new Estimates(program, cuts, profileOf(program).sample) : null;
+  constructor(program: Program, splits: readonly Split[], divides: boolean) {
+    const estimates = divides ? new Estimates(program, splits, profileOf(program).sample) : null;
     this.#program = program;
-    this.#divider = (kind) => new Divider(program, cuts, estimates?.judge(kind) ?? (() => false));
+    this.#divider = (kind) => new Divider(program, splits, estimates?.judge(kind) ?? (() => false));
   }
 
   action(action: TlaAction): Pieces<Solver> {

@@ -1,9 +1,9 @@
 /**
- * Finds a run of a graph that satisfies a formula: a way to a cycle of the product with the formula's tableau.
+ * Finds a behaviour of a graph that satisfies a formula: a lasso in the product of the graph and the formula's tableau.
  *
- * A cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every []<>p that any
- * of its cycles does. If it fails for lack of a <>[]p, the edges without p are taken away, and the components of the rest are
- * looked at. Where that <>[]p is one of several alternatives, the others are tried as well.
+ * Every cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every
+ * []<>p that any of its cycles does. If that cycle violates a required <>[]p, the edges without p are removed and the
+ * remaining components are searched. If the <>[]p is one of several disjuncts, the other disjuncts are tried too.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -12,24 +12,26 @@ import { Components, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";
 import { type Product, productOf } from "./product.ts";
-import { isPromise, Tableau } from "./tableau.ts";
+import { isObligation, Tableau } from "./tableau.ts";
 
 export type Lasso = Pick<GraphLasso, "start" | "steps" | "loopTo">;
 
-/** Returns a run with a shortest way to its cycle, without stuttering steps; null if no run satisfies the formula. */
+/** Returns a lasso that satisfies the formula, with a shortest prefix and no stuttering steps, or null. */
 export function runSatisfying(formula: Formula, graph: StateGraph, labelling: Labelling): Lasso | null {
   return new CycleSearch(formula, graph, labelling).find();
 }
 
-/** A part of the product: nodes in ascending order, and the edges among them that pass a test. */
+/** A subgraph of the product: `nodes`, in ascending order, and the edges between them that pass the test. */
 interface Region {
   readonly nodes: Int32Array;
   readonly passes: EdgeTest;
 }
 
 /**
- * What a condition needs of a component: null if no cycle of it will do. Otherwise `visits` are the []<>p that a cycle must
- * satisfy, `forced` the <>[]p that are false and needed, and `choice` a false one that may help, or null if the condition holds.
+ * The requirements of an acceptance condition on a component, or null if no cycle in the component can satisfy it.
+ * - `visits`: the formulas []<>p that the cycle must satisfy
+ * - `forced`: the formulas <>[]p that are required but false on the whole component
+ * - `choice`: a false <>[]p that may satisfy the condition on a smaller component; null if the condition already holds
  */
 type Need = {
   readonly visits: readonly Formula[];
@@ -45,12 +47,12 @@ class CycleSearch {
   readonly #tableau: Tableau;
   readonly #product: Product;
   readonly #components: Components;
-  /** By state of the tableau. A run never loses a condition, so all nodes of a component have the same one. */
+  /** Indexed by tableau state. A behaviour never drops a condition, so all nodes of a component have the same ones. */
   readonly #acceptanceConditions: readonly {
     readonly condition: Formula;
-    readonly promises: readonly EdgeTest[];
+    readonly obligations: readonly EdgeTest[];
   }[];
-  /** By node: equal to `#stamp` within the component at hand. */
+  /** Indexed by node. Equals `#stamp` for the nodes of the current component. */
   readonly #marks: Int32Array;
   #stamp = 0;
   #best: (Region & { readonly goals: readonly EdgeTest[] }) | null = null;
@@ -66,8 +68,8 @@ class CycleSearch {
     const { move } = this.#product;
     this.#acceptanceConditions = acceptanceConditions.map((all) => ({
       condition: and(all.filter(isLimit)),
-      promises: all
-        .filter(isPromise)
+      obligations: all
+        .filter(isObligation)
         .map((condition) => (_: number, edge: number) => !moves[move[edge]].postponed.includes(condition)),
     }));
   }
@@ -79,16 +81,16 @@ class CycleSearch {
     this.#split({ nodes: nodes.toArray(), passes: () => true }, []);
     const best = this.#best;
     if (best === null) return null;
-    const way: number[] = [];
+    const path: number[] = [];
     let node = best.nodes[0];
-    for (; parent[node] >= 0; node = parent[node]) way.push(reachedBy[node]);
+    for (; parent[node] >= 0; node = parent[node]) path.push(reachedBy[node]);
     const isChange = (one: number): boolean => this.#graph.by[one] >= 0;
-    const before = way.reverse().filter(isChange);
+    const before = path.reverse().filter(isChange);
     const loop = this.#loop(best, best.goals).map((edge) => step[edge]);
     return { start: state[node], steps: before.concat(loop.filter(isChange)), loopTo: before.length };
   }
 
-  /** `givenUp`: formulas <>[]p whose cycles have been looked at. */
+  /** Checks each component of a region. `givenUp` lists the formulas <>[]p whose cycles were already searched. */
   #split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
     for (const component of this.#components.of(nodes, passes))
       this.#judge({ nodes: component, passes }, givenUp);
@@ -99,13 +101,14 @@ class CycleSearch {
     if (this.#best !== null && this.#best.nodes[0] <= nodes[0]) return;
     this.#graph.heed();
     this.#mark(nodes);
-    const { condition, promises } = this.#acceptanceConditions[this.#product.acceptanceConditions[nodes[0]]];
-    if (!this.#has(region, passes) || !promises.every((kept) => this.#has(region, kept))) return;
+    const { condition, obligations } =
+      this.#acceptanceConditions[this.#product.acceptanceConditions[nodes[0]]];
+    if (!this.#has(region, passes) || !obligations.every((fulfils) => this.#has(region, fulfils))) return;
     const need = this.#needOf(condition, region, givenUp);
     if (need === null) return;
     const { visits, forced, choice } = need;
     if (choice === null) {
-      this.#best = { ...region, goals: [passes, ...promises, ...visits.map((one) => this.#testOf(one))] };
+      this.#best = { ...region, goals: [passes, ...obligations, ...visits.map((one) => this.#testOf(one))] };
       return;
     }
     const stays = (forced.length > 0 ? forced : [choice]).reduce((others: EdgeTest, one): EdgeTest => {
@@ -138,7 +141,7 @@ class CycleSearch {
     };
   }
 
-  /** Returns the test for the p of []<>p or <>[]p. */
+  /** Returns an edge test for the p of []<>p or <>[]p. */
   #testOf(limit: Formula): EdgeTest {
     const { state, step } = this.#product;
     const truth = this.#labelling.of(coreOf(limit));
@@ -150,7 +153,7 @@ class CycleSearch {
     for (const node of nodes) this.#marks[node] = this.#stamp;
   }
 
-  /** Whether an edge of the marked region passes a test. */
+  /** Whether some edge of the marked region passes `test`. */
   #has({ nodes, passes }: Region, test: EdgeTest): boolean {
     const { first, to } = this.#product;
     for (const node of nodes)
@@ -159,7 +162,7 @@ class CycleSearch {
     return false;
   }
 
-  /** Returns the edges of a cycle from the first node: again and again to the nearest goal that is left, then back. */
+  /** Returns the edges of a cycle through the first node, built by repeatedly going to the nearest unmet goal. */
   #loop({ nodes, passes }: Region, goals: readonly EdgeTest[]): number[] {
     const { to } = this.#product;
     this.#mark(nodes);
@@ -168,7 +171,7 @@ class CycleSearch {
     while (left.length > 0 || here !== nodes[0]) {
       const isGoal: EdgeTest = (node, edge) =>
         left.length === 0 ? to[edge] === nodes[0] : left.some((goal) => goal(node, edge));
-      for (const edge of this.#wayTo(here, passes, isGoal)) {
+      for (const edge of this.#pathTo(here, passes, isGoal)) {
         left = left.filter((goal) => !goal(here, edge));
         edges.push(edge);
         here = to[edge];
@@ -177,7 +180,7 @@ class CycleSearch {
     return edges;
   }
 
-  #wayTo(start: number, passes: EdgeTest, isGoal: EdgeTest): number[] {
+  #pathTo(start: number, passes: EdgeTest, isGoal: EdgeTest): number[] {
     const { first, to } = this.#product;
     const [cameFrom, cameBy] = [new Int32Array(first.length).fill(-1), new Int32Array(first.length)];
     cameFrom[start] = start;
@@ -187,9 +190,9 @@ class CycleSearch {
         const target = to[edge];
         if (this.#marks[target] !== this.#stamp || !passes(node, edge)) continue;
         if (isGoal(node, edge)) {
-          const way = [edge];
-          for (let at = node; at !== start; at = cameFrom[at]) way.push(cameBy[at]);
-          return way.reverse();
+          const path = [edge];
+          for (let at = node; at !== start; at = cameFrom[at]) path.push(cameBy[at]);
+          return path.reverse();
         }
         if (cameFrom[target] >= 0) continue;
         cameFrom[target] = node;
