@@ -2,10 +2,10 @@
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import type { ErrorAnswer } from "../explore/api.ts";
-import { start } from "./app.tsx";
-import { ExploreBar } from "./explore-bar.tsx";
 import { AskError, LiveSource, type LiveWorld } from "./live.ts";
-import { LivePanel } from "./live-panel.tsx";
+import { start } from "./page/app.tsx";
+import { ExploreBar } from "./page/explore-bar.tsx";
+import { LivePanel } from "./page/live-panel.tsx";
 
 /** Between two questions for changes; more often while a search runs. */
 const POLL_MS = 2000;

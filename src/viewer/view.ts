@@ -6,8 +6,8 @@ import { computed, effect, signal } from "@preact/signals";
 import { repeats } from "../report/lasso.ts";
 import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
-import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram.ts";
-import { linesOf } from "./lines.ts";
+import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram/diagram.ts";
+import { linesOf } from "./diagram/lines.ts";
 import { addressOf, carriedIn, type LinkTarget, targetOf } from "./link.ts";
 import { LINK, type ShownTrace, type TraceSource } from "./source.ts";
 

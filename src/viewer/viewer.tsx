@@ -1,7 +1,8 @@
 /** The page of a report: shows the run that is embedded in it, or the one that its address holds. */
-import { start } from "./app.tsx";
+
 import { carriedIn } from "./link.ts";
 import { unpackSnapshot } from "./pack.ts";
+import { start } from "./page/app.tsx";
 import { fromText, ReportSource } from "./report-source.ts";
 
 async function open(): Promise<void> {

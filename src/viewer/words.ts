@@ -3,7 +3,7 @@ import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/chan
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
-import type { Look } from "./diagram.ts";
+import type { Look } from "./diagram/diagram.ts";
 import type { Subject } from "./source.ts";
 import type { View } from "./view.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import type { FaultKind } from "../../src/spec/faults/kinds.ts";
-import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/diagram.ts";
+import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/diagram/diagram.ts";
 import type { TraceStep } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, START, sending } from "./by-hand.ts";

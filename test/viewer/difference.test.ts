@@ -10,7 +10,7 @@ import {
   differencesOf,
   hasParts,
   matches,
-} from "../../src/viewer/changes.ts";
+} from "../../src/viewer/page/changes.ts";
 import type { Itf } from "../../src/walk/trace.ts";
 
 /** The leaves that are not as before: `path mark before after`. */

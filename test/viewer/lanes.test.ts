@@ -1,6 +1,6 @@
 /** Which lanes there are besides nodes, and what a reader would call the role of a node. */
 import { describe, expect, test } from "vitest";
-import { roleAt, rolesOf, sharedVariables, valueChange } from "../../src/viewer/lanes.ts";
+import { roleAt, rolesOf, sharedVariables, valueChange } from "../../src/viewer/diagram/lanes.ts";
 import type { Subject } from "../../src/viewer/source.ts";
 import type { Itf, TraceStep } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";

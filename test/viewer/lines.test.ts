@@ -1,7 +1,7 @@
 /** The lines of messages: where they run, that none runs through a mark or lies on another, and how they end. */
 import { describe, expect, test } from "vitest";
-import { rowOf } from "../../src/viewer/diagram.ts";
-import { type Line, linesOf } from "../../src/viewer/lines.ts";
+import { rowOf } from "../../src/viewer/diagram/diagram.ts";
+import { type Line, linesOf } from "../../src/viewer/diagram/lines.ts";
 import type { TraceStep } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, NODES, START, SUBJECT, sending } from "./by-hand.ts";

@@ -1,8 +1,8 @@
 /** What a live source can do from here: the steps to pick, going back, and jumping to a violation. */
 import { useState } from "preact/hooks";
+import type { Choice, LiveCommands, LiveSnapshot } from "../source.ts";
+import type { View } from "../view.ts";
 import { CopyButton } from "./copy-button.tsx";
-import type { Choice, LiveCommands, LiveSnapshot } from "./source.ts";
-import type { View } from "./view.ts";
 
 export function LivePanel({ view }: { readonly view: View }) {
   const { live } = view.snapshot.value;

@@ -2,11 +2,11 @@
  * Which lanes a trace has, and what becomes of them: a node has one, so has a variable of no node that matters, and
  * there is one for whatever else acts. What a reader calls the role of a node is found by its values alone.
  */
-import { changesOf, isSetChange, itemTexts } from "../report/changes.ts";
-import { format, mapEntries, recordFields } from "../report/itf.ts";
-import type { MessageCopy } from "../report/messages.ts";
-import type { Itf, TraceStep } from "../walk/trace.ts";
-import type { Failure, Subject } from "./source.ts";
+import { changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
+import { format, mapEntries, recordFields } from "../../report/itf.ts";
+import type { MessageCopy } from "../../report/messages.ts";
+import type { Itf, TraceStep } from "../../walk/trace.ts";
+import type { Failure, Subject } from "../source.ts";
 
 export interface Lane {
   readonly name: string;

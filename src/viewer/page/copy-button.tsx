@@ -1,6 +1,6 @@
 /** A button that copies a text, and says whether it did. */
 import { useState } from "preact/hooks";
-import type { View } from "./view.ts";
+import type { View } from "../view.ts";
 
 interface CopyProps {
   readonly label: string;

@@ -1,11 +1,11 @@
 /** The head of the page: what was run and what came of it, which trace is shown, and the controls. */
 import { useEffect, useRef } from "preact/hooks";
-import type { Verdict } from "../search/result.ts";
+import type { Verdict } from "../../search/result.ts";
+import { addressOf } from "../link.ts";
+import type { ReportCommands } from "../source.ts";
+import type { Theme, View } from "../view.ts";
 import { CopyButton } from "./copy-button.tsx";
-import { addressOf } from "./link.ts";
-import type { ReportCommands } from "./source.ts";
 import { Story } from "./story.tsx";
-import type { Theme, View } from "./view.ts";
 
 export function Header({ view }: { readonly view: View }) {
   const { subject, traces, live } = view.snapshot.value;

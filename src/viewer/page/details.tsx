@@ -1,15 +1,15 @@
 /** The panels beside the diagram: what the step did, why the property failed, what else was possible. */
 import type { ComponentChildren } from "preact";
-import { format, MESSAGE_WORDS } from "../report/itf.ts";
-import { fairRows, NOTHING_MUST_HAPPEN } from "../report/lasso.ts";
-import { capital } from "../report/layout.ts";
-import { notation } from "../report/notation.ts";
-import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../walk/trace.ts";
-import { Icon } from "./shapes.tsx";
+import { format, MESSAGE_WORDS } from "../../report/itf.ts";
+import { fairRows, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
+import { capital } from "../../report/layout.ts";
+import { notation } from "../../report/notation.ts";
+import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../../walk/trace.ts";
+import { Icon } from "../diagram/shapes.tsx";
+import type { View } from "../view.ts";
+import { messageText } from "../words.ts";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
-import type { View } from "./view.ts";
-import { messageText } from "./words.ts";
 
 interface DetailsProps {
   readonly view: View;

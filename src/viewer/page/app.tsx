@@ -2,14 +2,14 @@
 import { effect } from "@preact/signals";
 import { type ComponentType, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { DiagramView } from "../diagram/diagram-view.tsx";
+import { targetOf } from "../link.ts";
+import type { TraceSource } from "../source.ts";
+import { createView, followAddress, type View } from "../view.ts";
+import { announcementOf, endingText } from "../words.ts";
 import { Details } from "./details.tsx";
-import { DiagramView } from "./diagram-view.tsx";
 import { Header, Toolbar } from "./header.tsx";
 import { KEYS, listenToKeys } from "./keys.ts";
-import { targetOf } from "./link.ts";
-import type { TraceSource } from "./source.ts";
-import { createView, followAddress, type View } from "./view.ts";
-import { announcementOf, endingText } from "./words.ts";
 
 /** Shows a source in an element. Called once a page; a live one has a panel before the details of the step. */
 export function start(source: TraceSource, root: HTMLElement, Panel?: Panel): void {

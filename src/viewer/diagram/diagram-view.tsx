@@ -1,6 +1,8 @@
 /** The space-time diagram: a row a step, and beside it the lanes. Only the rows in sight are drawn. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { TraceStep } from "../walk/trace.ts";
+import type { TraceStep } from "../../walk/trace.ts";
+import type { View } from "../view.ts";
+import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
 import type { Diagram } from "./diagram.ts";
 import { EndingRow } from "./ending.tsx";
 import { roleAt } from "./lanes.ts";
@@ -8,9 +10,7 @@ import { Legend } from "./legend.tsx";
 import { Picture } from "./picture.tsx";
 import { NARROW_ROW, placesOf, ROW } from "./places.ts";
 import { Icon } from "./shapes.tsx";
-import type { View } from "./view.ts";
 import { scrollFor, windowOf } from "./window.ts";
-import { announcementOf, endingText, marksText, summaryOf } from "./words.ts";
 
 /** Width of the text before the lanes: as the longest action needs, if the lanes leave that much. */
 const TEXT_MIN = 230;

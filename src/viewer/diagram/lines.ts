@@ -4,8 +4,8 @@
  * a mark; no two messages that wait at the same time share a track, so that no two lines lie on each other. Copies of
  * one message that a step sends to several share a line, from which each branches off where it is received.
  */
-import type { MessageCopy } from "../report/messages.ts";
-import type { TraceStep } from "../walk/trace.ts";
+import type { MessageCopy } from "../../report/messages.ts";
+import type { TraceStep } from "../../walk/trace.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 

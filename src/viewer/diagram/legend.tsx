@@ -1,7 +1,8 @@
 /** What the lines, bands and marks mean, of those that the trace has. */
+
+import type { View } from "../view.ts";
 import type { Way } from "./lines.ts";
 import { Icon, RoleBand, WAY_STYLES } from "./shapes.tsx";
-import type { View } from "./view.ts";
 
 const WAY_NAMES: Readonly<Record<Way, string>> = {
   received: "received",

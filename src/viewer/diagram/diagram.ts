@@ -3,13 +3,13 @@
  * were, and which steps are shown. Where lines and texts go is in lines.ts and texts.ts.
  */
 
-import { mapEntries, recordFields, same, tupleItems } from "../report/itf.ts";
-import { followMessages, isTransport, type MessageCopy } from "../report/messages.ts";
-import type { Itf, TraceStep } from "../walk/trace.ts";
+import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
+import { followMessages, isTransport, type MessageCopy } from "../../report/messages.ts";
+import type { Itf, TraceStep } from "../../walk/trace.ts";
+import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
 import { type Lane, nodesOf, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
-import type { ShownTrace, Subject } from "./source.ts";
 
 /** What a step looks like on a lane. */
 export type Look = "initial" | "local" | "delivery" | "fault" | "crash" | "restart" | "partition" | "heal";

@@ -1,8 +1,8 @@
 /** How the run goes on after its last step, in a row of its own: back to an earlier one, along a line beside the rows, or not at all. */
-import { afterLast, NOTHING_MUST_HAPPEN } from "../report/lasso.ts";
+import { afterLast, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
+import type { View } from "../view.ts";
 import { rowOf } from "./diagram.ts";
 import { WAY_STYLES } from "./shapes.tsx";
-import type { View } from "./view.ts";
 
 interface EndingProps {
   readonly view: View;

@@ -1,13 +1,13 @@
 /** What is drawn beside the rows: lanes with what nodes are at each time, lines of messages, marks, values and texts. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
+import type { View } from "../view.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
 import type { Branch, Line } from "./lines.ts";
 import type { Places } from "./places.ts";
 import { Across, LaneMark, RoleBand, WAY_STYLES } from "./shapes.tsx";
 import { type PlacedText, textsOf, type Value, valueText, valueWidth } from "./texts.ts";
-import type { View } from "./view.ts";
 import { isDrawn, type RowWindow } from "./window.ts";
 
 interface PictureProps {

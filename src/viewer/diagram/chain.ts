@@ -2,9 +2,9 @@
  * The steps that a failure goes back to: those that made what it read as it was, those that these needed, and so on.
  * A message that one of them received was needed, so its sender belongs to them.
  */
-import type { MessageCopy } from "../report/messages.ts";
-import type { TraceStep } from "../walk/trace.ts";
-import type { Failure } from "./source.ts";
+import type { MessageCopy } from "../../report/messages.ts";
+import type { TraceStep } from "../../walk/trace.ts";
+import type { Failure } from "../source.ts";
 
 /** Steps that are shown of a chain, besides its faults: about as many as can be seen at once. */
 const CHAIN_MAX = 12;

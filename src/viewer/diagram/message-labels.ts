@@ -1,7 +1,14 @@
 /** What is written at a message: its type, and by what it differs from the others of its type in the trace. */
-import { format, formatMessage, type ItfFields, listItems, recordFields, setMembers } from "../report/itf.ts";
-import type { MessageCopy } from "../report/messages.ts";
-import type { Itf } from "../walk/trace.ts";
+import {
+  format,
+  formatMessage,
+  type ItfFields,
+  listItems,
+  recordFields,
+  setMembers,
+} from "../../report/itf.ts";
+import type { MessageCopy } from "../../report/messages.ts";
+import type { Itf } from "../../walk/trace.ts";
 
 export interface MessageLabel {
   /** What may be cut where there is little room. */

@@ -12,9 +12,9 @@ import {
   same,
   setMembers,
   tupleItems,
-} from "../report/itf.ts";
-import { position } from "../report/notation.ts";
-import type { Itf, ItfState } from "../walk/trace.ts";
+} from "../../report/itf.ts";
+import { position } from "../../report/notation.ts";
+import type { Itf, ItfState } from "../../walk/trace.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 

@@ -1,7 +1,7 @@
 /** What went wrong, first thing on the page: what failed, what that means, and how it came to be. */
 import type { ComponentChildren } from "preact";
-import { addressOf, carriedIn } from "./link.ts";
-import type { View } from "./view.ts";
+import { addressOf, carriedIn } from "../link.ts";
+import type { View } from "../view.ts";
 
 export function Story({ view }: { readonly view: View }) {
   const { title, failure } = view.trace.value;

@@ -1,7 +1,7 @@
 /** What `dscheck explore` tells above the page: the search for violations, the present state, what has changed. */
-import type { SearchStatus } from "../explore/api.ts";
-import { grouped, plural } from "../report/layout.ts";
-import type { ExploreSnapshot, LiveSource } from "./live.ts";
+import type { SearchStatus } from "../../explore/api.ts";
+import { grouped, plural } from "../../report/layout.ts";
+import type { ExploreSnapshot, LiveSource } from "../live.ts";
 
 interface BarProps {
   readonly source: LiveSource;

@@ -1,5 +1,5 @@
 /** The keys: which there are, what they do, and when they are left to what has the focus. */
-import type { View } from "./view.ts";
+import type { View } from "../view.ts";
 
 interface Key {
   /** As `KeyboardEvent.key` names them. */

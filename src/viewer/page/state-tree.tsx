@@ -1,9 +1,9 @@
 /** The state after a step, as a tree in which what the step changed is marked and open, and the rest is folded. */
 import { useState } from "preact/hooks";
-import { format } from "../report/itf.ts";
-import type { Itf } from "../walk/trace.ts";
+import { format } from "../../report/itf.ts";
+import type { Itf } from "../../walk/trace.ts";
+import type { View } from "../view.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
-import type { View } from "./view.ts";
 
 export function StatePanel({ view }: { readonly view: View }) {
   const step = view.step.value;
