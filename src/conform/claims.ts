@@ -1,4 +1,4 @@
-/** Checks a map against a model, and turns events into claims about steps and states. Types are not checked at run time. */
+/** Validates a log map against a model, and turns events into claims about steps and states. Does not check types. */
 import { type Instance, instancesOf } from "../engine/evaluation/instances.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
@@ -13,22 +13,22 @@ import { checkPattern, fits, MapError } from "./pattern.ts";
 export type AnyMap = LogMap<unknown, unknown>;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What a line shows of one part of a state. */
+/** A pattern that a log line gives for one part of the state. */
 export interface ShownPart {
   readonly kind: StateVariable;
   readonly slot: number;
   readonly pattern: unknown;
 }
 
-/** What a line says by one rule of the map. */
+/** The meaning of a log line according to one rule of the map. */
 export interface Claim {
-  /** Null if the line is no step; `before` is then the state that it shows. */
+  /** Null if the line only shows a state. The patterns for that state are then in `before`. */
   readonly action: ActionDefinition | null;
-  /** The instances of the action that `argument` leaves. */
+  /** The instances of the action that match `argument`. */
   readonly instances: readonly Instance[];
   /** The pattern for the arguments by name, or for the message. */
   readonly argument: unknown;
-  /** The pattern for the messages that are sent; null if the line does not show them. */
+  /** The pattern for the sent messages; null if the line does not show them. */
   readonly sends: unknown;
   readonly before: readonly ShownPart[];
   readonly after: readonly ShownPart[];
@@ -37,12 +37,12 @@ export interface Claim {
 /** A line of a log that the map does not ignore. */
 export interface Line {
   readonly file: string;
-  /** Counted from 1, with empty and ignored lines. */
+  /** The line number in the file, from 1. Empty and ignored lines count. */
   readonly line: number;
   readonly text: string;
   readonly kind: string;
   readonly time: number | null;
-  /** One of them must be true. */
+  /** At least one of the claims must be true. */
   readonly claims: readonly Claim[];
 }
 
@@ -52,7 +52,7 @@ interface Rule {
   readonly functions: Fields;
 }
 
-/** Checks what can be checked without a model. */
+/** Validates the shape of a map, as far as that is possible without a model. */
 export function asMap(given: unknown): AnyMap {
   if (!isPlainObject(given) || given.kind === undefined || !isPlainObject(given.events))
     throw new MapError('the default export is no map; write "export default defineMap({ kind, events })"');
@@ -66,13 +66,13 @@ export function asMap(given: unknown): AnyMap {
 }
 
 export class EventReader {
-  /** The actions that may happen without a line. */
+  /** The actions that may happen without a log line. */
   readonly unseen: readonly ActionDefinition[];
-  /** The actions that rules name. */
+  /** The actions that some rule of the map names. */
   readonly logged: readonly ActionDefinition[];
   readonly #model: Model;
   readonly #map: AnyMap;
-  /** By kind of event; none for a kind that is ignored. */
+  /** The rules for each kind of event. An ignored kind has an empty list. */
   readonly #rules = new Map<string, readonly Rule[]>();
 
   constructor(model: Model, map: AnyMap) {
@@ -93,7 +93,7 @@ export class EventReader {
     this.unseen = model.actions.filter((action) => unseen?.includes(action) ?? !named.has(action));
   }
 
-  /** Returns what an event says, or null if the map ignores it. */
+  /** Returns the claims of an event, or null if the map ignores the event. */
   read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null {
     const kind = called(this.#map.kind, event, "kind");
     if (typeof kind !== "string")
@@ -108,7 +108,7 @@ export class EventReader {
     return { kind, time: this.#timeOf(event), claims };
   }
 
-  /** Returns the machine that wrote an event, or null if the map does not say. */
+  /** Returns the machine that logged an event, or null if the map has no `machine` function. */
   machineOf(event: unknown): string | null {
     if (this.#map.machine === undefined) return null;
     const machine = called(this.#map.machine, event, "machine");
@@ -234,7 +234,7 @@ function instancesFor(
     if (!Object.hasOwn(argument, name)) continue;
     const pattern = argument[name];
     const fitting = values.filter((value) => fits(pattern, value));
-    // A message whose sender is no node of the network stands on another link than its `from` says.
+    // If the sender is not a node of the network, the message's `from` does not identify its link.
     if (receive !== null && name === "from" && (fitting.length === 0 || typeof pattern === "function"))
       continue;
     if (fitting.length === 0 && typeof pattern !== "function" && values.length > 0 && values.every(isId))

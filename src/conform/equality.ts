@@ -1,4 +1,4 @@
-/** Equality of values as the codec defines it, without encoding the parts that two values share. */
+/** Compares values as the codec does, but avoids encoding the substructures that both values share. */
 import { hash, isCollection, isList, isRecord } from "immutable";
 import { type Codec, compareBytes } from "../engine/parts/codec.ts";
 import { recordTypeOf } from "../spec/values/record-types.ts";
@@ -17,7 +17,7 @@ export function isSame(codec: Codec, one: unknown, other: unknown): boolean {
 
 const hashes = new WeakMap<object, number>();
 
-/** Returns a number that is equal for values that are the same. */
+/** Returns a hash that is consistent with `isSame`. */
 export function hashOf(value: unknown): number {
   if (typeof value !== "object" || value === null) return hash(value);
   let known = hashes.get(value);

@@ -1,4 +1,4 @@
-/** Says why a line is no step of the spec, or why a property fails: the guard, the values, and the lines that wrote them. */
+/** Explains a mismatch or a violated property: finds the failed guard, the values and the log lines that wrote them. */
 
 import { runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
@@ -17,10 +17,10 @@ import { byPlausibility, type Link, linksOf, type Path, type Replayed, type Run,
 import type { Log } from "./search.ts";
 import { alone, type Call, type Steps } from "./steps.ts";
 
-/** What is known of the spec's source text. */
+/** Access to the spec's source text. */
 export interface Source {
   readonly place: (location: SourceLocation | null) => Place | null;
-  /** Returns the conditions that the spec evaluates during a call, in order. */
+  /** Calls the function and returns the conditions that the spec evaluated meanwhile, in order. */
   readonly conditionsOf: (run: () => void) => Condition[];
 }
 
@@ -42,7 +42,7 @@ export class Explainer {
     this.#source = source;
   }
 
-  /** Returns a mismatch for the next line of each machine, with the run that it is about. */
+  /** Returns a mismatch for the next line of each machine, with the behaviour that came closest to the line. */
   mismatches(stuck: readonly Run[], log: Log): { readonly mismatch: Mismatch; readonly run: Run }[] {
     const sorted = stuck.toSorted(byPlausibility);
     const { positions } = sorted[0];
@@ -114,7 +114,7 @@ export class Explainer {
     };
   }
 
-  /** Runs a call again, and returns the conditions that it evaluates and the values that it reads. */
+  /** Evaluates a call again, and returns the conditions that it tested and the values that it read. */
   #observed(call: Call | undefined, parts: Parts): { conditions: Condition[]; reads: readonly Read[] } {
     if (call === undefined) return { conditions: [], reads: [] };
     const recorder = new Recorder();
@@ -135,7 +135,7 @@ export class Explainer {
     const isEnabled = (call: Call): boolean => steps.run(call, parts).moves.length > 0;
     const texts = this.#stepper.instances
       .toSorted((one, other) => Number(ids.has(actor(other))) - Number(ids.has(actor(one))))
-      // An action that the log does not take may throw here; that says nothing about the log.
+      // An action that is not in the log may throw in this state. Such an error is irrelevant to the log.
       .flatMap(
         (instance) => supposing(() => steps.calls([instance], parts, {}, MEMBERS_MAX).find(isEnabled)) ?? [],
       )
@@ -143,7 +143,7 @@ export class Explainer {
     return [...new Set(texts)];
   }
 
-  /** Returns the values at the end of a path. */
+  /** Returns the values of the given slots and fields at the end of a path, each with the step that last wrote it. */
   #values(path: Path, read: readonly SlotField[]): SpecValue[] {
     const slots = read.filter(({ field }) => field !== SHAPE);
     const { parts, writers } = this.#writers(path, slots);
@@ -180,11 +180,11 @@ export class Explainer {
   }
 }
 
-/** Returns how likely it is that a machine only waits for another one that is stuck; 0 is least. */
+/** Ranks how likely it is that a machine is merely waiting for another stuck machine. 0 is least likely. */
 function waits({ cause, claim, differences }: Attempt): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
-  // No later message changes the head of a queue.
+  // Waiting does not help on a FIFO channel: a later message cannot change its head.
   return claim.action!.receive!.network.role === "channel" ? 0 : 1 + differences.length;
 }
 
@@ -197,7 +197,7 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
-/** Returns the parts that rule out a step although the action does not read them: its link, or what refuses an operation. */
+/** Returns the slots that block a step without being read by it: its link, or the target of a refused operation. */
 function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];

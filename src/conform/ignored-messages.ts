@@ -1,7 +1,7 @@
 /**
- * Messages that `m.ignore` names. A check takes them from the network, but the real system still delivers them, and a log
- * may show it handle one wrongly. So they stay where an action can receive them and a property sees them, and are out
- * of the way for all else.
+ * Handles the messages that `m.ignore` matches. A check removes them from the network, but the real system still
+ * delivers them, and a log may show that it mishandles one. So here they stay in the network: actions can receive them
+ * and properties see them, but they are hidden from all other reads and block no operation.
  */
 
 import { ignores } from "../engine/evaluation/evaluate-spec.ts";
@@ -19,7 +19,7 @@ export class IgnoredMessages {
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 
-  /** Returns a state whose links lack them. */
+  /** Returns a reader of the same state that omits ignored messages from the links. */
   hiding(partAt: PartAt): PartAt {
     if (this.#links.size === 0) return partAt;
     return (slot) => {
@@ -28,7 +28,7 @@ export class IgnoredMessages {
     };
   }
 
-  /** Returns the removals of those at the head of a queue, after each of which the next message can be received. */
+  /** Returns one removal for each ignored message at the head of a queue. Each removal exposes the next message. */
   skips(slot: number, part: unknown, partAt: PartAt): Operation[] {
     const link = this.#links.get(slot);
     if (link?.network.role !== "channel") return [];
@@ -38,7 +38,7 @@ export class IgnoredMessages {
     return [...skipped].map((operand) => ({ kind: link.network, slot, code: "remove", operand }));
   }
 
-  /** Returns operations in which none of them keeps `sendOnce` from sending it again. */
+  /** Replaces `sendOnce` by `send` for ignored messages, so that an earlier copy does not block sending them again. */
   withoutFaults(operations: readonly Operation[], partAt: PartAt): readonly Operation[] {
     if (this.#links.size === 0) return operations;
     return operations.map((operation) => {

@@ -1,18 +1,18 @@
 /**
- * Finds lines whose order among machines cannot matter, so that one order stands for all (partial-order reduction).
+ * Partial-order reduction: finds log lines whose order across machines cannot matter, so that one order stands for all.
  *
- * A line that fits now may go first if no step of another machine interferes with it: none touches what it touches, but
- * for sending what it receives, and none sends another message that it could receive instead. Unseen steps count as one
- * more machine. Nothing is declared. A pass assumes that there is no interference but what was seen so far, and notes what
- * every step touches, also a step that fails. If it sees new interference, it is repeated.
+ * A matching line may go first if no step of another machine interferes with it. A step interferes if it accesses the
+ * same slot in a way that does not commute, or sends another message that the line could receive instead. Unseen steps
+ * count as one more machine. The user declares nothing: a pass assumes only the interference seen so far, and records
+ * the accesses of every step that it tries, even of a step that fails. If it sees new interference, it is repeated.
  *
- * A pass that sees none has missed no run. To see this, take a run in which steps of other machines come before such a line, and
- * the first of them that interferes. Those before it commute with the line, so the pass, which goes on until all machines
- * are stuck, has tried that step after the line. There it touches the same parts, at least until it reads one that the
- * line has changed. Either way the interference was seen.
+ * A pass that sees no new interference has missed no behaviour. Proof: take a behaviour in which steps of other
+ * machines precede such a line, and let S be the first of these steps that interferes. The steps before S commute with
+ * the line. The pass continues until all machines are stuck, so it has tried S after the line. There S accesses the
+ * same slots, at least until it reads a slot that the line changed. In both cases the pass has seen the interference.
  *
- * This keeps how many lines can be explained. It keeps neither the states on the way, nor the number of unseen steps
- * between two lines.
+ * The reduction preserves the number of lines that can be explained. It does not preserve the intermediate states or
+ * the number of unseen steps between two lines.
  */
 import { is } from "immutable";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
@@ -27,7 +27,7 @@ export const UNSEEN_MACHINE = -1;
 
 type Access = "read" | "write" | "send" | "take" | "add";
 
-/** The access of another machine with which each commutes. Histories and budgets are added to; steps do not read them. */
+/** For each access, the access by another machine that commutes with it. Steps only add to histories and budgets. */
 const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   read: "read",
   write: null,
@@ -36,10 +36,10 @@ const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   add: "add",
 };
 
-/** On other kinds a message that is sent again is dropped or not, depending on whether the first was received. */
+/** Sends commute with receives only on these networks. Others drop a duplicate unless the first copy was received. */
 const COUNTING_NETWORKS: readonly unknown[] = ["bag", "fifo", "sent-bag", "sent-set"];
 
-/** A line went first, and had these messages of a link to choose from. */
+/** A line that went first, and the messages on a link that it could receive at that time. */
 interface Choice {
   readonly line: Line;
   readonly claim: Claim;
@@ -48,10 +48,10 @@ interface Choice {
 }
 
 export class Independence implements Watcher {
-  /** By location: the machines that have made each access. */
+  /** For each slot and kind of access: the machines that have made that access. */
   readonly #accesses = new Map<number, Map<Access, Set<number>>>();
   readonly #contested = new Set<number>();
-  /** Lines that may receive a message which is sent later. */
+  /** Lines that could also receive a message that is sent later. */
   readonly #ambiguous = new Set<Line>();
   #sent = new Map<number, unknown[]>();
   #choices: Choice[] = [];
@@ -59,13 +59,13 @@ export class Independence implements Watcher {
   #machine = UNSEEN_MACHINE;
   #touchesContested = false;
 
-  /** Says whose steps are tried next. */
+  /** Attributes the following accesses to `machine`. */
   begin(machine: number): void {
     this.#machine = machine;
     this.#touchesContested = false;
   }
 
-  /** Whether the line that was tried since `begin`, and fits, may go before those of all other machines. */
+  /** Whether a matching line, tried since the last `begin`, may go before the lines of all other machines. */
   goesFirst(line: Line, parts: Parts): boolean {
     if (this.#touchesContested || this.#ambiguous.has(line)) return false;
     for (const claim of line.claims)

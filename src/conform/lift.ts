@@ -1,13 +1,13 @@
-/** Takes from a model the limits that only keep a search finite. A real run has as many elections as it has. */
+/** Lifts the limits that exist only to keep a search finite. A real system may, say, hold any number of elections. */
 import type { Model } from "../spec/model/model.ts";
 import { State } from "../spec/state/state.ts";
 
-/** A call of the spec that asks bounds this often is in a loop that only a bound would end. */
+/** An evaluation that tests bounds this often is assumed to be in a loop that only a bound would end. */
 const QUESTIONS_MAX = 1_000_000;
 
 /**
- * Returns the names of all that is lifted. A limit of 0 stays, as it switches something off; so does the `limit` that a
- * spec can read.
+ * Lifts budgets and bounds, and returns the names of all limits that no longer apply. A limit of 0 stays, because it
+ * switches a feature off. The `limit` field that a spec can read does not change.
  */
 export function liftLimits({ bounds, variables, constraints, givenSteps }: Model): string[] {
   const budgets = variables.filter(({ role, limit }) => role === "budget" && limit > 0);

@@ -1,4 +1,4 @@
-/** What the author of a map writes: which step of a spec each event of a log is, and which values it shows. */
+/** The types of a log map. A map says which step of the spec each log event is, and which values it shows. */
 import type { Map as ImmutableMap, Record as ImmutableRecord, Set as ImmutableSet, List } from "immutable";
 import type { Spec } from "../spec/define-spec.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
@@ -6,7 +6,7 @@ import type { ParameterValues } from "../spec/parameters.ts";
 import type { Cell, History, Network, PerNode, PerPair } from "../spec/state/variables.ts";
 import type { Id } from "../spec/values/ids.ts";
 
-/** What a log shows of a value: plain data with some of its fields, or a test. An id is its name, such as `"n1"`. */
+/** A pattern for a value: plain data, possibly with fields omitted, or a predicate. Ids are given by name: `"n1"`. */
 export type Shown<T> = unknown extends T ? unknown : ShownData<T> | ((value: T) => boolean);
 
 type ShownData<T> = T extends Id
@@ -39,7 +39,7 @@ type ShownVariable<V> =
 /** The variables that the `model` function of a spec returns. */
 type VariablesOf<S> = S extends Spec<infer _P, infer Variables> ? Variables : unknown;
 
-/** What a log shows of a state of the spec `S`, by the names of its variables. */
+/** A pattern for a state of the spec `S`, by variable name. */
 export type ShownState<S> =
   VariablesOf<S> extends object
     ? { readonly [Name in keyof VariablesOf<S>]?: ShownVariable<VariablesOf<S>[Name]> }
@@ -51,7 +51,7 @@ type MessageOf<S> = VariablesOf<S> extends object ? MessageIn<VariablesOf<S>[key
 /** An event that is a step of the spec. */
 interface StepRule<S, Event> {
   readonly action: string;
-  /** Some arguments of the action, by name. */
+  /** Patterns for some of the action's arguments, by name. */
   readonly arguments?: (event: Event) => ByName<unknown>;
   /** The message that the action receives. */
   readonly message?: (event: Event) => Shown<MessageOf<S>>;
@@ -61,7 +61,7 @@ interface StepRule<S, Event> {
   readonly after?: (event: Event) => ShownState<S>;
 }
 
-/** An event that is no step, and shows a part of the state. */
+/** An event that is not a step, and only shows a part of the state. */
 interface StateRule<S, Event> {
   readonly state: (event: Event) => ShownState<S>;
 }
@@ -75,17 +75,17 @@ export interface LogMap<S, Event> {
   };
   /** Returns the key of `events` for a line. */
   readonly kind: (event: Event) => string;
-  /** The rule for each kind of event. Of several rules one must fit. */
+  /** The rule for each kind of event. If there is a list of rules, at least one must match. */
   readonly events: ByName<EventRule<S, Event> | readonly EventRule<S, Event>[] | "ignore">;
-  /** The actions that may happen without a line. Unless given: all that no rule names. */
+  /** The actions that may happen without a log line. By default, all actions that no rule names. */
   readonly unseen?: readonly string[];
-  /** For `--merge`: the machine that wrote a line. Unless given, each file is a machine. */
+  /** For `--merge`: returns the machine that wrote a line. By default each file is one machine. */
   readonly machine?: (event: Event) => string | number;
-  /** The time of a line, on the clock of its machine. */
+  /** Returns the time of a line, on the clock of its machine. */
   readonly time?: (event: Event) => number;
 }
 
-/** Makes the default export of a map: `defineMap<typeof spec, Event>({ ... })`. */
+/** Defines a log map, to be used as the file's default export: `defineMap<typeof spec, Event>({ ... })`. */
 export function defineMap<S = unknown, Event = ByName<unknown>>(
   map: LogMap<NoInfer<S>, NoInfer<Event>>,
 ): LogMap<S, Event> {

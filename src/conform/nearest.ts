@@ -1,4 +1,4 @@
-/** Finds the step of the spec that comes nearest to a line which no step explains. */
+/** Finds the step of the spec that comes closest to a log line that no step explains. */
 import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
@@ -9,7 +9,7 @@ import { CAUSES, type Mismatch } from "./result.ts";
 import type { Run } from "./runs.ts";
 import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "./steps.ts";
 
-/** A difference in a part of the state, or (null) in a message or an argument. */
+/** A difference in a slot of the state. `slot` is null for a difference in a message or an argument. */
 export type PartDifference = Difference & { readonly slot: number | null };
 
 export interface Attempt {
@@ -18,14 +18,14 @@ export interface Attempt {
   readonly cause: Mismatch["cause"];
   readonly differences: readonly PartDifference[];
   readonly call?: Call;
-  /** How often the call read the state. A guard that fails late is nearer than one that fails early. */
+  /** How often the call read the state. A guard that fails late counts as closer than a guard that fails early. */
   readonly readCount?: number;
   readonly step?: Step;
   readonly refused?: Operation;
   readonly assertion?: AssertionFailure;
 }
 
-/** Returns the attempt that passes the most tests, with the fewest differences; of equal ones that of the earliest run. */
+/** Returns the attempt that passes the most tests, then has the fewest differences. The first attempt wins a tie. */
 export function nearestAttempt(steps: Steps, runs: readonly Run[], line: Line): Attempt {
   return runs
     .flatMap((run) => line.claims.flatMap((claim) => attempts(steps, run, claim)))
@@ -37,7 +37,7 @@ export function nearestAttempt(steps: Steps, runs: readonly Run[], line: Line): 
 
 function distance({ cause, differences, readCount = 0 }: Attempt): number {
   if (cause === "guard") return -readCount;
-  // An empty link is farther from the line than any message.
+  // An empty link is a worse match than any wrong message.
   return cause === "message" && differences.length === 0 ? Number.MAX_SAFE_INTEGER : differences.length;
 }
 
@@ -88,7 +88,7 @@ function outside(pattern: unknown, value: unknown, name: string): PartDifference
   return differences(pattern, value, [name]).map((one) => ({ ...one, slot: null }));
 }
 
-/** Returns the arguments for which the action's range has no member that fits, each with its range. */
+/** Returns the logged arguments that match no member of their range, each with that range. */
 function outOfRange(steps: Steps, parts: Parts, { action, instances, argument }: Claim): PartDifference[] {
   const [instance] = instances;
   const ranges =

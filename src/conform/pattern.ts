@@ -1,4 +1,4 @@
-/** Compares what a log shows (`Shown` in map.ts) with values of a spec, and says where they differ. */
+/** Matches the patterns of a log (`Shown` in map.ts) against values of a spec, and reports where they differ. */
 import { type Map as ImmutableMap, isCollection, isList, isMap, isOrdered, isRecord } from "immutable";
 import { unambiguous } from "../engine/identity/comparisons.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
@@ -10,12 +10,12 @@ import { Unordered } from "../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../spec/values/value.ts";
 import type { Itf } from "../walk/trace.ts";
 
-/** The map is wrong, or cannot read a line. Its `cause` is the error that a function of the map threw. */
+/** The log map is invalid or cannot read a line. `cause` is the error that a function of the map threw. */
 export class MapError extends Error {
   override readonly name = "MapError";
 }
 
-/** Messages without an order, each as often as there are copies. */
+/** An unordered multiset of messages. `items` has one element for each copy. */
 export class Bag {
   readonly items: readonly unknown[];
   constructor(items: readonly unknown[]) {
@@ -32,7 +32,7 @@ export interface Difference {
 
 const NESTING_MAX = 200;
 
-/** Refuses what a pattern cannot mean. An `undefined` comes of a field that the line lacks, and must not fit everything. */
+/** Throws for an invalid pattern. `undefined` means that the line lacks a field, so it must not match everything. */
 export function checkPattern(pattern: unknown, path: string, depth = 0): void {
   if (depth > NESTING_MAX)
     throw new MapError(
@@ -78,7 +78,7 @@ export function fits(pattern: unknown, value: unknown): boolean {
   return true;
 }
 
-/** Returns the innermost values that do not fit; none if the pattern fits. */
+/** Returns the innermost values that do not match the pattern; empty if the whole value matches. */
 export function differences(pattern: unknown, value: unknown, path: readonly string[] = []): Difference[] {
   if (value === ABSENT) return [{ path, logged: patternToItf(pattern), spec: word("absent") }];
   if (fits(pattern, value)) return [];
@@ -113,7 +113,7 @@ export function differences(pattern: unknown, value: unknown, path: readonly str
   });
 }
 
-/** Returns what stands at the path of a difference, as far as the path can be followed. */
+/** Returns the value at the path of a difference. Stops early where the path cannot be followed. */
 export function valueAtPath(value: unknown, [key, ...rest]: readonly string[]): unknown {
   if (key === undefined || !hasParts(value)) return value;
   if (isList(value) && /^\d+$/.test(key)) return valueAtPath(value.get(Number(key)), rest);
@@ -128,16 +128,16 @@ export function patternToItf(pattern: unknown): Itf {
   if (Array.isArray(pattern)) return pattern.map(patternToItf);
   if (!isPlainObject(pattern)) return toItf(pattern);
   const entries = Object.entries(pattern).map(([key, part]) => [key, patternToItf(part)] as const);
-  // In ITF a field that begins with # says the type.
+  // ITF reserves field names that begin with # for type tags.
   return entries.some(([key]) => key.startsWith("#")) ? { "#map": entries } : Object.fromEntries(entries);
 }
 
 const word = (text: string): Itf => ({ "#unserializable": text });
 
-/** A key that a Map does not have, or a field that this member of a union does not have. */
+/** Stands for a missing value: a key that a Map lacks, or a field that this member of a union lacks. */
 const ABSENT = Symbol("absent");
 
-/** Returns what must fit of a Map. An object has all its keys, so that a lost key is noticed; `has` has some. */
+/** Pairs patterns with a Map's values. An object must list all keys, so a lost key is noticed; `has` may list some. */
 function mapPatterns(
   pattern: object,
   map: ImmutableMap<unknown, unknown>,
@@ -207,7 +207,7 @@ function sizeOf(value: unknown): number {
   return isCollection(value) ? value.count() : itemsOf(value).length;
 }
 
-/** Whether each pattern can have an item of its own. Patterns may overlap, so this is a matching by augmenting paths. */
+/** Whether each pattern matches a different item. Patterns may overlap, so this searches for augmenting paths. */
 function canPair(patterns: readonly unknown[], items: readonly unknown[]): boolean {
   const patternOf = new Map<number, unknown>();
   const place = (pattern: unknown, tried: Set<number>): boolean =>

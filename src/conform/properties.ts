@@ -1,4 +1,4 @@
-/** Invariants and step properties along a run. A property is asked again only if a value that it read last time is another. */
+/** Checks invariants and step properties. A property is evaluated again only if a value that it read has changed. */
 
 import { ask } from "../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../engine/evaluation/instances.ts";
@@ -13,7 +13,7 @@ import type { Step, Steps } from "./steps.ts";
 
 export interface Failure {
   readonly property: PropertyDefinition;
-  /** `(n1, n2)`, or empty. */
+  /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
   readonly reads: readonly Read[];
 }
@@ -21,7 +21,7 @@ export interface Failure {
 interface Question {
   readonly property: PropertyDefinition;
   readonly bound: Record<string, unknown>;
-  /** The reads of the last answer that was true, each with a part that gives it; null before the first. */
+  /** The reads of the last evaluation that returned true, each with the part that it read. Null until then. */
   held: { readonly read: Read; part: unknown }[] | null;
 }
 
@@ -38,7 +38,7 @@ export class Properties {
     this.#codec = codec;
   }
 
-  /** Returns the first property that a step or the state after it violates, or null. `step` is null for an initial state. */
+  /** Returns the first property that a step or its next state violates, or null. `step` is null for initial states. */
   failure(from: Parts, step: Step | null, to: Parts): Failure | null {
     const [before, after] = [this.#steps.propertyReader(from), this.#steps.propertyReader(to)];
     const isChange =
@@ -82,7 +82,7 @@ function stillHolds({ held }: Question, before: PartAt, after: PartAt): boolean 
     const part = (side === 0 ? before : after)(slot);
     if (part === one.part) continue;
     if (field === null || !isFielded(part) || !isFielded(one.part)) return false;
-    // Records of one factory have one shape, whose text is slow to make.
+    // Records from the same factory have the same shape, and computing the shape's text is slow.
     const factory: unknown = (part as object).constructor;
     const isAlike =
       field === SHAPE && typeof factory === "function" && factory === (one.part as object).constructor;

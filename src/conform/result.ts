@@ -1,4 +1,4 @@
-/** The answer for a log, as plain data. It is also the JSON report; docs/CONFORM.md lists the fields. */
+/** The result of checking a log, as plain data. It is also the JSON report; docs/CONFORM.md lists the fields. */
 import type { Itf, Place } from "../walk/trace.ts";
 
 export interface LogPlace {
@@ -10,12 +10,12 @@ export interface LogPlace {
 export interface Condition {
   readonly text: string;
   readonly value: boolean;
-  /** Whether its function returns no outcome for this value, as a guard does. */
+  /** Whether this value makes the enclosing function return no outcome, as a failed guard does. */
   readonly refuses: boolean;
   readonly location: Place;
 }
 
-/** A step with its line; an unseen step has the line after it. */
+/** A step and its log line. An unseen step gets the line that follows it. */
 export interface StepAt extends LogPlace {
   readonly action: string;
   readonly unseen: boolean;
@@ -23,10 +23,10 @@ export interface StepAt extends LogPlace {
 }
 
 export interface SpecValue {
-  /** `server[n1].term` */
+  /** The path of the value, such as `server[n1].term`. */
   readonly what: string;
   readonly spec: Itf;
-  /** The step that last changed it; null if it is as in the initial state, or is no part of the state. */
+  /** The step that last changed the value. Null if it is still the initial value, or is not part of the state. */
   readonly written: StepAt | null;
 }
 
@@ -34,7 +34,7 @@ export interface WrongValue extends SpecValue {
   readonly logged: Itf;
 }
 
-/** What rules out a step, from the earliest test to the latest. */
+/** The reasons why a step can fail to match a line, in the order in which they are tested. */
 export const CAUSES = ["state", "argument", "message", "guard", "refused", "assertion", "result"] as const;
 
 export interface Mismatch extends LogPlace {
@@ -43,15 +43,15 @@ export interface Mismatch extends LogPlace {
   readonly cause: (typeof CAUSES)[number];
   /** The cause in one sentence. */
   readonly reason: string;
-  /** The place in the spec: of the guard, the assertion, the action or the variable. */
+  /** The source location of the guard, assertion, action or variable. */
   readonly location: Place | null;
   readonly differences: readonly WrongValue[];
-  /** The last conditions that the nearest step evaluated, and the values that it read. */
+  /** The last conditions that the closest step evaluated. `reads` has the values that it read. */
   readonly conditions: readonly Condition[];
   readonly reads: readonly SpecValue[];
   /** The unseen steps that were assumed just before the line. */
   readonly assumed: readonly string[];
-  /** Steps that the spec allows there, those of the line's ids first. Of a computed range one member stands for all. */
+  /** The enabled steps, those of the line's nodes first. A computed range is represented by one member. */
   readonly enabled: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export interface BrokenProperty {
   readonly instance: string;
   readonly meaning: string;
   readonly location: Place | null;
-  /** Null for an initial state. */
+  /** The step that led to the violation; null if an initial state violates the property. */
   readonly step: StepAt | null;
   readonly reads: readonly SpecValue[];
 }
@@ -70,17 +70,17 @@ export interface LogResult {
   readonly files: readonly string[];
   readonly verdict: "conforms" | "violated" | "mismatch" | "stopped" | "failed";
   readonly exitCode: number;
-  /** Lines that a run of the spec explains, without those that the map ignores. */
+  /** The number of lines that a behaviour of the spec explains. Lines that the map ignores do not count. */
   readonly lines: number;
-  /** States that the search held after them. */
+  /** The number of states in the frontier after those lines. */
   readonly frontier: number;
   readonly widest: { readonly states: number; readonly at: LogPlace | null };
-  /** One for each machine that cannot go on, the likeliest culprit first. With `stopped` they are suspects. */
+  /** One mismatch for each stuck machine, the likeliest culprit first. With `stopped` they are only suspected. */
   readonly mismatches: readonly Mismatch[];
   readonly violation: BrokenProperty | null;
-  /** The number of steps of each action in the run that explains the lines. */
+  /** The number of steps of each action in the behaviour that explains the lines. */
   readonly taken: Readonly<Record<string, { readonly logged: number; readonly unseen: number }>>;
   readonly notes: readonly string[];
-  /** Why there is no verdict. */
+  /** The error that prevented a verdict, or null. */
   readonly error: (LogPlace & { readonly message: string }) | null;
 }

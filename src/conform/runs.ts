@@ -1,4 +1,4 @@
-/** Runs of a spec that explain the beginning of a log, and sets of them with one run for each state. */
+/** Behaviours of a spec that explain a prefix of a log, and sets that keep one behaviour for each state. */
 import type { Codec } from "../engine/parts/codec.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Line } from "./claims.ts";
@@ -6,16 +6,16 @@ import { hashOf, isSame } from "./equality.ts";
 import type { Failure } from "./properties.ts";
 import { applyAll, type Step } from "./steps.ts";
 
-/** A step of a run, linked to the steps before it. */
+/** A step of a behaviour, linked to the previous step. */
 export interface Link {
   readonly previous: Link | null;
   readonly step: Step;
-  /** The line that the step is; of an unseen step the next line. */
+  /** The log line that the step explains. For an unseen step, the next line. */
   readonly line: Line;
   readonly isUnseen: boolean;
 }
 
-/** A path through the spec. It keeps no states but the first; `replayed` makes them again. */
+/** A path through the spec. Only its first state is stored; `replayed` recomputes the other states. */
 export interface Path {
   readonly start: Parts;
   readonly last: Link | null;
@@ -23,10 +23,10 @@ export interface Path {
 
 export interface Run extends Path {
   readonly parts: Parts;
-  /** How many lines of each machine it explains. */
+  /** For each machine, the number of its lines that the behaviour explains. */
   readonly positions: readonly number[];
   readonly unseenCount: number;
-  /** The first property that it violates, with the path to there. */
+  /** The first violated property, with the path up to the violation; null if there is none. */
   readonly broken: (Failure & Path) | null;
 }
 
@@ -52,17 +52,17 @@ export function* replayed(path: Path): Generator<Replayed> {
   }
 }
 
-/** Orders runs from the most plausible: no violation, then few unseen steps. */
+/** Sorts the most plausible behaviours first: those without a violation, then those with fewer unseen steps. */
 export function byPlausibility(one: Run, other: Run): number {
   return Number(one.broken !== null) - Number(other.broken !== null) || one.unseenCount - other.unseenCount;
 }
 
-/** Two runs count as one if they have the same future: equal states and positions, and both or neither violate a property. */
+/** Merges behaviours with the same future: equal states and positions, and both or neither violate a property. */
 export class RunSet {
   readonly runs: Run[] = [];
   readonly #codec: Codec;
   readonly #slots: readonly number[];
-  /** Indexes of runs by hash. A single run is not hashed: most lines of most logs leave one. */
+  /** Indexes of behaviours by hash. Filled only from the second behaviour on, because most log lines leave just one. */
   readonly #buckets = new Map<number, number[]>();
 
   constructor(codec: Codec, slots: readonly number[]) {
@@ -70,7 +70,7 @@ export class RunSet {
     this.#slots = slots;
   }
 
-  /** Returns whether the run is new. Of two that count as one, the set keeps that with fewer unseen steps. */
+  /** Returns whether the behaviour is new. Of two equivalent behaviours, keeps the one with fewer unseen steps. */
   add(run: Run): boolean {
     const { runs } = this;
     if (runs.length > 0) {

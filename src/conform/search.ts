@@ -1,12 +1,12 @@
 /**
- * Searches for a run of a spec that explains a log, one line at a time.
+ * Searches for a behaviour of a spec that explains a log, one line at a time.
  *
- * The frontier has all states that agree with the lines so far. A line leads from each of them, through up to `unseenMax`
- * unseen steps, to the next frontier. Where machines have no common order, the next line may be that of any machine, and
- * a state also has the number of lines taken from each.
+ * The frontier holds all states that agree with the lines so far. The next frontier is reached by up to `unseenMax`
+ * unseen steps followed by one line. If the machines have no common order, the next line may come from any machine, so
+ * each state also counts the lines taken from each machine.
  *
- * One run that violates nothing proves that the log conforms, so narrow passes look for it first. Every other answer
- * comes from a pass that has left nothing out.
+ * One behaviour without a violation proves that the log conforms, so cheap, incomplete passes look for one first. Every
+ * other verdict comes from an exhaustive pass.
  */
 
 import type { Instance } from "../engine/evaluation/instances.ts";
@@ -27,7 +27,7 @@ export interface Head {
 
 export interface Log {
   readonly machineCount: number;
-  /** Returns the lines that may come next, the likeliest first; none at the end. May wait for a line. */
+  /** Returns the lines that may come next, the likeliest first; empty at the end. May block until a line arrives. */
   heads(positions: readonly number[]): readonly Head[];
 }
 
@@ -39,15 +39,15 @@ export interface Problem {
   readonly codec: Codec;
   readonly unseen: readonly Instance[];
   readonly unseenMax: number;
-  /** The most states of one pass; null for a limit that grows with the log. */
+  /** The maximum number of states in one pass. If null, the limit grows with the length of the log. */
   readonly statesMax: number | null;
   /** Called before work on a line. May throw a Stop. */
   readonly onLine: (line: Line) => void;
-  /** Called when it is certain that a property is violated, and after each further line. */
+  /** Called as soon as a violation is certain, and again after each further line. */
   readonly onBroken: (soFar: Ending) => void;
 }
 
-/** Thrown at a limit. */
+/** Thrown when the search reaches a limit. */
 export class Stop extends Error {
   readonly by: "states" | "seconds";
   constructor(by: Stop["by"]) {
@@ -57,27 +57,27 @@ export class Stop extends Error {
 }
 
 export interface Ending {
-  /** Set if a limit ended the search. The other fields are then those of the pass that came farthest, and prove no mismatch. */
+  /** Set if a limit ended the search. The other fields then describe the farthest pass, and prove no mismatch. */
   readonly stoppedBy: Stop["by"] | null;
   readonly lineCount: number;
-  /** The runs that explain these lines, the most plausible first. */
+  /** The behaviours that explain the first `lineCount` lines, the most plausible first. */
   readonly frontier: readonly Run[];
-  /** If no run explains one more line: the runs in which that was tried, also after unseen steps. Else none. */
+  /** If the next line cannot be explained: the behaviours that tried it, also after unseen steps. Otherwise empty. */
   readonly stuck: readonly Run[];
-  /** Whether `unseenMax` may have cut off a run. */
+  /** Whether the limit `unseenMax` may have cut off a behaviour. */
   readonly isCut: boolean;
-  /** A violation in the orders of lines that were tried, which another order may avoid. */
+  /** A violation found in the line orders that were tried. Another order may avoid it. */
   readonly suspected?: Run["broken"];
   readonly widest: { readonly states: number; readonly line: Line | null };
 }
 
 interface Effort {
-  /** The most runs that are kept after a line. */
+  /** The maximum number of behaviours in the frontier. */
   readonly width: number;
-  /** No more unseen steps are tried from this number of states on: if the line is explained, and if it is not. */
+  /** Unseen steps stop at `enough` states if the line is already explained, and at `hopeless` states otherwise. */
   readonly enough: number;
   readonly hopeless: number;
-  /** Orders of the lines of several machines: the first that fits, those that may differ (independence.ts), or all. */
+  /** The interleavings to try: the first that matches, all that may differ (independence.ts), or all. */
   readonly orders: "one" | "different" | "all";
 }
 
@@ -89,7 +89,7 @@ const EFFORTS: readonly Effort[] = [
   { width: ALL, enough: ALL, hopeless: ALL, orders: "all" },
 ];
 
-/** Unless a limit is given, a pass may visit this many states, and more for each line; for one line never more. */
+/** By default a pass may visit STATES_MAX states plus STATES_PER_LINE per line, and at most STATES_MAX for one line. */
 const STATES_MAX = 200_000;
 const STATES_PER_LINE = 100;
 
@@ -106,7 +106,7 @@ export function search(problem: Problem): Ending {
   return farthest!;
 }
 
-/** Repeats a pass until nothing that it assumed has turned out wrong. `isProof`: whether its ending is the answer. */
+/** Repeats a pass until none of its assumptions is refuted. `isProof` says whether the ending is the final result. */
 function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
   const independence = effort.orders === "different" ? new Independence() : null;
   for (;;) {
@@ -124,18 +124,18 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     if (independence === null) return { ending, isProof: true };
     if (pass.hasEnded) return { ending, isProof: false };
     if (independence.hasLearned()) continue;
-    // Another order of the same lines may violate nothing.
+    // Another order of the same lines may avoid the violation, so it is only suspected.
     const frontier = ending.frontier.map((run) => ({ ...run, broken: null }));
     return { ending: { ...ending, frontier, suspected: ending.frontier[0].broken }, isProof: true };
   }
 }
 
 class Pass {
-  /** Whether nothing was left out so far. */
+  /** Whether the pass has been exhaustive so far. */
   isExact = true;
   /** Whether all lines are explained. */
   hasEnded = false;
-  /** The first error of the spec. It ends the run that met it, and counts unless another run explains the log. */
+  /** The first error that the spec threw. It ends its behaviour, and is reported unless another explains the log. */
   thrown: { readonly error: EvaluationError; readonly line: Line } | null = null;
   readonly #independence: Independence | null;
   readonly #problem: Problem;
@@ -146,7 +146,7 @@ class Pass {
   #lineCount = 0;
   #stateCount = 0;
   #isCut = false;
-  /** Whether an error has ended a run that violated nothing. No violation is certain then. */
+  /** Whether an error has ended a behaviour that had no violation. In that case no violation is certain. */
   #hasLostCleanRun = false;
   #widest: Ending["widest"];
 
@@ -173,7 +173,7 @@ class Pass {
     this.#widest = { states: this.#frontier.length, line: null };
   }
 
-  /** Whether it has taken states for one that differ in a budget, which the spec turned out to read. */
+  /** Whether the spec read a budget that this pass ignored when it compared states. */
   get missesBudget(): boolean {
     return this.#problem.steps.budgetsRead.size > this.#budgetCount;
   }
@@ -198,7 +198,7 @@ class Pass {
     };
   }
 
-  /** Follows the log as far as it can. Returns the runs that are stuck. */
+  /** Follows the log as far as possible. Returns the behaviours that are stuck. */
   #follow(): readonly Run[] {
     const { log, onBroken } = this.#problem;
     const { width } = this.#effort;
@@ -208,11 +208,11 @@ class Pass {
         if (!this.isExact || this.missesBudget || this.#hasLostCleanRun) return [];
         onBroken(this.#ending([], null));
       }
-      // All runs have taken the same number of lines, so all reach the end together.
+      // All behaviours have taken the same number of lines, so they reach the end together.
       this.hasEnded = log.heads(best.positions).length === 0;
       if (this.hasEnded) return [];
       const { tried, next } = this.#advance();
-      // Another order may spread the same unseen steps over more lines.
+      // A skipped order might spread the same unseen steps over more lines, and so stay within `unseenMax`.
       if (this.#isCut && this.#independence !== null) {
         this.isExact = false;
         return [];
@@ -224,7 +224,7 @@ class Pass {
     }
   }
 
-  /** Returns the runs that explain one more line, and those from which that was tried. */
+  /** Returns the behaviours that explain one more line (`next`), and those that attempted the line (`tried`). */
   #advance(): { readonly tried: readonly Run[]; readonly next: Run[] } {
     const { codec, unseen, unseenMax } = this.#problem;
     const { enough, hopeless } = this.#effort;
@@ -263,7 +263,7 @@ class Pass {
     }
   }
 
-  /** Adds the runs that one of these lines makes of a run. */
+  /** Extends a behaviour by each of the lines in `heads`, and adds the results to `next`. */
   #takeAny(run: Run, heads: readonly Head[], next: RunSet): void {
     const { steps, onLine } = this.#problem;
     let taken: (Head & { readonly moves: readonly Move[] })[] = [];
@@ -286,7 +286,7 @@ class Pass {
     }
   }
 
-  /** Returns undefined if the spec throws. */
+  /** Calls spec code. If the spec throws, records the error and returns undefined. */
   #guarded<T>({ unseenCount, broken }: Run, line: Line, call: () => T): T | undefined {
     try {
       return call();
@@ -304,7 +304,7 @@ class Pass {
     return this.#problem.steps.watched(this.#independence, trySteps);
   }
 
-  /** Returns the new runs that one unseen step makes of a layer. */
+  /** Extends each behaviour of a layer by one unseen step, and returns the results that are new. */
   #takeUnseen(layer: readonly Run[], seen: RunSet, countMax: number): Run[] {
     const { log, steps, unseen, onLine } = this.#problem;
     const from = seen.runs.length;
@@ -323,7 +323,7 @@ class Pass {
     return seen.runs.slice(from);
   }
 
-  /** Returns a run after a move, which is unseen if the positions stay. */
+  /** Extends a behaviour by a move, which is unseen if `positions` is unchanged. Returns null if a property throws. */
   #extended(run: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
     if (step === null) return { ...run, positions };
     const { start } = run;

@@ -1,18 +1,18 @@
 /**
- * The states in which a log may begin. In a spec the order that `arrange` gives stands for all, but the names in a log
- * are real. So the initial states are taken under every renaming of the sets that they arrange.
+ * Computes the states in which a log may begin. In a check, the order that `arrange` gives represents all orders, but a
+ * log names real nodes. So the initial states are taken under every permutation of the arranged scalarsets.
  */
 import { SpecError } from "../spec/errors.ts";
 import { type IdSet, membersOf } from "../spec/values/ids.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 
-/** All orders of eight ids are fewer. */
+/** Enough for the 40,320 permutations of eight ids. */
 const RENAMED_MAX = 50_000;
 
 export function startsOf(stepper: Stepper): Parts[] {
   const starts = new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts]));
   const countMax = starts.size + RENAMED_MAX;
-  // The loop also visits what it adds, and swaps of neighbours generate all permutations.
+  // The loop also visits the states that it adds, and adjacent swaps generate all permutations.
   for (const parts of starts.values())
     for (const set of stepper.model.arrangedSets)
       for (let index = 1; index < set.size; index++) {
@@ -26,7 +26,7 @@ export function startsOf(stepper: Stepper): Parts[] {
   return [...starts.values()];
 }
 
-/** Returns a state in which the members `index - 1` and `index` of a set have changed names. */
+/** Returns the state with the members `index - 1` and `index` of a scalarset swapped. */
 function swapped(stepper: Stepper, parts: Parts, set: IdSet, index: number): Parts {
   const { codec } = stepper;
   const naming = (ordinal: number, at: number): number =>

@@ -1,8 +1,6 @@
 /**
- * The steps of a spec, and which of them a line of a log can be.
- *
- * Unlike the stepper, this does not encode what a step writes: the values of a real run grow with its log, and a step
- * must cost what it changes.
+ * Computes the steps of a spec that match a log line. Unlike the Stepper, it does not encode the values that a step
+ * writes: values in a real system grow with the log, and the cost of a step must depend only on its changes.
  */
 
 import { applied, runAction } from "../engine/evaluation/evaluate-spec.ts";
@@ -32,7 +30,7 @@ import { checkWritten } from "./written-values.ts";
 export interface Call {
   readonly instance: Instance;
   readonly argument: unknown;
-  /** The removals of ignored messages that are queued before its message. */
+  /** Operations that remove the ignored messages queued ahead of the received message. */
   readonly skips?: readonly Operation[];
 }
 
@@ -41,7 +39,7 @@ export interface Step extends Call {
   readonly operations: readonly Operation[];
 }
 
-/** A step and the state after it. The step is null where a line only shows the state. */
+/** A step and its next state. `step` is null if the line only shows a state. */
 export interface Move {
   readonly step: Step | null;
   readonly parts: Parts;
@@ -49,25 +47,25 @@ export interface Move {
 
 export interface CallResult {
   readonly moves: readonly (Move & { readonly step: Step })[];
-  /** An operation that removed an outcome. */
+  /** An operation that was not possible and so disabled an outcome, or null. */
   readonly refused: Operation | null;
   readonly assertion: AssertionFailure | null;
 }
 
-/** Is told what steps touch. */
+/** Observes the slots that steps access. */
 export interface Watcher {
   reads(slot: number): void;
-  /** The messages of a link are offered to an action. */
+  /** Called when the messages of a link are offered to an action. */
   receives(slot: number): void;
-  /** `isDelivery`: the operation takes the message that the action receives. */
+  /** `isDelivery` is true if the operation removes the message that the action receives. */
   operates(operation: Operation, isDelivery: boolean): void;
 }
 
-/** Runs functions of the spec. Returns undefined if they throw, so that other steps can still be tried. */
+/** Calls spec code. Returns undefined if it throws, so that other steps can still be tried. */
 export type Guard = <T>(call: () => T) => T | undefined;
 
 export class Steps {
-  /** Budgets that a function of the spec has read with `s.left`. Only these tell states apart. */
+  /** The budgets that the spec has read with `s.left`. Other budgets are ignored when states are compared. */
   readonly budgetsRead = new Set<StateVariable>();
   readonly #codec: Codec;
   readonly #ignored: IgnoredMessages;
@@ -83,14 +81,14 @@ export class Steps {
       if (variable.role === "budget") this.#budgetAt[variable.firstSlot] = variable;
   }
 
-  /** Returns the locations that tell states apart. */
+  /** Returns the slots that are compared to distinguish states. */
   comparedSlots(): number[] {
     return this.#budgetAt.flatMap((budget, at) =>
       budget === undefined || this.budgetsRead.has(budget) ? [at] : [],
     );
   }
 
-  /** Tells a watcher what the steps touch that are tried during a call. */
+  /** Calls a function, and reports all slot accesses during the call to `watcher`. */
   watched<T>(watcher: Watcher | null, run: () => T): T {
     this.#watcher = watcher;
     try {
@@ -100,12 +98,12 @@ export class Steps {
     }
   }
 
-  /** Returns a state as actions read it: without ignored messages. */
+  /** Returns the reader that actions use. It hides ignored messages. */
   reader(parts: Parts): PartAt {
     return this.#ignored.hiding(this.propertyReader(parts));
   }
 
-  /** Returns a state as properties read it. */
+  /** Returns the reader that properties use. It shows ignored messages. */
   propertyReader(parts: Parts): PartAt {
     return (slot) => {
       const budget = this.#budgetAt[slot];
@@ -138,7 +136,7 @@ export class Steps {
       .flatMap((call) => guard(() => this.run(call, parts).moves) ?? []);
   }
 
-  /** Returns the calls whose message, or whose arguments from computed ranges, fit a pattern. `membersMax` is for each range. */
+  /** Returns the calls whose message or computed arguments match `pattern`. Takes at most `membersMax` per range. */
   calls(instances: readonly Instance[], parts: Parts, pattern: unknown = {}, membersMax = Infinity): Call[] {
     const calls: Call[] = [];
     const reader = this.reader(parts);
@@ -167,7 +165,7 @@ export class Steps {
     const calls: Call[] = messagesFor(instance, () => link).map((argument) => ({ instance, argument }));
     const skips = this.#ignored.skips(slot, link, this.reader(parts));
     for (let count = 1; count <= skips.length; count++) {
-      // More than the head of the queue matters now.
+      // Skipping messages depends on the queue beyond its head, so it counts as a read.
       this.#watcher?.reads(slot);
       for (const argument of messagesFor(instance, () => (link as Channel).skip(count)))
         calls.push({ instance, argument, skips: skips.slice(0, count) });
@@ -175,7 +173,7 @@ export class Steps {
     return calls;
   }
 
-  /** Runs a call. A step whose assertion fails does not exist; any other error is a mistake of the spec, and is thrown. */
+  /** Evaluates a call. A failed assertion disables the step; any other error is a spec error and is thrown. */
   run(call: Call, from: Parts): CallResult {
     const { instance, argument } = call;
     const { outcomes, error } = runAction(alone(call), argument, this.reader(from));
@@ -199,7 +197,7 @@ export class Steps {
   }
 }
 
-/** Changes `parts`. Returns the first operation that cannot be done, or null. */
+/** Applies operations to `parts` in place. Returns the first operation that is not possible, or null. */
 export function applyAll(operations: readonly Operation[], parts: unknown[]): Operation | null {
   for (const operation of operations) {
     const { kind, slot, code, operand } = operation;
@@ -210,13 +208,13 @@ export function applyAll(operations: readonly Operation[], parts: unknown[]): Op
   return null;
 }
 
-/** Returns an instance that runs for the arguments of this call, and for no others. */
+/** Returns an action instance that is restricted to the arguments of this call. */
 export function alone({ instance, argument }: Call): Instance {
   if (instance.action.computed.length === 0) return instance;
   return { ...instance, action: { ...instance.action, computed: [] }, bound: argument as Instance["bound"] };
 }
 
-/** Returns the members of each computed range of an instance; none if one of them fails an assertion. */
+/** Returns the members of each computed range of an instance. All ranges are empty if one fails an assertion. */
 export function rangesOf(instance: Instance, reader: PartAt): (readonly unknown[])[] {
   const { action, bound } = instance;
   let ranges: (readonly unknown[])[] = action.computed.map(() => []);
@@ -229,7 +227,7 @@ export function rangesOf(instance: Instance, reader: PartAt): (readonly unknown[
   return ranges;
 }
 
-/** Each range is filtered by itself, as their product may be large. */
+/** Returns the argument combinations that match `pattern`. Filters each range first, as the product may be large. */
 function computedArguments(
   instance: Instance,
   reader: PartAt,
@@ -256,7 +254,7 @@ export function sentBy({ operations }: Step): Bag {
   return new Bag(operations.filter(({ code }) => SENDING.has(code)).map(({ operand }) => operand));
 }
 
-/** Returns the value that a pattern is compared with: of a mailbox the messages that can be delivered. */
+/** Returns the value to match a pattern against. For a mailbox, that is the bag of deliverable messages. */
 export function shownValue({ kind, slot }: ShownPart, parts: Parts): unknown {
   if (kind.role !== "mailbox") return parts[slot];
   return new Bag([...(parts[slot] as Mailbox)].flatMap(([message, copies]) => Array(copies).fill(message)));

@@ -1,4 +1,4 @@
-/** Refuses what a step writes and no state may hold: an array that changes later would change all states at once. */
+/** Rejects written values that a state may not hold. A mutable array, for example, could later change many states. */
 import { isCollection, isRecord, isSeq } from "immutable";
 import { storing } from "../engine/evaluation/evaluate-spec.ts";
 import type { Codec } from "../engine/parts/codec.ts";
@@ -8,12 +8,12 @@ import { recordTypeOf } from "../spec/values/record-types.ts";
 import { isValueObject } from "../spec/values/value.ts";
 import type { Parts } from "../walk/stepper.ts";
 
-/** Larger collections are not looked into, or a step would cost as much as the log is long. */
+/** Larger collections are not inspected, because the cost of a step would then grow with the length of the log. */
 const SIZE_MAX = 32;
 
 const accepted = new WeakSet<object>();
 
-/** Throws the error that a check gives. `parts`: the state after the operations. */
+/** Throws the same error as a check if an operation wrote an invalid value. `parts` is the state after the step. */
 export function checkWritten(
   codec: Codec,
   action: string,

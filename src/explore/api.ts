@@ -1,15 +1,15 @@
 /**
- * What the page and the server of `dscheck explore` tell each other, as plain data. The server remembers no path:
- * each request brings its own, as the numbers of the choices that were made.
+ * The requests and responses between the page and the server of `dscheck explore`, as plain data. The server stores no
+ * path: each request carries its own.
  */
 import type { Change } from "../report/changes.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { Itf, Place, ReadValue, TraceMessage, TraceStep, ViolationKind } from "../walk/trace.ts";
 
-/** The numbers of the choices, from 0: the initial state, then a successor for each step. */
+/** The indexes of the choices, from 0: first the initial state, then one successor for each step. */
 export type Path = readonly number[];
 
-/** `GET api/model`. */
+/** The response to `GET api/model`. */
 export interface ModelAnswer {
   readonly run: Pick<
     RunInfo,
@@ -18,9 +18,9 @@ export interface ModelAnswer {
   readonly status: StatusAnswer;
 }
 
-/** `GET api/status`: what the page asks again and again. */
+/** The response to `GET api/status`, which the page polls. */
 export interface StatusAnswer {
-  /** How often the spec has been loaded. Answers of different loadings do not belong together. */
+  /** How often the spec has been loaded. Responses with different values must not be combined. */
   readonly loading: number;
   /** Whether the files of the spec have changed since it was loaded. */
   readonly isOutdated: boolean;
@@ -37,11 +37,11 @@ export type SearchStatus =
     }
   | {
       readonly state: "done";
-      /** One line: how the search ended, and what it can therefore say. */
+      /** One line that says how the search ended and what it covered. */
       readonly summary: string;
       readonly found: readonly FoundTrace[];
     }
-  /** `needsReload`: the spec must be loaded again, with `m.ignore` off. */
+  /** `needsReload` means that the spec must be loaded again with `m.ignore` off. */
   | { readonly state: "failed"; readonly message: string; readonly needsReload?: true };
 
 /** A violation that the search found. */
@@ -49,15 +49,14 @@ export interface FoundTrace {
   readonly kind: ViolationKind;
   readonly property: string;
   readonly instance: string;
-  /** `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
+  /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
   readonly title: string;
-  /** Leads to it. */
   readonly path: Path;
 }
 
 export interface FailureNow {
   readonly kind: ViolationKind;
-  /** The property; the action for what an action throws; "deadlock". */
+  /** The name of the property, the name of the action that threw, or "deadlock". */
   readonly property: string;
   readonly instance: string;
   readonly message: string;
@@ -65,14 +64,14 @@ export interface FailureNow {
   readonly location: Place | null;
 }
 
-/** Something that can be picked: a successor, or an initial state where there are several and none is picked yet. */
+/** An option that the user can pick: a successor, or one of several initial states. */
 export interface Offer {
-  /** `Timeout(n1)`; of an initial state `initial state 2`. */
+  /** Such as `Timeout(n1)` or `initial state 2`. */
   readonly action: string;
   readonly actionName: string | null;
   readonly arguments: Readonly<Record<string, Itf>>;
   readonly fault: boolean;
-  /** What tells it from others of the same text; else empty. */
+  /** Distinguishes the offer from other offers with the same `action`; otherwise empty. */
   readonly detail: string;
   readonly received: readonly TraceMessage[];
   readonly sent: readonly TraceMessage[];
@@ -81,48 +80,48 @@ export interface Offer {
   /** What the network would do by itself. */
   readonly lost: readonly TraceMessage[];
   readonly doubled: readonly TraceMessage[];
-  /** What it would change besides the networks. */
+  /** The changes that the step would make outside the networks. */
   readonly changes: readonly Change[];
-  /** Names of the invariants and step properties that it would violate. */
+  /** The names of the invariants and step properties that the step would violate. */
   readonly violates: readonly string[];
-  /** The step of the path whose state it leads to again; null for a state that is not on the path. */
+  /** The earlier step whose state this offer returns to; null if the next state is not on the path. */
   readonly repeats: number | null;
 }
 
-/** `GET api/state?path=0.2.1&from=2`. */
+/** The response to `GET api/state?path=0.2.1&from=2`. */
 export interface StateAnswer {
   readonly loading: number;
-  /** The path as far as it exists. */
+  /** The longest valid prefix of the requested path. */
   readonly path: Path;
-  /** Why it is shorter than the one that was asked for, in one line; else null. */
+  /** One line that says why `path` is shorter than requested; null if it is complete. */
   readonly cutShort: string | null;
-  /** Of the state at the end: equal for equal states, in any process. */
+  /** A hash of the last state. Equal states have equal digests in every process. */
   readonly digest: string;
-  /** Where `steps` begins. */
+  /** The number of the first step in `steps`. */
   readonly from: number;
   readonly steps: readonly TraceStep[];
   readonly title: string;
-  /** What fails at the end of the path. */
+  /** The failures at the end of the path. */
   readonly failures: readonly FailureNow[];
-  /** Steps that last wrote what the first failure read. */
+  /** The steps that last wrote the values that the first failure read. */
   readonly relevant: readonly number[];
-  /** Reachability properties that the present state satisfies. */
+  /** The reachability properties that the last state satisfies. */
   readonly reached: readonly string[];
-  /** Whether nothing is possible, and in what sense; null when something is, or throws. */
+  /** Why the last state has no successor; null if an action is enabled or throws. */
   readonly end: "final" | "deadlock" | "bound" | null;
-  /** Whether a bound or budget keeps something else from happening. */
+  /** Whether a bound or a budget blocks some step in the last state. */
   readonly isCut: boolean;
-  /** Constraints of the spec that exclude the present state: a search does not go on from here. */
+  /** The constraints that the last state violates. A search would not expand such a state. */
   readonly outside: readonly string[];
   readonly offers: readonly Offer[];
 }
 
-/** `POST api/reload`, with the path in the body. */
+/** The response to `POST api/reload`. The request's body is the current path. */
 export interface ReloadAnswer {
   readonly status: StatusAnswer;
-  /** The path in the spec as it is now, as far as it is still possible. */
+  /** The corresponding path in the reloaded spec, as far as its steps are still enabled. */
   readonly path: Path;
-  /** Why it is shorter, or where its states are others now; null if all is as it was. */
+  /** Says why the path is shorter, or that its states have changed; null if the path is unchanged. */
   readonly told: string | null;
 }
 
@@ -130,22 +129,22 @@ export interface ErrorAnswer {
   readonly error: string;
 }
 
-/** `0.2.1`; of the empty path an empty text. */
+/** Formats a path as `0.2.1`. The empty path gives "". */
 export function pathText(path: Path): string {
   return path.join(".");
 }
 
-/** Null for a text that is no path. */
+/** Parses the result of `pathText`. Returns null for an invalid text. */
 export function parsePath(text: string): Path | null {
   if (text === "") return [];
   const words = text.split(".");
   return words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : null;
 }
 
-/** A path with the digest of the state that it led to, for links: `0.2.1-5f3a9c01`. */
+/** A path with the digest of its last state. In a URL it is written as `0.2.1-5f3a9c01`. */
 export interface Link {
   readonly path: Path;
-  /** Null when there is none to compare with. */
+  /** Null if the link has no digest to verify. */
   readonly digest: string | null;
 }
 
@@ -153,7 +152,7 @@ export function linkText({ path, digest }: Link): string {
   return digest === null || digest === "" ? pathText(path) : `${pathText(path)}-${digest}`;
 }
 
-/** Null for a text that is no link. */
+/** Parses the result of `linkText`. Returns null for an invalid text. */
 export function parseLink(text: string): Link | null {
   const match = /^([\d.]*)(?:-([0-9a-f]{8}))?$/.exec(text);
   const path = match === null ? null : parsePath(match[1]);

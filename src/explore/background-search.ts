@@ -1,6 +1,6 @@
 /**
- * The real search of a model, beside the page: run when somebody asks, within limits, and its traces made into paths.
- * Searches exactly what was loaded, also when the file has changed since.
+ * Runs the regular search in the background, on request and within limits, and converts its traces to paths. It
+ * searches the spec as it was loaded, even if the file has changed since.
  */
 import { duration, grouped, plural } from "../report/layout.ts";
 import type { LoadedSpec, SearchOptions, SearchResult } from "../search/result.ts";
@@ -11,8 +11,8 @@ import type { Session } from "./session.ts";
 
 export class BackgroundSearch {
   /**
-   * Empty unless the search has found that it needs ignored messages which the session drops. Its traces would be no paths of
-   * that session, so the spec must be loaded again, with `m.ignore` off on these networks.
+   * The networks on which `m.ignore` must be switched off. Empty unless the search needs messages that the session
+   * drops. The session could not follow the traces of such a search, so the spec must be loaded again.
    */
   ignoreOffWanted: readonly IgnoreOff[] = [];
   readonly #session: Session;
@@ -32,7 +32,7 @@ export class BackgroundSearch {
     return this.#status;
   }
 
-  /** Does nothing when it runs already; one that has ended is run anew. */
+  /** Starts a new search, unless one is already running. */
   start(): void {
     if (this.#status.state === "running") return;
     this.#abort = new AbortController();
@@ -40,7 +40,7 @@ export class BackgroundSearch {
     this.#running = this.#run();
   }
 
-  /** Ends the search; what it has found so far counts. Resolves when its threads have ended. */
+  /** Stops the search and keeps its results so far. Resolves when its threads have exited. */
   async stop(): Promise<void> {
     this.#abort.abort();
     await this.#running;
@@ -78,7 +78,7 @@ export class BackgroundSearch {
   }
 }
 
-/** `No violation in 4,321 distinct states to depth 9 in 0.31 s, all within the bounds`. */
+/** Returns a line such as `No violation in 4,321 distinct states to depth 9 in 0.31 s, all within the bounds`. */
 function summaryOf({ stopped, states, seconds, violations, bounds, properties }: SearchResult): string {
   const found = violations.length === 0 ? "No violation" : plural(violations.length, "violation");
   const size = `${plural(states.distinct, "distinct state")} to depth ${grouped(states.depth)} in ${duration(seconds)}`;

@@ -1,6 +1,6 @@
 /**
- * A Stepper that remembers what it has told of the states that were asked for last. Successors of a state are the
- * same objects as long as it is remembered, so that what is derived from one can be kept beside it.
+ * A Stepper that caches the successors of the most recently expanded states. While a state is cached, its successors
+ * are the same objects, so callers can use them as WeakMap keys.
  */
 
 import type { Model } from "../spec/model/model.ts";
@@ -35,7 +35,7 @@ export class MemoizingStepper extends Stepper {
   }
 }
 
-/** Values by key; of more than `countMax` the one that was asked for longest ago is forgotten. */
+/** A cache of at most `countMax` values that evicts the least recently used value. */
 export class Recent<Value> {
   readonly #countMax: number;
   readonly #values = new Map<string, Value>();

@@ -1,9 +1,7 @@
 /**
- * The local server of `dscheck explore`: the page, and what it asks. A spec runs with the user's rights, so it
- * answers nobody else: requests need a secret that is in the address, a host name that no foreign site can have
- * pointed here (DNS rebinding), and must not come from the page of another origin.
- *
- * It knows nothing of files and processes: what it serves is a Workshop.
+ * The local HTTP server of `dscheck explore`, which serves the page and its API. A spec runs with the user's rights, so
+ * the server must answer only that user: a request needs the secret in its URL and a host name that is safe from DNS
+ * rebinding, and must not come from another origin. All access to files and processes is left to the Backend.
  */
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
@@ -18,30 +16,30 @@ export interface LiveModel {
   readonly run: ModelAnswer["run"];
   readonly session: Session;
   readonly search: BackgroundSearch;
-  /** Whether the spec's files have changed since. */
+  /** Whether the spec's files have changed since they were loaded. */
   readonly isOutdated: () => boolean;
-  /** The path as a scenario file. */
+  /** Formats a path as a scenario file. */
   readonly scenario: (path: Path) => Promise<{ readonly name: string; readonly text: string }>;
   readonly dispose: () => void;
 }
 
 export interface Workshop {
-  /** The page, which may not change while the server runs. */
+  /** The HTML of the page. It must not change while the server runs. */
   readonly page: string;
-  /** Loads the spec as it is now. Throws an Error with one line for the user. */
+  /** Loads the current version of the spec. Throws an Error with a one-line message for the user. */
   readonly load: () => Promise<LiveModel>;
 }
 
 export interface Listening {
-  /** Where the page is, with the secret. */
+  /** The URL of the page, including the secret. */
   readonly url: string;
   readonly close: () => Promise<void>;
 }
 
-/** Asks for more than a path ever needs are no path. */
+/** A request body holds only a path, and no real path is this long. */
 const BODY_BYTES_MAX = 1 << 20;
 
-/** Serves a model that has been loaded. Rejects with the system's error when it cannot listen. */
+/** Starts the server for a loaded model. Rejects with the system's error if it cannot listen. */
 export async function serve(
   workshop: Workshop,
   first: LiveModel,
@@ -74,7 +72,6 @@ function listen(server: Server, host: string, port: number): Promise<void> {
   });
 }
 
-/** What is wrong with a request. */
 class RequestError extends Error {
   readonly status: number;
 
@@ -103,7 +100,7 @@ class ExploreServer {
     try {
       const rest = this.#admit(request);
       if (rest.pathname === null) {
-        // What the page asks is relative to its address, which therefore ends in a slash.
+        // The page's requests are relative to its URL, so the URL must end in a slash.
         response.setHeader("location", `/${this.#secret}/`);
         send(response, 308, JSON_TYPE, "{}", request.method === "HEAD");
       } else if (rest.pathname === "") {
@@ -120,14 +117,14 @@ class ExploreServer {
     }
   }
 
-  /** Ends what is under way. */
+  /** Waits for a pending reload, stops the search and releases the model. */
   async end(): Promise<void> {
     await this.#reloading?.catch(() => {});
     await this.#model.search.stop();
     this.#model.dispose();
   }
 
-  /** The address below the secret, null without its slash. Throws a RequestError for whoever is not to be answered. */
+  /** Authorizes a request, or throws a RequestError. `pathname` follows `/SECRET/`; null if that slash is missing. */
   #admit({ headers, url = "/" }: IncomingMessage): {
     pathname: string | null;
     searchParams: URLSearchParams;
@@ -143,13 +140,13 @@ class ExploreServer {
     if (given.length !== this.#secret.length || !timingSafeEqual(given, this.#secret))
       throw new RequestError(404, "there is nothing here; use the address that dscheck explore printed");
     const below = rest.join("/");
-    // To open the page from a link elsewhere is what a link is for; to ask from there is not.
+    // Another site may link to the page, but must not call the API.
     if (below !== "" && site !== undefined && site !== "same-origin" && site !== "none")
       throw new RequestError(403, "pages of other origins are not answered");
     return { pathname: rest.length === 0 ? null : below, searchParams };
   }
 
-  /** Addresses in numbers cannot be rebound; of names only localhost and the one that was given. */
+  /** Accepts IP addresses, which DNS rebinding cannot affect, and the names localhost and the configured host. */
   #isOwnHost(header: string): boolean {
     const name = /^(.*?)(?::\d+)?$/.exec(header)![1].toLowerCase();
     const bare = name.startsWith("[") && name.endsWith("]") ? name.slice(1, -1) : name;
@@ -200,7 +197,7 @@ class ExploreServer {
     };
   }
 
-  /** One at a time; while the new spec is loaded, and if it is wrong, the old one is served. */
+  /** Reloads the spec, one reload at a time. The old model is served during the load, and stays if the load fails. */
   async #reload(path: Path): Promise<ReloadAnswer> {
     if (this.#reloading !== null) throw new RequestError(409, "the spec is being loaded already");
     this.#reloading = (async () => {
@@ -228,7 +225,7 @@ function send(response: ServerResponse, status: number, type: string, body: stri
     "content-type": type,
     "content-length": Buffer.byteLength(body),
     "cache-control": "no-store",
-    // The page's own policy is in the page, where its hashes are; this one cannot be there.
+    // The page carries its own policy with the hashes, but `frame-ancestors` works only in a header.
     "content-security-policy": "frame-ancestors 'none'",
     "cross-origin-opener-policy": "same-origin",
     "cross-origin-resource-policy": "same-origin",
@@ -258,12 +255,12 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   return body;
 }
 
-/** A text of a request, short enough to be told. */
+/** Quotes and truncates text from a request for use in an error message. */
 function quoted(text: string): string {
   return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}…` : text);
 }
 
-/** What a spec throws is the user's to see; anything else of dscheck's own as well, as nobody else asks. */
+/** Returns the HTTP status and message of an error. Internal errors are shown too: the only client is the user. */
 function described(error: unknown): readonly [status: number, message: string] {
   const message = (error instanceof Error ? error.message : String(error)).split("\n", 1)[0];
   if (error instanceof RequestError) return [error.status, message];

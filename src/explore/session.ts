@@ -1,7 +1,7 @@
 /**
- * A model explored by hand: what can be said of a path, which is a list of the numbers of choices. Holds no path
- * itself. Choices are numbered as the Stepper gives them, without those that lead to the same state by the same
- * step; so a path means the same in every process, as long as the spec and its parameters are the same.
+ * Answers queries about paths through a model that the user explores by hand. A path is a list of choice indexes, and
+ * the session stores none. Choices are numbered in the Stepper's order, without duplicates that have the same text and
+ * next state. So a path means the same in every process that has the same spec and parameters.
  */
 import { changesOf, untoldChanges } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
@@ -21,20 +21,20 @@ import { messagesOf, traceStep } from "../walk/trace-step.ts";
 import type { FailureNow, Offer, Path, StateAnswer } from "./api.ts";
 import { MemoizingStepper } from "./remembering-stepper.ts";
 
-/** States whose successors are remembered; some 10 KB each with five servers. */
+/** The number of states whose successors are cached. Each takes about 10 KB in a model with five servers. */
 const STATES_MAX = 2000;
 
 export interface SessionOptions {
-  /** The place in a source file for one that the model remembers. */
+  /** Maps a location that the model recorded to a place in a source file. */
   readonly placeOf: (location: SourceLocation | null) => Place | null;
-  /** A text of the spec with its places in source files. */
+  /** Rewrites the locations in an error message to places in source files. */
   readonly rewrite: (text: string) => string;
 }
 
-/** A state as a person asks about it. */
+/** The argument of a user's query about a state. */
 export interface Asked {
   readonly state: StateView;
-  /** Of an invariant whether it holds, of what is reachable whether it is there. */
+  /** Whether an invariant or a reachability property is true in the state. */
   readonly isTrue: (property: PropertyDefinition) => boolean;
 }
 
@@ -46,21 +46,21 @@ export interface FindLimits {
 }
 
 export interface Found {
-  /** Null when there is none. */
+  /** The path to the matching state; null if none was found. */
   readonly path: Path | null;
-  /** Different states that were looked at, and how many steps from the first the last of them is. */
+  /** The number of distinct states visited. `depth` is the distance of the last one from the start. */
   readonly states: number;
   readonly depth: number;
-  /** Whether a bound, a budget or a constraint kept something from being looked at. */
+  /** Whether a bound, a budget or a constraint excluded some states. */
   readonly isCut: boolean;
-  /** `all`: there are no others. */
+  /** Why the search ended. `all` means that no unvisited state is left. */
   readonly ended: "found" | "all" | "limit" | "stopped";
 }
 
-/** A path that was followed as far as it exists. */
+/** The longest valid prefix of a path, with its states and steps. */
 interface Followed {
   readonly path: Path;
-  /** One more than `made`: the initial state is made by no step. */
+  /** Has one element more than `made`, because no step leads to the initial state. */
   readonly states: readonly Parts[];
   readonly made: readonly Successor[];
   readonly cutShort: string | null;
@@ -71,13 +71,13 @@ export class Session {
   readonly #options: SessionOptions;
   readonly #networks: readonly string[];
   readonly #initial: readonly Parts[];
-  // All beside objects that the Stepper remembers, and forgotten with them.
+  // These caches are keyed by objects in the Stepper's cache, so their entries are freed when it evicts them.
   readonly #choices = new WeakMap<readonly Successor[], readonly Successor[]>();
   readonly #steps = new WeakMap<Successor, TraceStep>();
   readonly #offers = new WeakMap<Successor, Offer>();
   readonly #states = new WeakMap<Parts, ItfState>();
 
-  /** Throws a SpecError when there is no initial state, or when making one fails. */
+  /** Throws a SpecError if the spec has no initial state, or if computing one fails. */
   constructor(model: Model, options: SessionOptions) {
     this.#stepper = new MemoizingStepper(model, STATES_MAX);
     this.#options = options;
@@ -92,8 +92,8 @@ export class Session {
   }
 
   /**
-   * All that is to be shown of a path; its steps from `from` on. The empty path is that of the only initial state, if
-   * there is but one. Throws what the spec throws where a search would end with an error.
+   * Returns everything that the page shows for a path, with the steps starting at `from`. If the spec has only one
+   * initial state, the empty path selects it. Rethrows those errors of the spec that would also abort a search.
    */
   describe(path: Path, from = 0): StateAnswer {
     const followed = this.#follow(path);
@@ -153,14 +153,14 @@ export class Session {
     };
   }
 
-  /** Has what a person asks about the state at the end of a path answered. Throws what the question throws. */
+  /** Evaluates a user's query on the last state of a path. Rethrows the query's error. */
   ask<T>(path: Path, question: Question<T>): T {
     return this.#asked(expectState(this.#follow(path).states.at(-1)), question);
   }
 
   /**
-   * A shortest path on from this one to a state in which something is true. Goes on where a check would: not beyond the
-   * constraints of the spec. Deterministic, as long as nobody stops it.
+   * Finds a shortest extension of `path` to a state that satisfies `test`. Like a check, it does not expand states that
+   * violate a constraint. The result is deterministic unless `isStopped` ends the search.
    */
   find(path: Path, test: Question<boolean>, { statesMax, isStopped }: FindLimits): Found {
     const { path: start, states } = this.#follow(path);
@@ -199,7 +199,7 @@ export class Session {
     );
   }
 
-  /** The path of a trace that was made elsewhere from the same spec. Throws an Error when it cannot be followed. */
+  /** Converts a trace of the same spec to a path. Throws an Error if a step of the trace is not found. */
   pathOf(trace: readonly TraceStep[]): Path {
     const path: number[] = [];
     let choices: readonly { readonly text: string | null; readonly parts: Parts }[] = this.#initial.map(
@@ -218,21 +218,21 @@ export class Session {
     return path;
   }
 
-  /** What a violation that a path leads to is called: `Invariant X is violated after 7 steps (specs/x.ts:12)`. */
+  /** Returns the title of a violation at the end of a path: `Invariant X is violated after 7 steps (x.ts:12)`. */
   titleOf(path: Path, kind: ViolationKind, property: string): string {
     const { title, failures } = this.describe(path, path.length);
     const wanted = failures.find((failure) => failure.kind === kind && failure.property === property);
     return wanted === undefined ? title : this.#title(wanted, this.#follow(path));
   }
 
-  /** Names of what fails at the end of a path. */
+  /** Returns the names of the properties and actions that fail at the end of a path. */
   failing(path: Path): string[] {
     return this.describe(path, path.length).failures.map(({ property }) => property);
   }
 
   /**
-   * The same path in another loading of the spec, as far as it is still possible: steps with the same text, if
-   * possible with the same arguments and into the same state.
+   * Translates a path to the session of a reloaded spec, as far as its steps are still enabled. Each step must have the
+   * same text. Steps with the same arguments and the same next state are preferred.
    */
   carriedOver(path: Path, into: Session): { readonly path: Path; readonly told: string | null } {
     const { states, made } = this.#follow(path);
@@ -287,7 +287,7 @@ export class Session {
     return { path: wanted, states, made, cutShort: null };
   }
 
-  /** Successors, those of one text that lead to the same state once. */
+  /** Returns the successors of a state, without duplicates that have the same text and the same next state. */
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
     let choices = this.#choices.get(successors);
@@ -327,7 +327,7 @@ export class Session {
   #title(failure: FailureNow | null, { states, made }: Followed): string {
     if (failure === null)
       return made.length === 0 ? "An initial state" : `A path of ${plural(made.length, "step")}`;
-    // Of a trace the title tells its length alone.
+    // The headline uses only the length of the trace.
     const trace = states.map((parts, at) => this.#step(at, made[at - 1] ?? null, parts));
     return headline({ ...failure, trace });
   }
@@ -341,7 +341,7 @@ export class Session {
       fault: false,
       detail: "",
       ...NO_MESSAGES,
-      // Against the first of them, as they differ in little.
+      // Initial states differ little, so show only the differences from the first one.
       changes: changesOf(first, this.#stateOf(parts)),
       violates: this.#violatedIn([parts], []),
       repeats: null,
@@ -374,7 +374,7 @@ export class Session {
   }
 }
 
-/** Of a spec with several initial states, none may have been picked yet. */
+/** Throws if the spec has several initial states and the user has not picked one yet. */
 function expectState(parts: Parts | undefined): Parts {
   if (parts === undefined) throw new SpecError("there is no state yet; pick an initial state first");
   return parts;
@@ -396,7 +396,7 @@ function indexOrNull(keys: readonly string[], key: string): number | null {
   return at < 0 ? null : at;
 }
 
-/** FNV-1a over the units of a text, eight hexadecimal digits: tells states apart in links, and is no proof. */
+/** Hashes a state's key with FNV-1a to eight hex digits. Detects outdated links; collisions are possible. */
 function digestOf(key: string): string {
   let hash = 0x811c9dc5;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);

@@ -1,11 +1,11 @@
 /**
- * Bundles the viewer into dist/viewer: a script that holds all it needs, and its style. JavaScript, because the
- * build runs it with the oldest Node that is supported, before anything is compiled.
+ * Bundles the viewer into dist/viewer: a self-contained script for each page, and one style sheet. This file is
+ * JavaScript because the build runs it on the oldest supported Node, before anything is compiled.
  */
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-// Each is a page's script: the viewer of a report; others beside it use the same style.
+// The scripts of the report page and of the `dscheck explore` page. Both pages use the same style sheet.
 const ENTRIES = ["viewer.tsx", "explore.tsx"];
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -20,7 +20,7 @@ await build({
   jsx: "automatic",
   jsxImportSource: "preact",
   charset: "utf8",
-  // Licences of what is bundled stay in it.
+  // Keep the licence comments of bundled libraries.
   legalComments: "inline",
   logLevel: "warning",
 });

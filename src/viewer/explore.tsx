@@ -1,4 +1,4 @@
-/** The page of `dscheck explore`: the viewer over a live source, and a bar above it. */
+/** The entry point of the `dscheck explore` page: the viewer with a live source, and a status bar above it. */
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import type { ErrorAnswer } from "../explore/api.ts";
@@ -7,7 +7,7 @@ import { start } from "./page/app.tsx";
 import { ExploreBar } from "./page/explore-bar.tsx";
 import { LivePanel } from "./page/live-panel.tsx";
 
-/** Between two questions for changes; more often while a search runs. */
+/** The interval between status requests, normally and while a search runs. */
 const POLL_MS = 2000;
 const POLL_SEARCH_MS = 400;
 
@@ -64,7 +64,7 @@ function show(source: LiveSource, root: HTMLElement, bar: HTMLElement): void {
   poll(source);
 }
 
-/** One question after the other, and none while nobody looks. */
+/** Polls the status, with one request at a time and none while the page is hidden. */
 function poll(source: LiveSource): void {
   const delay = source.explore().status.search.state === "running" ? POLL_SEARCH_MS : POLL_MS;
   setTimeout(async () => {

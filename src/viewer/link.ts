@@ -1,7 +1,4 @@
-/**
- * The part of the page's address that names a step: `#v=1&s=12` is step 12 of the first counterexample. What is looked at
- * may be in it, too.
- */
+/** Reads and writes the URL fragment of a report: `#v=1&s=12` is step 12 of the first trace; `&t=` embeds a trace. */
 
 export interface LinkTarget {
   /** Position in the list of traces, from 0. */
@@ -9,17 +6,17 @@ export interface LinkTarget {
   readonly step: number;
 }
 
-/** `carried`: a trace that the address holds besides, as text. */
+/** Returns the fragment for a step. `carried` is an encoded trace to embed, or "". */
 export function addressOf({ trace, step }: LinkTarget, carried = ""): string {
   return `#v=${trace + 1}&s=${step}${carried === "" ? "" : `&t=${carried}`}`;
 }
 
-/** The trace that an address holds; empty if it has none. */
+/** Returns the encoded trace that a fragment embeds, or "" if it has none. */
 export function carriedIn(address: string): string {
   return new URLSearchParams(address.replace(/^#/, "")).get("t") ?? "";
 }
 
-/** What an address names; the first trace and its end, where it fails, where it names nothing. */
+/** Returns the trace and step that a fragment names. The defaults are the first trace and its last step. */
 export function targetOf(address: string): LinkTarget {
   const fields = new URLSearchParams(address.replace(/^#/, ""));
   const numberOf = (name: string, otherwise: number): number => {

@@ -1,7 +1,7 @@
 /**
- * The live source: one path through a model that `dscheck explore` serves. The path is in the page's address, so that
- * the browser's own back and forward take steps back and again, and several pages can look at different paths.
- * Knows neither fetch nor the address bar: both are a LiveWorld.
+ * The live source: one path through a model that `dscheck explore` serves. The path is stored in the page's URL, so the
+ * browser's back and forward buttons undo and redo steps, and several tabs can show different paths. All access to the
+ * network and the URL goes through a LiveWorld.
  */
 import {
   type FoundTrace,
@@ -23,26 +23,26 @@ import type { TraceStep } from "../walk/trace.ts";
 import type { Choice, LiveCommands, LiveSnapshot, Snapshot, TraceSource } from "./source.ts";
 
 export interface LiveWorld {
-  /** The answer of the server. Rejects with an AskError for what it refuses, and with others when it is gone. */
+  /** Sends a request. Rejects with an AskError if the server refuses it, and with another error if it is down. */
   readonly get: (what: string) => Promise<unknown>;
   readonly post: (what: string, body: string) => Promise<unknown>;
-  /** The part of the page's address behind the #. */
+  /** Returns the part of the page's URL after the #. */
   readonly fragment: () => string;
-  /** Sets it: as a new entry of the history, or in place of the present one. */
+  /** Sets the fragment, either as a new history entry or in place of the current entry. */
   readonly setFragment: (fragment: string, how: "push" | "replace") => void;
-  /** The page's address without a fragment. */
+  /** Returns the page's URL without the fragment. */
   readonly address: () => string;
 }
 
-/** What the server says is wrong. */
+/** An error to show to the user, usually from the server. */
 export class AskError extends Error {}
 
-/** What the page tells besides the trace. */
+/** The data that the explore bar shows. */
 export interface ExploreSnapshot {
   readonly status: StatusAnswer;
-  /** Whether the server answers. */
+  /** Whether the server responds. */
   readonly isThere: boolean;
-  /** Something that the user should know of the path, in one line. */
+  /** A one-line notice about the path, or null. */
   readonly notice: string | null;
   readonly reached: readonly string[];
   readonly outside: readonly string[];
@@ -57,7 +57,7 @@ export class LiveSource implements TraceSource {
   #model: ModelAnswer;
   #answer: StateAnswer;
   #steps: readonly TraceStep[];
-  /** The longest path that was taken last: going back from it leaves a way forward. */
+  /** The longest recent path. After the user goes back, it identifies the choice that was taken before. */
   #farthest: Path;
   #isBusy = false;
   #isThere = true;
@@ -65,7 +65,7 @@ export class LiveSource implements TraceSource {
   #notice: string | null = null;
   #snapshot: Snapshot;
 
-  /** Opens the path in the page's address. Rejects when the server does not answer. */
+  /** Opens the path in the page's URL. Rejects if the server does not respond. */
   static async open(world: LiveWorld): Promise<LiveSource> {
     const model = (await world.get("api/model")) as ModelAnswer;
     const link = parseLink(world.fragment());
@@ -116,7 +116,7 @@ export class LiveSource implements TraceSource {
       },
   };
 
-  /** Follows the page's address after somebody else has changed it. */
+  /** Loads the path in the page's URL after the user or the browser has changed the URL. */
   followAddress(): void {
     const fragment = this.#world.fragment();
     if (fragment === this.#fragment()) return;
@@ -133,7 +133,7 @@ export class LiveSource implements TraceSource {
     void this.#do(async () => this.#setStatus((await this.#world.post("api/search", "")) as StatusAnswer));
   }
 
-  /** Also while a jump waits for it. What fails is noticed by the next poll. */
+  /** Stops the search, even while a jump is waiting for it. Errors are left to the next poll. */
   stopSearch(): void {
     this.#world.post("api/stop", "").then(
       (status) => {
@@ -144,7 +144,7 @@ export class LiveSource implements TraceSource {
     );
   }
 
-  /** Loads the spec as it is on disk now. */
+  /** Reloads the spec from disk. */
   reload(): void {
     void this.#do(async () => {
       const { path, told } = (await this.#world.post(
@@ -161,12 +161,12 @@ export class LiveSource implements TraceSource {
     this.#tell();
   }
 
-  /** Asks how things are; to be called again and again. */
+  /** Fetches the server's status. The page calls this periodically. */
   async poll(): Promise<void> {
     try {
       const status = (await this.#world.get("api/status")) as StatusAnswer;
       const isOther = status.loading !== this.#answer.loading;
-      // Another page has loaded the spec again.
+      // Another tab has reloaded the spec.
       if (isOther && !this.#isBusy)
         await this.#do(() => this.#show(this.#answer.path, "replace", this.#answer.digest));
       else if (!this.#isThere || JSON.stringify(status) !== JSON.stringify(this.#model.status)) {
@@ -186,7 +186,7 @@ export class LiveSource implements TraceSource {
     return this.#do(() => this.#show(path, how, digest));
   }
 
-  /** One command at a time; what is wrong is told in the snapshot. */
+  /** Runs a command, unless another command is running. Reports errors in the snapshot. */
   async #do(command: () => Promise<void>): Promise<void> {
     if (this.#isBusy) return;
     this.#isBusy = true;
@@ -201,7 +201,7 @@ export class LiveSource implements TraceSource {
     }
     this.#isBusy = false;
     this.#tell();
-    // Entries of the history that were passed while this was going on.
+    // The user may have moved through the browser's history while the command ran.
     if (this.#error === null && this.#isThere) this.followAddress();
   }
 
@@ -262,7 +262,7 @@ export class LiveSource implements TraceSource {
     return linkText(this.#answer);
   }
 
-  /** The choice that leads on along the path that was taken last. */
+  /** Returns the choice that the user took from this state before going back, or null. */
   #next(): number | null {
     const { path } = this.#answer;
     return commonLength(path, this.#farthest) === path.length ? (this.#farthest[path.length] ?? null) : null;
@@ -345,14 +345,14 @@ function notesOf({ repeats }: Offer, wasTaken: boolean): string[] {
   ];
 }
 
-/** What tells it from its like, then what it does: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
+/** Describes an offer by its `detail` and its effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
 function detailOf(
   { detail, received, sent, discarded, lost, doubled, changes }: Offer,
   networks: readonly string[],
 ): string {
   const message = ({ network, from, to, message }: Offer["sent"][number]): string =>
     `${networks.length > 1 ? `${network} ` : ""}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message, from, to)}`;
-  // A delivery says what tells it apart by what it receives.
+  // A delivery needs no `detail`, because the received message already distinguishes it.
   const told = [
     ...(detail === "" || received.length > 0 ? [] : [detail]),
     ...received.map((one) => `receives ${message(one)}`),
@@ -365,7 +365,7 @@ function detailOf(
   return told.length === 0 ? "changes nothing" : told.join("; ");
 }
 
-/** `server[n1]: currentTerm → 1, votedFor → n1`. */
+/** Formats changes with one text for each owner: `server[n1]: currentTerm → 1, votedFor → n1`. */
 function changesByOwner(changes: readonly Change[]): string[] {
   const byOwner = new Map<string, string[]>();
   for (const change of changes) {

@@ -1,9 +1,9 @@
 /**
- * A static snapshot as one JSON value small enough to embed: each distinct value, and each part of one, is written
- * once, and a step holds only which of them it changed. Unpacking gives back equal states in which equal values are
- * the same object, so that comparing two states of a trace takes no time.
+ * Packs a static snapshot into a JSON value that is small enough to embed. Each distinct value and subvalue is stored
+ * once, and a step lists only the values that it changed. After unpacking, equal values are the same object, so
+ * comparing two states of a trace is fast.
  *
- * All states of a trace have the same variables, and a variable with owners always has all of them.
+ * Assumes that all states of a trace have the same variables, and that each variable always has the same owners.
  */
 import { mapEntries } from "../report/itf.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
@@ -12,15 +12,15 @@ import type { Failure, ShownTrace, Snapshot, Subject } from "./source.ts";
 export interface PackedSnapshot {
   readonly format: 1;
   readonly subject: Subject;
-  /** Names of the fields of a value, by the number that values refer to. */
+  /** The distinct lists of field names. Packed objects refer to them by index. */
   readonly shapes: readonly (readonly string[])[];
-  /** Values by the number that steps, and later values, refer to. */
+  /** The distinct values. Steps and later values refer to them by index. */
   readonly values: readonly PackedValue[];
   readonly texts: readonly string[];
   readonly traces: readonly PackedTrace[];
 }
 
-/** What has no parts; or what parts it has: `[shape, value, value, ...]`, for lists with LIST as shape. */
+/** A primitive, or the indexes `[shape, value, value, ...]` of an object. A list has the shape LIST. */
 type PackedValue = null | boolean | number | string | readonly number[];
 
 const LIST = -1;
@@ -31,19 +31,19 @@ interface PackedTrace {
   readonly title: string;
   readonly failure: Failure | null;
   readonly omitsEnabled?: true;
-  /** Where a value can stand: a variable, or an owner's part of a variable. */
+  /** The slots that steps write to. A slot is a variable, or one owner's part of a variable. */
   readonly slots: readonly Slot[];
   readonly steps: readonly PackedStep[];
 }
 
-/** What is false or empty is left out. */
+/** Fields that are false or empty are omitted. */
 interface PackedStep {
   readonly step: number;
   readonly action?: string;
   readonly name?: string;
   readonly at?: TraceStep["location"];
   readonly args?: TraceStep["arguments"];
-  /** The kind, where it is known. */
+  /** The kind of fault, or true if the kind is unknown. */
   readonly fault?: NonNullable<TraceStep["faultKind"]> | true;
   readonly relevant?: true;
   readonly choice?: TraceStep["choice"];
@@ -53,7 +53,7 @@ interface PackedStep {
   readonly lost?: readonly PackedMessage[];
   readonly doubled?: readonly PackedMessage[];
   readonly enabled?: readonly number[];
-  /** Slot, value, slot, value, ... */
+  /** The changes, as pairs of indexes: slot, value, slot, value, ... */
   readonly set?: readonly number[];
 }
 
@@ -63,7 +63,7 @@ export function packSnapshot({ subject, traces }: Snapshot): PackedSnapshot {
   const values = new Values();
   const texts = new Pool<string>((text) => text);
   const owned = new Set(
-    // In TLA+ the domain of a variable may change.
+    // TLA+ variables are not split by owner, because their domain may change.
     subject.declared.variables
       .filter(({ owners }) => owners.length > 0 && subject.declared.notation === undefined)
       .map(({ name }) => name),
@@ -176,7 +176,7 @@ function packTrace(
   return { ...told(trace), slots: slots.items, steps };
 }
 
-/** What is the same, packed or not. */
+/** Returns the fields that packed and unpacked traces have in common. */
 function told({ title, failure, omitsEnabled }: Omit<ShownTrace, "steps">): Omit<ShownTrace, "steps"> {
   return { title, failure, ...(omitsEnabled === undefined ? {} : { omitsEnabled }) };
 }
@@ -231,7 +231,7 @@ function unpackTrace(trace: PackedTrace, values: readonly Itf[], texts: readonly
   return { ...told(trace), steps };
 }
 
-/** The next state: variables that were not touched are those of the state before. */
+/** Builds the next state. Variables that are not in `touched` share their values with `before`. */
 function stateOf(
   before: ItfState,
   slots: readonly Slot[],

@@ -1,6 +1,6 @@
 /**
- * The JSON report of a run as a snapshot, so that the page of one run can show another. A report has whole states only
- * at the ends of a trace, and between them what changed, by path; the states are made of these again.
+ * Converts a JSON report to a snapshot, so that a report page can show another run. A report has whole states only at
+ * the ends of a trace. The states in between are rebuilt from the changes that each step lists.
  */
 import type { CheckReport, ReportedChange, ReportedStep, ReportedViolation } from "../report/formats/json.ts";
 import { format, listItems, mapEntries, ownerText, recordFields, setMembers } from "../report/itf.ts";
@@ -10,10 +10,10 @@ import { inNotation } from "../report/notation.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
 
-/** Says in one line what is wrong with a file, and what to do. */
+/** The file cannot be shown. The message says in one line why, and what to do. */
 export class ReportFileError extends Error {}
 
-/** Throws a ReportFileError for a text that is no report, or one without what the page needs. */
+/** Parses a JSON report. Throws a ReportFileError if the text is not a report, or lacks data that the page needs. */
 export function snapshotOfReport(text: string): Snapshot {
   const report = parsed(text);
   const { model } = report;
@@ -124,7 +124,7 @@ function traceOf(violation: ReportedViolation): ShownTrace {
   };
 }
 
-/** The messages of a trace by how a path names them. */
+/** Returns the messages of a trace, keyed by the text that represents them in the path of a change. */
 function messagesOf(trace: readonly ReportedStep[]): Map<string, Itf> {
   const all = trace.flatMap(({ sent = [], received = [], lost = [], doubled = [], discarded = [] }) => [
     ...sent,
@@ -136,17 +136,15 @@ function messagesOf(trace: readonly ReportedStep[]): Map<string, Itf> {
   return new Map(all.map(({ message }) => [format(message), message]));
 }
 
-// --- states from changes -----------------------------------------------------------------------------
-
 type Changes = readonly (readonly [path: string, change: ReportedChange])[];
 
-/** The state before with changes by path, as `changedByPath` of report/formats/json.ts tells them. */
+/** Applies a step's changes to `before`. This is the inverse of `changedByPath` in report/formats/json.ts. */
 export function stateAfter(
   before: ItfState,
   changed: Readonly<Record<string, ReportedChange>>,
   messages: ReadonlyMap<string, Itf>,
 ): ItfState {
-  // A variable may be called as another one with something behind it.
+  // Try longer names first, because one variable's name may be a prefix of another's.
   const names = Object.keys(before).sort((a, b) => b.length - a.length);
   const byName = new Map<string, [string, ReportedChange][]>();
   for (const [path, change] of Object.entries(changed)) {
@@ -210,7 +208,7 @@ function withEntries(
   return { "#map": (added.length === 0 ? kept : sorted([...kept, ...added])) as Itf[] };
 }
 
-/** Whether the only change is that there is nothing any more. */
+/** Whether the changes remove the whole value. */
 function isGone([[path, change] = ["", {}]]: Changes): boolean {
   return path === "" && !("added" in change) && change.after === undefined;
 }
@@ -219,7 +217,7 @@ function afterOf(change: ReportedChange): Itf {
   return "added" in change ? { "#set": change.added } : (change.after ?? null);
 }
 
-/** A key of a map from its text: a message of the trace, an id or a number; others stay what they are called. */
+/** Parses a map key as a message of the trace, a number, a string or an id. Any other key stays an opaque text. */
 function keyOf(text: string, messages: ReadonlyMap<string, Itf>): Itf {
   const message = messages.get(text);
   if (message !== undefined) return message;
@@ -228,7 +226,7 @@ function keyOf(text: string, messages: ReadonlyMap<string, Itf>): Itf {
   return /^[A-Za-z_][\w.-]*$/.test(text) ? text : { "#unserializable": text };
 }
 
-/** Items that are gone are named by where they were, new ones by where they are. */
+/** Applies changes to a list. Paths give removed items by their old index, and new items by their new index. */
 function withItems(
   items: readonly Itf[],
   changes: Changes,
@@ -241,7 +239,7 @@ function withItems(
     changes.filter(isNew).map(([path, change]) => [Number(path.slice(1, -1)), afterOf(change)]),
   );
   const made = items.flatMap((item, at) => {
-    // Where one is new, the one that was there has only moved.
+    // If an item was inserted at this index, the old item has only moved.
     const here = places.has(at) ? [] : inner(`[${at}]`);
     if (here.length === 0) return [item];
     return isGone(here) ? [] : [withChanges(item, here, messages)];
@@ -250,7 +248,7 @@ function withItems(
   return made;
 }
 
-/** In the order that sets and maps have in ITF. */
+/** Sorts items into the order that sets and maps have in ITF. */
 function sorted<T>(items: readonly T[]): T[] {
   const texts = new Map(items.map((item) => [item, JSON.stringify(item)]));
   return [...items].sort((a, b) => (texts.get(a)! < texts.get(b)! ? -1 : 1));

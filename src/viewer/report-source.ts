@@ -1,6 +1,6 @@
 /**
- * The source of a report's page: the run that is in the page, or another one that was opened in it, from a file or out of
- * the page's address. Nothing is asked of any server, and none learns of it: what follows the # stays in the browser.
+ * The source of a report page. It shows the embedded run, or another run opened from a file or from the URL fragment.
+ * It makes no requests, and browsers do not send the fragment, so no data reaches a server.
  */
 
 import { decoded } from "../report/decoded.ts";
@@ -8,7 +8,7 @@ import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "./pack.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
 import { LINK, type Opened, type ReportCommands, type Snapshot, type TraceSource } from "./source.ts";
 
-/** Longer addresses are cut by what people send them with. */
+/** The maximum length of a trace in a link. Chat and mail programs truncate longer URLs. */
 const LINK_MAX = 60_000;
 
 export class ReportSource implements TraceSource {
@@ -62,14 +62,14 @@ export class ReportSource implements TraceSource {
 
   #show(snapshot: Snapshot, opened: Opened | null): void {
     const { opened: before, ...rest } = snapshot;
-    // What is wrong with one file does not take away another that is shown.
+    // If a file fails to open, the previously opened run stays on the page.
     const from = opened?.from ?? (opened === null ? null : (before?.from ?? null));
     this.#shown = opened === null ? rest : { ...rest, opened: { ...opened, from } };
     for (const listener of this.#listeners) listener();
   }
 }
 
-/** As letters that an address may have. */
+/** Compresses a snapshot and encodes it as URL-safe base64. */
 async function toText(packed: PackedSnapshot): Promise<string> {
   const stream = new Blob([JSON.stringify(packed)])
     .stream()
@@ -80,7 +80,7 @@ async function toText(packed: PackedSnapshot): Promise<string> {
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** Of a page's own data, and of what an address holds. */
+/** Decodes the result of `toText`. The data embedded in a page has the same format. */
 export async function fromText(text: string): Promise<PackedSnapshot> {
   const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));

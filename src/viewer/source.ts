@@ -1,71 +1,70 @@
 /**
- * Where the viewer gets what it shows. A source is either a report (all traces are there, until another report is
- * opened in its place) or live (`dscheck explore`: one path through the model, which grows and shrinks as steps are picked).
+ * The interface between the viewer and its data. A source is either a report, which has all its traces from the start,
+ * or live (`dscheck explore`), with one path that grows and shrinks as the user picks steps.
  *
- * The viewer never writes to a snapshot and compares snapshots by identity: a source that changes makes a new one
- * and then calls its listeners. Plain data throughout; a live source translates it to and from its server.
+ * Snapshots are plain, immutable data, and the viewer compares them by identity. When a source changes, it creates a
+ * new snapshot and then calls its listeners.
  */
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
 import type { Cause, Ending, Place, ReadValue, TraceStep, ViolationKind } from "../walk/trace.ts";
 
-/** What the header says: what was run, and how to run it again. */
+/** The data of the page header: the spec that was checked, and the command that repeats the run. */
 export type Subject = Pick<
   RunInfo,
   "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
 > & {
-  /** Null where nothing was searched. */
+  /** Null if no search was run. */
   readonly verdict: Verdict | null;
-  /** How far the search went: `distinct states` and so on, in the order in which to show them. */
+  /** Statistics of the search, such as `distinct states`, in display order. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];
   readonly bounds: readonly BoundResult[];
 };
 
-/** What a trace shows to be violated. */
+/** The violation at the end of a trace. */
 export interface Failure {
   readonly kind: ViolationKind;
   readonly property: string;
-  /** Values of the property's parameters: `(n1, n2)`, or empty. */
+  /** The values of the property's parameters, such as `(n1, n2)`; empty if it has none. */
   readonly instance: string;
-  /** What was thrown, for assertions and errors; else empty. */
+  /** The message of the failed assertion or thrown error; otherwise empty. */
   readonly message: string;
   readonly reads: readonly ReadValue[];
   readonly location: Place | null;
-  /** What made it fail, in sentences; see report/story.ts. Left out where nobody has looked for causes. */
+  /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
-  /** Of a temporal property: how the run goes on for ever. */
+  /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: Ending;
-  /** What earlier steps changed that mattered: to a later step, or to the failure itself. Left out as the story is. */
+  /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
   readonly causes?: readonly Pick<Cause, "step" | "what" | "by">[];
 }
 
-/** One trace to look at. */
 export interface ShownTrace {
-  /** One line: `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
+  /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
   readonly title: string;
   /** Empty in a report without a counterexample, and in a live source before an initial state is picked. */
   readonly steps: readonly TraceStep[];
-  /** Null for a trace that shows no violation, or not yet one. */
+  /** Null if the trace does not end in a violation. */
   readonly failure: Failure | null;
-  /** Set where the steps do not tell what else was possible. */
+  /** Set if the steps do not list the enabled actions. */
   readonly omitsEnabled?: true;
 }
 
-/** Something that can happen next: a successor of the last step, or an initial state while there is no step. */
+/** An option that the user can pick: a successor of the last step, or an initial state if the path is empty. */
 export interface Choice {
-  /** `Timeout(n1)`; of an initial state `initial state 2`. */
+  /** Such as `Timeout(n1)` or `initial state 2`. */
   readonly action: string;
   readonly actionName: string | null;
   readonly fault: boolean;
-  /** What tells it from others of the same text: a message, or what it would change. May be empty. */
+  /** The messages and changes that distinguish the choice from others with the same `action`. May be empty. */
   readonly detail: string;
-  /** Names of the properties that it would violate. */
+  /** The names of the properties that the step would violate. */
   readonly violates: readonly string[];
-  /** What else marks it, in two or three words each: that it was taken before, that it leads back. */
+  /** Short badges, for example that the choice was taken before or returns to an earlier state. */
   readonly notes: readonly string[];
 }
 
-/** A property that the present state or the last step violates. */
+/** A property that the last state or the last step violates. */
 export interface ViolatedNow {
   readonly kind: ViolationKind;
   readonly property: string;
@@ -75,59 +74,59 @@ export interface ViolatedNow {
 export interface LiveSnapshot {
   readonly choices: readonly Choice[];
   readonly violated: readonly ViolatedNow[];
-  /** Whether the present state has no successor, and in what sense; null when it has one. */
+  /** Why the last state has no successor; null if it has one. */
   readonly end: "final" | "deadlock" | "bound" | null;
-  /** Properties whose shortest trace can be jumped to. */
+  /** The properties that can be passed to `LiveCommands.jump`. */
   readonly jumps: readonly string[];
-  /** Whether an answer is being waited for; commands given meanwhile are ignored. */
+  /** Whether a request is pending. Commands are ignored meanwhile. */
   readonly busy: boolean;
-  /** What went wrong with the last command, in one line. */
+  /** The one-line error of the last command, or null. */
   readonly error: string | null;
 }
 
-/** Commands to a live source. Each leads to a new snapshot; none throws: what fails is `error` of the snapshot. */
+/** The commands of a live source. Each produces a new snapshot. Failures are not thrown but appear in its `error`. */
 export interface LiveCommands {
-  /** Takes `choices[index]` of the present snapshot. */
+  /** Takes `choices[index]` of the current snapshot. */
   readonly pick: (index: number) => void;
-  /** Makes step `step` the last one; `-1` forgets the initial state as well. */
+  /** Truncates the path after `step`. -1 also removes the initial state. */
   readonly backTo: (step: number) => void;
-  /** Replaces the path by a shortest trace that violates a property (one of `jumps`). */
+  /** Replaces the path with a shortest trace that violates `property`, which must be in `jumps`. */
   readonly jump: (property: string) => void;
-  /** An address that opens this path again, to copy. */
+  /** Returns a URL that opens the current path. */
   readonly link: () => string;
-  /** The path as a scenario file, to download. */
+  /** Returns the current path as a scenario file. */
   readonly scenario: () => Promise<{ readonly name: string; readonly text: string }>;
 }
 
-/** Where a run is from that the address holds. */
+/** The value of `Opened.from` for a run that is embedded in the URL. */
 export const LINK = "the link";
 
-/** A run that is shown in the page of another. */
+/** Describes a run that was opened in the page of another run. */
 export interface Opened {
-  /** The name of its file, or LINK; null while it is the page's own run that is shown. */
+  /** The name of the report file, or LINK. Null while the page shows its own run. */
   readonly from: string | null;
-  /** Why the last one is not shown, in one line. */
+  /** One line that says why the last file or link could not be opened, or null. */
   readonly error: string | null;
 }
 
-/** What the page of a report can do with other runs. What goes wrong is in the snapshot that follows; none throws. */
+/** The commands of a report page. Failures are not thrown but appear in `opened.error` of the next snapshot. */
 export interface ReportCommands {
   /** Shows the JSON report in a file. */
   readonly open: (file: {
     readonly name: string;
     readonly arrayBuffer: () => Promise<ArrayBuffer>;
   }) => Promise<void>;
-  /** Shows a trace that an address holds. */
+  /** Shows a trace that was embedded in a URL. */
   readonly openLink: (text: string) => Promise<void>;
   /** Shows the page's own run again. */
   readonly close: () => void;
-  /** One of the traces, for an address to hold; null where it is too long for that. */
+  /** Encodes one trace for embedding in a URL. Returns null if the result is too long. */
   readonly link: (trace: number) => Promise<string | null>;
 }
 
 export interface Snapshot {
   readonly subject: Subject;
-  /** At least one; a live source has exactly one. */
+  /** Never empty. A live source has exactly one trace. */
   readonly traces: readonly ShownTrace[];
   /** Null in a report. */
   readonly live: LiveSnapshot | null;
@@ -136,10 +135,10 @@ export interface Snapshot {
 
 export interface TraceSource {
   readonly current: () => Snapshot;
-  /** Calls the listener after each change; returns what ends that. */
+  /** Calls the listener after each change. Returns a function that unsubscribes it. */
   readonly subscribe: (listener: () => void) => () => void;
-  /** Not null exactly when `current().live` is not. */
+  /** Null exactly if `current().live` is null. */
   readonly commands: LiveCommands | null;
-  /** Null where no other run can be opened. */
+  /** Null if the page cannot open other runs. */
   readonly reports: ReportCommands | null;
 }

@@ -1,6 +1,6 @@
 /**
- * What is looked at: which trace and step, what is hidden, and what follows from that. Signals, so that a
- * component is drawn again only when something that it read has changed.
+ * The UI state: the selected trace and step, the filters, and the data derived from them. All of it is in signals, so a
+ * component is redrawn only when a value that it read has changed.
  */
 import { computed, effect, signal } from "@preact/signals";
 import { repeats } from "../report/lasso.ts";
@@ -13,7 +13,7 @@ import { LINK, type ShownTrace, type TraceSource } from "./source.ts";
 
 export type Theme = "light" | "dark" | "system";
 
-/** Steps of a trace beyond which at first only those are shown that the failure goes back to. */
+/** A trace with more steps than this opens with only the causes of the failure shown. */
 const LONG = 20;
 
 export type View = ReturnType<typeof createView>;
@@ -27,31 +27,31 @@ export function createView(source: TraceSource, start: LinkTarget) {
   const snapshot = signal(current());
   const traceAt = signal(Math.min(start.trace, snapshot.value.traces.length - 1));
   const hiddenLanes = signal<ReadonlySet<string>>(new Set());
-  /** What was chosen; null until then, when it depends on the trace. */
+  /** The user's setting of `causeOnly`. While it is null, the default depends on the trace. */
   const causeChoice = signal<boolean | null>(null);
   const search = signal("");
   const changedOnly = signal(false);
   const whyOpen = signal(true);
   const theme = signal<Theme>("system");
   const helpOpen = signal(false);
-  /** Whether all rows are drawn, for paper. */
+  /** While this is true, all rows are drawn instead of only the visible rows. */
   const printing = signal(false);
-  /** Something that a screen reader is told besides the step. */
+  /** A status message for screen readers. */
   const notice = signal("");
 
   const trace = computed<ShownTrace>(() => snapshot.value.traces[traceAt.value] ?? snapshot.value.traces[0]);
   const steps = computed(() => trace.value.steps);
-  /** Position of the first step that repeats for ever; null where none does. */
+  /** The position of the first step of a lasso's loop; null if no step repeats. */
   const loopStart = computed(() => {
     const ending = trace.value.failure?.ending;
     return ending !== undefined && repeats(ending, steps.value.length - 1) ? ending.loopTo + 1 : null;
   });
   const wanted = signal(start.step);
-  /** Position of the selected step; -1 while there is none. */
+  /** The position of the selected step; -1 if the trace is empty. */
   const position = computed(() => Math.min(Math.max(0, wanted.value), steps.value.length - 1));
   const diagram = computed<Diagram>(() => diagramOf(trace.value, snapshot.value.subject));
   const lanes = computed(() => diagram.value.lanes.filter(({ name }) => !hiddenLanes.value.has(name)));
-  /** Whether only the steps are shown that the failure goes back to: at first in a long trace. */
+  /** Whether only the causes of the failure are shown. This is the default for a long trace. */
   const causeOnly = computed(
     () => causeChoice.value ?? (steps.value.length - 1 > LONG && diagram.value.chain.size > 0),
   );
@@ -60,7 +60,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
   );
   const laneNames = computed(() => lanes.value.map(({ name }) => name));
   const lines = computed(() => linesOf(steps.value, diagram.value, shown.value, laneNames.value));
-  /** When each node is down. */
+  /** For each lane: the row intervals in which its node is down. */
   const down = computed(
     () => new Map(laneNames.value.map((lane) => [lane, downRows(diagram.value, shown.value, lane)])),
   );
@@ -72,18 +72,18 @@ export function createView(source: TraceSource, start: LinkTarget) {
     const shown = snapshot.peek().traces;
     snapshot.value = current();
     if (source.commands === null && snapshot.peek().traces !== shown) selectTrace(0);
-    // A path that grew or shrank is looked at where it ends.
+    // When a live path grows or shrinks, select its last step.
     if (source.commands !== null && steps.peek().length !== was) wanted.value = steps.peek().length - 1;
   });
 
-  /** Selects a position; a hidden one is shown by taking the filters away. */
+  /** Selects a step. If the step is hidden, clears the filters. */
   function select(at: number): void {
     const to = Math.min(Math.max(0, at), steps.value.length - 1);
     if (!shown.value.includes(to)) showAll();
     wanted.value = to;
   }
 
-  /** Goes by rows that are shown, as far as there are any; by one from the last to where a loop begins. */
+  /** Moves the selection by some shown rows. One step forward from the end of a lasso wraps to the loop's start. */
   function move(rows: number): void {
     if (shown.value.length === 0) return;
     const row = rowOf(shown.value, position.value);
@@ -97,7 +97,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
     wanted.value = shown.value[Math.min(Math.max(0, from + rows), last)];
   }
 
-  /** To the next or the last step before that the failed property depends on. */
+  /** Selects the next or the previous step that the failed property depends on. */
   function moveToRelevant(direction: 1 | -1): void {
     for (let at = position.value + direction; at >= 0 && at < steps.value.length; at += direction)
       if (steps.value[at].relevant) {
@@ -117,7 +117,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
   function toggleLane(name: string): void {
     const next = new Set(hiddenLanes.value);
     if (!next.delete(name)) next.add(name);
-    // A diagram without lanes shows nothing; hiding the last one shows all again.
+    // A diagram without lanes would be empty, so hiding the last lane shows all lanes again.
     hiddenLanes.value = next.size === diagram.value.lanes.length ? new Set() : next;
     selectShown();
   }
@@ -132,7 +132,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
     causeChoice.value = false;
   }
 
-  /** When the selected step was hidden: the one before it that is shown. */
+  /** If a filter has hidden the selected step, selects the closest shown step before it. */
   function selectShown(): void {
     if (shown.value.length === 0) return;
     wanted.value = shown.value[Math.floor(rowOf(shown.value, position.value))];
@@ -143,7 +143,7 @@ export function createView(source: TraceSource, start: LinkTarget) {
     select(target.step);
   }
 
-  // A step that an address names is shown, whatever else would be.
+  // Show the step that the URL names, even if the default filter would hide it.
   if (Number.isFinite(start.step)) select(start.step);
 
   return {
@@ -181,12 +181,12 @@ export function createView(source: TraceSource, start: LinkTarget) {
   };
 }
 
-/** Keeps the page's address at the step that is looked at, and follows it when it is changed. */
+/** Keeps the URL fragment and the selected step in sync, in both directions. */
 export function followAddress(view: View): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   effect(() => {
     const target = { trace: view.traceAt.value, step: Math.max(0, view.position.value) };
-    // Browsers refuse more than some hundred changes a minute; a held key makes more.
+    // Debounce: browsers allow only a few hundred URL changes per minute, and a held key makes more.
     clearTimeout(timer);
     timer = setTimeout(() => {
       const carried = view.snapshot.peek().opened?.from === LINK ? carriedIn(location.hash) : "";

@@ -1,4 +1,4 @@
-/** The page of a report: shows the run that is embedded in it, or the one that its address holds. */
+/** The entry point of a report page. Shows the run that is embedded in the page or in its URL. */
 
 import { carriedIn } from "./link.ts";
 import { unpackSnapshot } from "./pack.ts";

@@ -1,4 +1,4 @@
-/** What the viewer says of a step, in words: in a row, to a screen reader, in titles. */
+/** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
@@ -7,7 +7,7 @@ import type { Look } from "./diagram/diagram.ts";
 import type { Subject } from "./source.ts";
 import type { View } from "./view.ts";
 
-/** What a step changed besides networks and budgets, as briefly as can be: `currentTerm 0 → 1, role → leader`. */
+/** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(
   step: TraceStep,
   before: TraceStep | null,
@@ -39,7 +39,7 @@ export function messageText(message: TraceMessage, networks: readonly string[]):
   return `${where}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message.message, from, to)}`;
 }
 
-/** A step in one sentence or two. */
+/** Describes a step in a few sentences for a screen reader. */
 export function announcementOf(
   step: TraceStep,
   before: TraceStep | null,
@@ -67,7 +67,7 @@ export function announcementOf(
   ].join(" ");
 }
 
-/** What a screen reader is told after the last step of a run that goes on for ever. */
+/** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
 export function endingText(view: View, at: number): string {
   const ending = view.trace.value.failure?.ending;
   const last = view.steps.value.length - 1;

@@ -1,14 +1,13 @@
 /**
- * Which earlier steps a failure goes back to, and by what they changed.
+ * Finds the earlier steps that caused a failure, and the values that they changed.
  *
- * Every value that the failed property read, or that a step on the way read, was written by some step. Whether it mattered
- * is found out by trying: the same function runs on the same state with that one value as it was before that step. If it
- * then does the same, as far as what followed needed, the value did not matter. (A counterfactual test, as in Halpern,
- * Pearl, "Causes and Explanations", 2005, with one value changed at a time.) Where no single value would have made a
- * difference, all are taken to matter.
+ * The failed property and the steps before it read values that earlier steps wrote. To test whether such a value
+ * mattered, the same function is evaluated again, with only that value reset to what it was before the write. If the
+ * function still has every effect that was needed later, the value did not matter. (This is a counterfactual test as in
+ * Halpern, Pearl, "Causes and Explanations", 2005.) If no single value changes the failure, all values count as causes.
  *
- * The states that are tried need not be reachable, so functions of the spec may throw there, or never return: whoever
- * asks for causes must be able to end this thread, and do without them.
+ * The modified states need not be reachable, so the spec's functions may throw or loop forever in them. The caller must
+ * be able to terminate this thread and continue without causes.
  */
 import { isList } from "immutable";
 import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
@@ -21,14 +20,14 @@ import { messageToItf } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { Cause, Effect } from "./trace.ts";
 
-/** What failed at the end of a path: a property for certain values of its parameters, or an action that threw. */
+/** The failure at the end of a path: a property with values for its parameters, or an action that threw. */
 export type Failure =
   | { readonly question: Question; readonly bound: Record<string, unknown> }
   | { readonly instance: Instance; readonly argument: unknown };
 
 export interface FailedPath {
   readonly states: readonly Parts[];
-  /** The steps between them. */
+  /** `steps[i]` leads from `states[i]` to `states[i + 1]`. */
   readonly steps: readonly {
     readonly instance: Instance;
     readonly argument: unknown;
@@ -37,14 +36,14 @@ export interface FailedPath {
   readonly failure: Failure;
 }
 
-/** Something in a state: a part, a field of it, or a message on a link. */
+/** A piece of a state: a part, a field of a part, or a message on a link. */
 interface Item {
   readonly slot: number;
   readonly field: string | null;
   readonly message?: unknown;
 }
 
-/** What a function does in a state that was changed, if it does not do the same. */
+/** Says that a function behaves differently in a modified state. For `missing`, see Cause. */
 interface Difference {
   readonly missing: Effect | null;
 }
@@ -54,10 +53,10 @@ function unless(fails: (parts: Parts) => boolean): Differs {
   return (parts) => (fails(parts) ? null : { missing: null });
 }
 
-/** Each value that a longer path read is looked for in too many states. */
+/** Longer paths are not analysed: finding the writer of each value would scan too many states. */
 const STEPS_MAX = 1_000;
 
-/** By step, latest first; none for a path that is very long. */
+/** Returns the causes of the failure, ordered by the step that they affected, latest first. Empty beyond STEPS_MAX. */
 export function causesOf(stepper: Stepper, path: FailedPath): Cause[] {
   return path.steps.length > STEPS_MAX ? [] : new Causes(stepper, path).find();
 }
@@ -67,7 +66,7 @@ class Causes {
   readonly #states: readonly Parts[];
   readonly #steps: FailedPath["steps"];
   readonly #failure: Failure;
-  /** What later steps, or the failure, needed of what a step wrote. */
+  /** For each step: the items that it wrote and that a later step or the failure needed. */
   readonly #needed: Item[][];
   readonly #causes: Cause[] = [];
 
@@ -154,7 +153,7 @@ class Causes {
     this.#examine(recorder.reads, step - 1, differs, step);
   }
 
-  /** Notes which of the values that were read in a state mattered: `differs` is asked of states with one of them changed. */
+  /** Records which `reads` of a state mattered to step `by` (null: the failure), by resetting one read at a time. */
   #examine(reads: readonly Read[], state: number, differs: Differs, by: number | null): void {
     const parts = this.#states[state];
     const found: (Difference & { readonly item: Item; readonly writer: number })[] = [];
@@ -164,7 +163,7 @@ class Causes {
       const writer = this.#writerOf(item, state);
       if (writer === 0) continue;
       possible.push({ item, writer, missing: null });
-      // A function that throws on a state that cannot be does something else.
+      // The modified state may be unreachable. If the function throws there, that counts as a difference.
       const tried = supposing(() => ({
         difference: differs(withItem(parts, item, this.#states[writer - 1])),
       }));
@@ -191,7 +190,7 @@ class Causes {
     return this.#shown(item, step);
   }
 
-  /** The last step up to a state that changed something; 0 if it is as it was at first. */
+  /** Returns the last step up to `state` that changed the item, or 0 if the item still has its initial value. */
   #writerOf(item: Item, state: number): number {
     let writer = state;
     while (writer > 0 && this.#isSame(item, this.#states[writer - 1], this.#states[writer])) writer--;
@@ -216,7 +215,7 @@ class Causes {
       const [one, other] = [valueAt(a, slot, field), valueAt(b, slot, field)];
       return one === other || isEqual(this.#stepper, one, other);
     }
-    // What is left of a link that others use as well says less than whether the message is there.
+    // Other steps change the link too, so test only whether the message is on it.
     const link = a[slot] as Mailbox | Channel;
     return isList(link) ? link.includes(message) : link.has(message);
   }
@@ -230,7 +229,7 @@ function at(parts: Parts): (slot: number) => unknown {
   return (slot) => parts[slot];
 }
 
-/** A state with one item as it is in another. */
+/** Returns a copy of `parts` in which one item has its value from `other`. */
 function withItem(parts: Parts, { slot, field }: Item, other: Parts): Parts {
   const made = [...parts];
   made[slot] = field === null ? other[slot] : withField(parts[slot], field, valueAt(other, slot, field));

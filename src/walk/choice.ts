@@ -1,14 +1,13 @@
 /**
- * What tells a step from others that have the same text: a message between the same nodes, an outcome of an
- * action that has several. Steps that lead to the same state are one. Used where a trace is made, so that it can
- * be written down and found again step by step.
+ * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
+ * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one.
  */
 import { matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { Itf, StepChoice } from "./trace.ts";
 
-/** Successors that differ in the state they lead to; of equal ones the first. */
+/** Returns the first successor for each distinct next state. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
   const byKey = new Map<string, Successor>();
   for (const successor of successors) {
@@ -18,7 +17,7 @@ export function differentStates(stepper: Stepper, successors: readonly Successor
   return [...byKey.values()];
 }
 
-/** Initial states that differ, in the order in which the spec gives them. */
+/** Returns the distinct initial states, in the spec's order. */
 export function differentInitialStates(stepper: Stepper): Parts[] {
   return [...new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts])).values()];
 }
@@ -28,7 +27,7 @@ export function initialChoice(stepper: Stepper, parts: Parts): StepChoice | null
   return keys.length <= 1 ? null : { of: keys.length, arguments: null, place: placeIn(keys, stepper, parts) };
 }
 
-/** `made` need not be the Stepper's own successor: its text, arguments and states count. */
+/** Returns how to pick `made` among the steps with its text, or null if all of them lead to the same state. */
 export function stepChoice(
   stepper: Stepper,
   made: Pick<Successor, "from" | "instance" | "argument" | "text" | "parts">,
@@ -60,7 +59,7 @@ function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): numbe
 
 type Arguments = Readonly<Record<string, Itf>>;
 
-/** One field if that is enough, else all that the text does not say; null if the arguments are equal. */
+/** Returns a pattern that tells `given` from the other arguments, a single field if possible. Null if all match. */
 function tellingPart(given: Arguments, all: readonly Arguments[]): Arguments | null {
   const others = all.filter((one) => !matches(given, one));
   if (others.length === 0) return null;
@@ -74,7 +73,7 @@ function tellingPart(given: Arguments, all: readonly Arguments[]): Arguments | n
   return candidates.find((pattern) => !others.some((one) => matches(pattern, one))) ?? given;
 }
 
-/** The text of a delivery says them. */
+/** Message fields that the text of a delivery already shows. */
 const ENDS: readonly string[] = ["from", "to"];
 
 function isFields(value: Itf | undefined): value is Readonly<Record<string, Itf>> {

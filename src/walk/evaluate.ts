@@ -1,7 +1,4 @@
-/**
- * What fails in a state, or by a step, and what it looked at: the properties of a model evaluated by the spec's own
- * functions along a trace of whole states.
- */
+/** Finds what fails at the end of a path, and the values that it read, by evaluating the spec's own functions. */
 
 import { ask, type Question, runAction } from "../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
@@ -16,20 +13,19 @@ import { boundText, callText } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { ReadValue, ViolationKind } from "./trace.ts";
 
-/** Something that fails at a step of a trace. */
 export interface Failure {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario">;
-  /** The property; the action for what an action throws; "deadlock". */
+  /** The name of the property, the name of the action that threw, or "deadlock". */
   readonly name: string;
-  /** `(n1, n2)`, or empty. */
+  /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
-  /** See Violation. */
+  /** Set if a constraint or a property's premise threw. */
   readonly question?: "constraint" | "premise";
-  /** What was thrown; else empty. */
+  /** The message of the thrown error; empty if nothing was thrown. */
   readonly message: string;
   readonly reads: readonly ReadValue[];
-  /** The line that threw; else where the property or action is declared. */
+  /** The line that threw, or else the declaration of the property or action. */
   readonly location: SourceLocation | null;
 }
 
@@ -39,12 +35,12 @@ export interface Path {
   readonly actions: readonly string[];
 }
 
-/** All that is asked along a trace. Of reachability, premises and constraints only whether they throw. */
+/** Returns the checks for the end of a path. Reachability, premises and constraints fail only by throwing. */
 function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const { model } = stepper;
   const last = actions.at(-1);
   const [before, after] = [states.at(-2), states.at(-1)!];
-  // A step that changes nothing is none.
+  // Step properties are not checked on a stuttering step.
   const moved = before !== undefined && stepper.keyOf(before) !== stepper.keyOf(after);
   const asked = model.properties.flatMap((of): Question[] => {
     const { kind, expected, except, premise } = of;
@@ -61,7 +57,7 @@ function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   return [...asked, ...model.constraints.map((of): Question => ({ kind: "constraint", of }))];
 }
 
-/** Invariants and step properties that fail, and what throws, at the end of a path; each once, for its first values. */
+/** Returns the checks that are false or throw at the end of a path, each with its first failing parameter values. */
 export function failedProperties(stepper: Stepper, path: Path): Failure[] {
   const found: Failure[] = [];
   for (const question of questionsOf(stepper, path)) {
@@ -70,7 +66,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const asked = bindingsOf(question).map((bound) => ({ bound, ...evaluate(question, bound, path) }));
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
-      // What is asked only whether it is so anywhere needs no answer for the others.
+      // These checks need only one true binding. If there is one, errors for other bindings are ignored.
       ...(kind === "other" && asked.some(({ answer }) => answer === true)
         ? []
         : asked.filter(({ answer }) => answer instanceof Error).slice(0, 1)),
@@ -94,13 +90,13 @@ function bindingsOf({ of }: Question): Record<string, unknown>[] {
   return "bindings" in of ? productOf(of.bindings) : [{}];
 }
 
-/** Names of the reachability properties that are true at the end of a path. */
+/** Returns the names of the reachability properties that are true at the end of a path. */
 export function reachedAt(stepper: Stepper, path: Path): string[] {
   const reached = stepper.reachedIn(path.states.at(-1)!).filter(({ error }) => error === null);
   return reached.map(({ property }) => property.name);
 }
 
-/** Actions that throw at the end of a path; each once. */
+/** Returns one failure for each action that throws at the end of a path. */
 export function failedActions(stepper: Stepper, path: Path): Failure[] {
   const found: Failure[] = [];
   for (const { action } of stepper.instances) {
@@ -149,10 +145,10 @@ function at(parts: Parts): PartAt {
   return (slot) => parts[slot];
 }
 
-/** What read something: an action that failed, a question about a state, or one about the last step. */
+/** The kind of function that read a value: a failed action, a state predicate or a step property. */
 export type ReadBy = "action" | "state" | "step";
 
-/** What was read at the end of a path, as values, and which steps wrote them. */
+/** Returns the value of each read at the end of a path, with the step that last wrote it. */
 export function readValues(
   stepper: Stepper,
   states: readonly Parts[],
@@ -180,13 +176,13 @@ export function readValues(
       };
     });
   if (frontEnd === null) return values;
-  // Several parts may hold one value, which the last writer of any of them has written.
+  // A TLA+ variable may be split over several parts. Report it once, with the latest write to any part.
   const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
   const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
   return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
 }
 
-/** Returns the name and the value of a part, or of a field of it, as traces have them. Of a spec in TLA+, always the part. */
+/** Returns the name and value of a part or field as traces show them. A TLA+ spec always shows the whole part. */
 export function shownAt(
   stepper: Stepper,
   parts: Parts,
@@ -202,7 +198,7 @@ export function shownAt(
   );
 }
 
-/** What is at a location, or a field of it. */
+/** Returns the part in a slot, or one field of that part. */
 export function valueAt(parts: Parts, slot: number, field: string | null): unknown {
   const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : part;

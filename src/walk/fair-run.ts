@@ -1,6 +1,6 @@
 /**
- * Judges a run that goes on for ever, by definition: whether it is fair, and whether it breaks a temporal property. Through the
- * spec's own functions, and with nothing of what the search has worked out, so that no such run is told that is not one.
+ * Validates a liveness counterexample: the lasso must be fair and must violate the temporal property. Uses only the
+ * definitions and the spec's own functions, so that a bug in the search cannot produce a false counterexample.
  */
 
 import { ask } from "../engine/evaluation/evaluate-spec.ts";
@@ -10,7 +10,7 @@ import { actionText } from "./step-text.ts";
 import type { Parts, Stepper } from "./stepper.ts";
 import type { Ending, FairProcess } from "./trace.ts";
 
-/** States from the initial one on, and what leads from each to the next. */
+/** The states of a lasso, starting with an initial state, and the steps between them. */
 export interface LassoTrace {
   readonly states: readonly Parts[];
   readonly steps: readonly {
@@ -18,7 +18,7 @@ export interface LassoTrace {
     readonly argument: unknown;
     readonly fault: boolean;
   }[];
-  /** The state to which the last one returns; the last itself, where nothing happens any more. */
+  /** The index of the state that equals the last state. It is the last index if the behaviour stutters forever. */
   readonly loopTo: number;
 }
 
@@ -27,7 +27,7 @@ interface Process {
   readonly strength: FairProcess["strength"];
 }
 
-/** Throws an Error that says what is wrong, if the run is not one that breaks the property for these values. */
+/** Describes the loop of a lasso. Throws unless the lasso closes, is fair and violates the property for `bound`. */
 export function endingOf(
   stepper: Stepper,
   property: PropertyDefinition,
@@ -47,7 +47,7 @@ export function endingOf(
   return { loopTo, ...due, fair };
 }
 
-/** The first state in which what `leadsTo` begins with is true, and after which the rest never is. */
+/** Returns the first state in which the premise of `leadsTo` is true and from which on the goal is never true. */
 function dueIn(property: PropertyDefinition, bound: Record<string, unknown>, { states }: LassoTrace): number {
   const done = states.findLastIndex((parts) => isTrue("goal", property, bound, parts));
   return states.findIndex((parts, at) => at > done && isTrue("premise", property, bound, parts));
@@ -87,7 +87,7 @@ function isBroken(
   }
 }
 
-/** All that must go on where it can. What only a bound refuses counts as possible. */
+/** Returns how the loop treats each fairness condition. An action that only a bound blocks counts as enabled. */
 function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): FairProcess[] {
   const known = new Map<string, Process>();
   const fairness = new Map<string, FairnessDefinition>(
@@ -136,13 +136,13 @@ function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): F
     const impossibleAt = strength === "weak" && without >= 0 ? loopTo + without : null;
     return [{ name, strength, takenAt: taken, impossibleAt: taken === null ? impossibleAt : null }];
   });
-  // Where the run may stop, that is so of all of them.
+  // If the behaviour stutters forever, no fair action is enabled, so there is no need to list them.
   return isLoop ? [...seen, ...neverPossible(stepper, able, loopTo)] : seen;
 }
 
 /**
- * What is fair and possible in no state of a loop. An action that never is counts as one, and so does each of its instances
- * where others are possible. Which messages or computed values it might have had nobody knows.
+ * Returns the fair actions that are enabled in no state of the loop. An action with some enabled instances is listed by
+ * its other instances, unless it takes messages or computed values: those instances cannot be enumerated.
  */
 function neverPossible(stepper: Stepper, able: ReadonlySet<Instance>, loopTo: number): FairProcess[] {
   const never = (name: string, strength: FairProcess["strength"]): FairProcess => ({

@@ -1,4 +1,4 @@
-/** Looks for a reason to switch `m.ignore` off (engine/ignore/ignore-off.ts) in states that are given as values. */
+/** Searches decoded states for a reason to switch `m.ignore` off (see engine/ignore/ignore-off.ts). */
 
 import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
@@ -17,13 +17,13 @@ import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import { type Parts, Stepper, type Successor } from "./stepper.ts";
 
 export interface Walk {
-  /** The names of the properties that count; null for all. */
+  /** The names of the properties to check; null for all. */
   readonly properties: readonly string[] | null;
-  /** Only so many states are looked at, breadth-first. */
+  /** The breadth-first search stops after this many states. */
   readonly statesMax: number;
 }
 
-/** Switches `m.ignore` off on each network for which the first states show a reason. Errors of the spec are left to the caller's own walk. */
+/** Switches `m.ignore` off for each network whose ignored messages matter in the first states. Ignores spec errors. */
 export function withNeededMessages(model: Model, walk: Walk): Model {
   model.switchIgnoreOff(offForTemporal(model, walk.properties));
   while (model.ignores.length > 0) {
@@ -38,7 +38,7 @@ function firstReason(stepper: Stepper, { properties, statesMax }: Walk): IgnoreO
   const checked = stepper.model.checkedProperties(properties);
   const states = new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts]));
   let count = 0;
-  // The map is also the queue: it grows while this loop goes through it.
+  // The map is also the queue: the loop visits the entries that it adds.
   for (const parts of states.values()) {
     if (++count > statesMax) break;
     const successors = stepper.isInside(parts) ? stepper.expand(parts).successors : [];
@@ -87,7 +87,7 @@ function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<
   }
 }
 
-/** Yields the reasons that a question gives, and returns whether it is true for all values of its parameters. */
+/** Yields the reasons found by evaluating a check. Returns whether the check is true for all parameter values. */
 function* asked(
   model: Model,
   question: Question,

@@ -1,10 +1,9 @@
 /**
- * Partial values: whether a value is as a pattern says. Patterns and values are in ITF's encoding; what a pattern
- * leaves out may be anything.
+ * Matches values against partial patterns. Both are in ITF's encoding.
  *
- * - Fields of records may be left out, and nothing else: lists, sets and tuples are said in full, though their
- *   members may be partial. A plain list also stands for a set or a tuple.
- * - A map is said by fields as well, keys as they are printed: `{ server: { n1: { role: leader } } }`.
+ * - A pattern may omit fields of records, and nothing else. Lists, sets and tuples must have all their members, though
+ *   each member may be partial. A plain list also matches a set or a tuple.
+ * - A map may be written like a record, with its printed keys as fields: `{ server: { n1: { role: leader } } }`.
  */
 import type { Itf } from "./trace.ts";
 
@@ -36,7 +35,7 @@ function listMatches(items: readonly Itf[], value: Itf): boolean {
   return own !== null && own.length === items.length && items.every((item, at) => matches(item, own[at]!));
 }
 
-/** Each item has a member of its own. Tries all assignments, as partial items may fit several members. */
+/** Matches each item to a different member. Backtracks, because a partial item may match several members. */
 function setMatches(items: readonly Itf[], value: Itf): boolean {
   const own = listOf(value);
   if (own === null || own.length !== items.length) return false;
@@ -51,7 +50,7 @@ function isSet(value: Itf): boolean {
   return typeof value === "object" && value !== null && "#set" in value;
 }
 
-/** The items of a list, set or tuple. */
+/** Returns the items of a list, set or tuple, or null for any other value. */
 function listOf(value: Itf): readonly Itf[] | null {
   if (typeof value !== "object" || value === null) return null;
   if (Array.isArray(value)) return value;
@@ -79,7 +78,7 @@ function entryOf(entries: readonly (readonly [Itf, Itf])[], key: string): Itf | 
   return entries.find(([own]) => keyText(own) === key)?.[1];
 }
 
-/** `n1`, `3`; the ends of a channel `n1->n2`. */
+/** Returns a map key as it is printed: `n1`, `3`, or `n1->n2` for a channel. */
 function keyText(key: Itf): string {
   if (typeof key !== "object" || key === null) return String(key);
   const items = listOf(key);

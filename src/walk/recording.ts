@@ -1,14 +1,14 @@
-/** Finds the steps that are nearest to those of a recorded trace, and collects the values in which they differ. */
+/** Finds the steps that are closest to the steps of a recorded trace, and collects the values that differ. */
 import type { Stepper } from "./stepper.ts";
 import type { StepDifference, ValueDifference } from "./trace.ts";
 
 export class Recording {
-  /** See Scenario. */
+  /** Whether values may differ from the recorded values. */
   readonly stepsOnly: boolean;
-  /** The variables that are networks. */
+  /** The names of the network variables. */
   readonly networks: readonly string[];
   readonly differences: StepDifference[] = [];
-  /** A trace of whole states repeats a difference in each of them. */
+  /** The differences reported so far. A trace of whole states would repeat each one in every later state. */
   readonly #noted = new Set<string>();
 
   constructor({ model }: Stepper, stepsOnly: boolean) {
@@ -17,8 +17,8 @@ export class Recording {
   }
 
   /**
-   * Returns the first candidate with the fewest differences, and all that have the same ones; notes these. `compare` returns null
-   * for a candidate that is out of the question.
+   * Returns the first candidate with the fewest differences, and every candidate with the same differences. Adds these
+   * differences to `differences`. `compare` returns null to exclude a candidate.
    */
   nearest<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[] | null): T[] {
     const all = candidates.map(compare);

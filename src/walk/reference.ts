@@ -1,6 +1,6 @@
 /**
- * The reference search: a breadth-first search with a Map, the spec's functions run in every state, no
- * memory of runs, no symmetry, no threads. The oracle for the parallel search; small models only.
+ * The reference search, which is the test oracle for the parallel search. It is a breadth-first search that evaluates
+ * the spec's functions in every state, without memoization, symmetry or threads. For small models only.
  */
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
@@ -9,9 +9,9 @@ import { type Parts, type PropertyInstance, Stepper } from "./stepper.ts";
 export interface ReferenceResult {
   readonly generatedByDepth: number[];
   readonly distinctByDepth: number[];
-  /** Steps of a shortest counterexample for each violated property; `deadlock` for deadlocks. */
+  /** The length of a shortest counterexample for each violated property, and for `deadlock`. */
   readonly violated: Map<string, number>;
-  /** Steps of a shortest witness for each reached property. */
+  /** The length of a shortest witness for each reached property. */
   readonly reached: Map<string, number>;
   readonly actions: Map<string, { enabled: number; generated: number }>;
 }
@@ -21,7 +21,7 @@ export interface ReferenceOptions {
   readonly depthMax?: number;
   /** Selects the properties to check; all by default. */
   readonly isChecked?: (property: PropertyDefinition) => boolean;
-  /** States with equal keys count as one, and the first of them is expanded. By default only equal states have equal keys. */
+  /** States with equal keys count as one, and only the first is expanded. By default the key is the whole state. */
   readonly keyOf?: (parts: Parts) => string;
 }
 

@@ -1,18 +1,18 @@
 /**
- * Whether a path that is walked step by step is one each time: its steps and what fails at its end are found again on values
- * whose unordered collections were filled in the opposite order. A function that goes by that order, by time or by chance
- * gives a path that shows nothing. The search asks the same of its traces (guard/audit/audit.ts).
+ * Checks that the steps and failures of a path are deterministic, by evaluating them again with unordered collections
+ * filled in reverse order. A path proves nothing if a function depends on iteration order, time or randomness. The
+ * search checks its own traces in the same way (guard/audit/audit.ts).
  */
 import { IMPURITY, impure } from "../spec/errors.ts";
 import { type Failure, failedProperties, type Path } from "./evaluate.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 
-/** The same state, with unordered collections filled in the opposite order. */
+/** Returns an equal state whose unordered collections were filled in reverse order. */
 function reversed({ codec }: Stepper, parts: Parts): Parts {
   return parts.map((part) => codec.decode(codec.encode(part), true));
 }
 
-/** Throws a RuleError if an action does not lead to the same state again. */
+/** Throws a RuleError unless a second evaluation of the action leads to the same state. */
 export function expectSameStep(stepper: Stepper, { from, instance, argument, parts }: Successor): void {
   const { name, receive } = instance.action;
   const { codec } = stepper;
@@ -23,7 +23,7 @@ export function expectSameStep(stepper: Stepper, { from, instance, argument, par
   throw impure(`action ${name}`, IMPURITY.action, name);
 }
 
-/** Throws a RuleError if other properties fail at the end of a path when they are asked again. */
+/** Throws a RuleError unless a second evaluation finds the same failed properties at the end of the path. */
 export function expectSameFindings(stepper: Stepper, path: Path, findings: readonly Failure[]): void {
   const again = failedProperties(stepper, {
     ...path,

@@ -1,7 +1,6 @@
 /**
- * A scenario: a path through a model that is given step by step, and what is claimed of its end. Finds each step
- * among those that are possible, notes what fails on the way, and judges the claim. Knows no files; a step that
- * cannot be taken is a ScenarioError, whose data says what could be.
+ * Runs a scenario: a path through a model, given step by step, with a claim about its last state. Finds each step among
+ * the enabled steps, collects the failures along the path, and checks the claim. Reads no files.
  */
 
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
@@ -16,77 +15,76 @@ import type { Itf, ItfState, StepChoice, StepDifference, TraceStep, ValueDiffere
 import { traceStep, withRelevance } from "./trace-step.ts";
 
 export interface ScenarioStep {
-  /** As traces have it: `Timeout(n1)`, `HandleVote(n1->n2)`. */
+  /** The text of the step as traces print it: `Timeout(n1)`, `HandleVote(n1->n2)`. */
   readonly action: string;
-  /** Whether `action` is the name alone: some traces have no more, and know where the step leads. */
+  /** Whether `action` is only the action's name. Some trace formats give just the name and the next state. */
   readonly nameOnly?: boolean;
-  /** A part of the arguments (of a delivery: `message`), where the text fits several steps. */
+  /** A pattern for the arguments (`message` for a delivery), to choose among steps with the same text. */
   readonly arguments?: Readonly<Record<string, Itf>>;
-  /** The place, from 1, among the different next states that are left. */
+  /** The position, from 1, among the distinct next states that still match. */
   readonly choice?: number;
-  /** Of a recorded trace: how a step differs from the recorded one. `networks`: the variables that are networks. */
+  /** Compares a step with a recorded trace's step. `networks` has the names of the network variables. */
   readonly differences?: (
     before: ItfState,
     after: ItfState,
     networks: readonly string[],
   ) => ValueDifference[];
-  /** With `stepsOnly` this stands for `arguments`: how a step's arguments differ from the recorded ones; null for another step. */
+  /** Replaces `arguments` under `stepsOnly`: compares them with the recorded ones. Returns null to reject the step. */
   readonly argumentDifferences?: (given: Readonly<Record<string, Itf>>) => ValueDifference[] | null;
 }
 
-/** What a scenario claims of its end. */
+/** The expected outcome of a scenario. */
 export interface Claim {
   readonly outcome: (typeof CLAIMS)[number];
-  /** The property or action; null for any, and where there is nothing to name. */
+  /** The name of the property or action. Null matches any name, and is used for outcomes that have none. */
   readonly name: string | null;
-  /** As it was written. */
+  /** The claim as the user wrote it. */
   readonly text: string;
 }
 
 /**
- * - `holds`: nothing fails on the way nor at the end.
+ * - `holds`: nothing fails in any state or step.
  * - `reached:NAME`: the same, and the reachability property NAME is true at the end.
- * - `violated:NAME`: the invariant or step property NAME fails, or an assertion in the action NAME, at the end and
- *   not before.
- * - `throws:NAME`: the action or property NAME throws something else at the end and not before.
- * - `deadlock`: nothing is possible at the end, and neither a bound nor the spec's `final` explains it.
+ * - `violated:NAME`: the invariant or step property NAME, or an assertion in the action NAME, first fails at the end.
+ * - `throws:NAME`: the action or property NAME first throws at the end, and the error is not a failed assertion.
+ * - `deadlock`: no action is enabled at the end, and neither a bound nor the spec's `final` explains that.
  */
 export const CLAIMS = ["holds", "violated", "reached", "deadlock", "throws"] as const;
 
 type RecordedState = (state: ItfState, networks: readonly string[]) => ValueDifference[];
 
 export interface Scenario {
-  /** Which initial state: its place, from 1, a part of it, or how a state differs from it; null if there is but one. */
+  /** Selects the initial state by position (from 1), by pattern or by comparison. Null if the spec has only one. */
   readonly initial: number | ItfState | RecordedState | null;
   readonly steps: readonly ScenarioStep[];
-  /** Whether recorded values may differ. Of several states that a step can lead to, the nearest to the recorded one is taken. */
+  /** Whether values may differ from the recorded ones. Each step then takes the next state closest to the recording. */
   readonly stepsOnly?: boolean;
 }
 
 export interface ScenarioRun {
   readonly trace: readonly TraceStep[];
-  /** What fails, in the order of the steps. */
+  /** The failures, in the order of the steps. */
   readonly findings: readonly Failure[];
   /** Reachability properties that are true at the end. */
   readonly reached: readonly string[];
-  /** Steps whose state a constraint of the spec excludes: a check does not go on from there. */
+  /** The steps whose state violates a constraint of the spec. A check would not expand these states. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
-  /** Empty without `stepsOnly`. */
+  /** The values that differ from the recording. Empty without `stepsOnly`. */
   readonly differences: readonly StepDifference[];
 }
 
-/** One of several that a step could be. */
+/** One of the next states that an ambiguous step could mean. */
 export interface Alternative {
   readonly state: ItfState;
   readonly choice: StepChoice;
 }
 
 export type Reason =
-  /** Nothing with this text is possible; `thrown` if it is and throws. */
+  /** No enabled step has this text. `thrown` is the error message if the action threw, else null. */
   | { readonly kind: "not-enabled"; readonly enabled: readonly string[]; readonly thrown: string | null }
-  /** It is possible, but not with these arguments; `offered`: what there is instead. */
+  /** The action is enabled only with other arguments, which `offered` lists. */
   | { readonly kind: "no-match"; readonly offered: readonly Itf[] }
-  /** It is possible, but with other values than the recorded ones. The differences are those of the nearest state. */
+  /** The step is enabled, but no next state has the recorded values. Lists the differences of the closest state. */
   | { readonly kind: "differs"; readonly differences: readonly ValueDifference[] }
   | { readonly kind: "no-choice"; readonly count: number }
   | {
@@ -95,7 +93,7 @@ export type Reason =
       readonly alternatives: readonly Alternative[];
     };
 
-/** A step that cannot be taken, or several that could be meant. */
+/** A step of the scenario is not enabled, or is ambiguous. */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
   /** 0 for the initial state. */
@@ -109,7 +107,7 @@ export class ScenarioError extends Error {
   }
 }
 
-/** Takes the steps. Throws a ScenarioError at the first that cannot be taken. */
+/** Takes the steps of a scenario. Throws a ScenarioError at the first step that cannot be taken. */
 export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
   const recording = new Recording(stepper, scenario.stepsOnly === true);
   let parts = initialState(stepper, scenario.initial, recording);
@@ -145,7 +143,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
   };
 }
 
-/** What fails at the end of a path. */
+/** Returns all failures at the end of a path: failed properties, actions that throw, and deadlock. */
 export function findingsAt(
   stepper: Stepper,
   path: Path,
@@ -153,7 +151,7 @@ export function findingsAt(
 ): Failure[] {
   const parts = path.states.at(-1)!;
   const findings = [...failed];
-  // A search does not look for what is possible outside the constraints.
+  // The search does not expand a state that violates a constraint.
   if (stepper.constraintsBroken(parts).length > 0) return findings;
   const { successors, errors, cut } = evaluated("a history", () => stepper.expand(parts));
   if (errors.length > 0) findings.push(...failedActions(stepper, path));
@@ -162,7 +160,7 @@ export function findingsAt(
   return findings;
 }
 
-/** What throws where no step can be blamed. */
+/** Evaluates spec code that belongs to no step, and wraps any error other than a SpecError. */
 function evaluated<T>(what: string, run: () => T): T {
   try {
     return run();
@@ -255,7 +253,7 @@ function successorFor(
   });
 }
 
-/** Returns the candidates that are as recorded. If there is none, returns the nearest with `stepsOnly`, and else throws. */
+/** Returns the candidates that match the recording. If none does, returns the closest (`stepsOnly`) or throws. */
 function asRecorded<T>(
   recording: Recording,
   step: number,
@@ -273,15 +271,13 @@ function different(values: readonly Itf[]): Itf[] {
   return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }
 
-// --- judging ---------------------------------------------------------------------------------------------
-
-/** The finding that a claim speaks of, if it is one; else null. */
+/** Returns the failure at the last step that the claim expects, or null. */
 export function claimedFinding(run: ScenarioRun, claim: Claim): Failure | null {
   const last = run.trace.length - 1;
   return run.findings.find((finding) => finding.step === last && isClaimed(finding, claim)) ?? null;
 }
 
-/** Whether the claim is met; if not, why not, in words. */
+/** Returns null if the claim is met, or else a message that says why not. */
 export function judge(run: ScenarioRun, claim: Claim): string | null {
   const last = run.trace.length - 1;
   if (claim.outcome === "holds" || claim.outcome === "reached") {

@@ -1,4 +1,4 @@
-/** How steps and states are told: an action with its arguments, a message with its ends, a state by variable. */
+/** Converts actions, messages and states to the texts and ITF values that traces show. */
 import type { Instance } from "../engine/evaluation/instances.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
@@ -9,7 +9,7 @@ import type { Channel, Mailbox, StateVariable } from "../spec/state/state-variab
 import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
-/** `Timeout(n1)`; for a delivery the ends of the link: `Vote(n1->n2)`. */
+/** Returns a text such as `Timeout(n1)`. A delivery shows its sender and receiver: `Vote(n1->n2)`. */
 export function actionText(instance: Instance, argument: unknown): string {
   return actionName(instance, argument) + callText(instance, argument);
 }
@@ -26,7 +26,7 @@ export function callText(instance: Instance, argument: unknown): string {
   return `(${ends.join("->")})`;
 }
 
-/** Values of parameters: `(n1, n2)`, or empty. */
+/** Returns the values of parameters as `(n1, n2)`, or "" if there are none. */
 export function boundText(
   bound: Readonly<Record<string, unknown>>,
   of: { readonly name: string; readonly call?: ActionDefinition["call"] } | null = null,
@@ -36,12 +36,11 @@ export function boundText(
   return values.length === 0 ? "" : `(${values.join(", ")})`;
 }
 
-/** Whether a step is a fault, and of which kind. */
 export function faultOf(kind: FaultKind | null): Pick<TraceStep, "fault" | "faultKind"> {
   return kind === null ? { fault: false } : { fault: true, faultKind: kind };
 }
 
-/** The bindings by name; of a delivery, the message. */
+/** Returns the arguments of a step by name. A delivery has the single argument `message`. */
 export function argumentsOf(instance: Instance, argument: unknown): Record<string, Itf> {
   if (instance.action.receive !== null) return { message: toItf(argument) };
   const call = instance.action.call?.(argument as Record<string, unknown>);
@@ -61,7 +60,7 @@ export function messageToItf(network: StateVariable, message: unknown): TraceMes
   };
 }
 
-/** A state as values by variable; a variable with owners is a map from owners, a mailbox has its receiver. */
+/** Converts a state to ITF. A variable with owners becomes a map by owner, and a mailbox a map by receiver. */
 export function stateToItf(model: Model, valueAt: (slot: number) => unknown): ItfState {
   if (model.frontEnd !== null) return model.frontEnd.stateOf(valueAt);
   const state: Record<string, Itf> = {};
@@ -89,7 +88,7 @@ export function stateToItf(model: Model, valueAt: (slot: number) => unknown): It
   return state;
 }
 
-/** The message that the network lost or doubled in a step; null for other steps. */
+/** Returns the message that the network lost or duplicated in a step, or null for any other step. */
 export function transported(
   instance: Instance,
   argument: unknown,
@@ -108,12 +107,12 @@ export type StepMessages = Pick<TraceStep, "sent" | "received" | "discarded" | "
 
 export const NO_MESSAGES: StepMessages = { sent: [], received: [], discarded: [], lost: [], doubled: [] };
 
-/** The messages of a step of the network itself. */
+/** Returns the message lists for a step in which the network loses or duplicates `message`. */
 export function movedBy({ does }: Transport, message: TraceMessage): StepMessages {
   return does === "loss" ? { ...NO_MESSAGES, lost: [message] } : { ...NO_MESSAGES, doubled: [message] };
 }
 
-/** The messages of a step of the protocol: `received` is the one that a delivery is about, or null. */
+/** Returns the message lists for a protocol step. `taken`: the messages that the step removed from networks. */
 export function messagesMoved(
   sent: readonly TraceMessage[],
   received: TraceMessage | null,
@@ -126,9 +125,9 @@ export function messagesMoved(
     if (at >= 0) discarded.splice(at, 1);
     return at >= 0;
   };
-  // A delivery takes its message itself, or leaves that to the action.
+  // The received message does not count as discarded, whether the delivery or the action removed it.
   if (received !== null) isTaken(received);
-  // What its receiver ignores from the start was never under way.
+  // A message that its receiver ignores at once never enters the network, so it is not listed.
   const left = sent.filter((message) => !isTaken(message));
   return { ...NO_MESSAGES, sent: left, received: received === null ? [] : [received], discarded };
 }

@@ -1,8 +1,9 @@
 /**
- * A model one step at a time, through the spec's own functions: for replaying, exploring by hand, drawing small
- * graphs and comparing behaviours. Remembers nothing and knows no symmetry: what it says is what the spec says,
- * under the names that the spec uses. Successors come in a fixed order: actions as declared, bindings in the order
- * of their values, messages in the order of their encoding, outcomes as the action gives them.
+ * Executes a model one step at a time by calling the spec's own functions. Used to replay, explore, draw small graphs
+ * and compare behaviours. It has no memoization and no symmetry reduction, so ids keep the names that the spec uses.
+ *
+ * Successors come in a fixed order: actions as declared, bindings in the order of their values, messages in the order
+ * of their encoding, outcomes as the action returns them.
  */
 
 import {
@@ -32,44 +33,43 @@ import { withNames } from "../spec/values/ids.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 
-/** A state: the value of the part at each location. */
+/** A decoded state: the value of the part in each slot. */
 export type Parts = readonly unknown[];
 
 export interface Successor {
-  /** The state that was expanded. */
   readonly from: Parts;
   readonly instance: Instance;
-  /** The bindings by name; of a delivery, the message. */
+  /** The action's arguments by name, or the message of a delivery. */
   readonly argument: unknown;
-  /** `Timeout(n1)`. Several successors may have one text: outcomes, or messages between the same nodes. */
+  /** Such as `Timeout(n1)`. Not unique: outcomes of one action, or messages between the same nodes, share a text. */
   readonly text: string;
   readonly fault: FaultKind | null;
   readonly operations: readonly Operation[];
   readonly parts: Parts;
-  /** Messages that left the network because their receivers ignore them; see Model.ignore. */
+  /** Messages that were removed from the network because their receivers ignore them; see Model.ignore. */
   readonly ignored: readonly TraceMessage[];
 }
 
 /** An action that threw. */
 export interface StepError {
   readonly action: string;
-  /** `Timeout(n1)`. */
+  /** The text of the step, such as `Timeout(n1)`. */
   readonly text: string;
   readonly message: string;
-  /** Whether an `assert` of the spec failed, or the function could not be evaluated. */
+  /** True if an `assert` of the spec failed; false for any other error. */
   readonly assertion: boolean;
 }
 
 export interface Expansion {
   readonly successors: readonly Successor[];
   readonly errors: readonly StepError[];
-  /** Whether a bound or a budget alone kept something from happening here. */
+  /** Whether some step was blocked only by a bound or a budget. */
   readonly cut: boolean;
-  /** With which arguments; of the bound that a computed range asked for none are known. */
+  /** The blocked steps. A bound that is hit while a range is computed has no known arguments. */
   readonly refused: readonly Refused[];
 }
 
-/** Something that a bound or a budget alone kept from happening, and that is no fault. */
+/** A step, other than a fault, that only a bound or a budget blocked. */
 export interface Refused {
   readonly instance: Instance;
   readonly argument: unknown;
@@ -78,13 +78,13 @@ export interface Refused {
 /** A property with the values of its parameters. */
 export interface PropertyInstance {
   readonly property: PropertyDefinition;
-  /** `(n1, n2)`, or empty. */
+  /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
   /** The message of the error that the property threw, or null. */
   readonly error: string | null;
 }
 
-/** Has all properties asked. */
+/** The default filter, which selects every property. */
 const ALL = (_: PropertyDefinition): boolean => true;
 
 export class Stepper {
@@ -97,8 +97,9 @@ export class Stepper {
   readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
 
   /**
-   * `isPlain`: for the second opinion. The model is the spec's second copy, no read is watched, and successors are not made
-   * canonical or ready for a trace. `keepsIgnored`: ignored messages stay under way.
+   * `isPlain` is for the cross-check: `model` comes from a second copy of the spec, reads are not tracked, and
+   * successors are not canonicalized or prepared for a trace. With `keepsIgnored`, ignored messages stay in the
+   * network.
    */
   constructor(
     model: Model,
@@ -118,8 +119,8 @@ export class Stepper {
   }
 
   /**
-   * All initial states, in the order in which the spec gives them; equal ones as often as they are given. `onGiven` is told the
-   * steps of m.startAfter that lead there.
+   * Returns all initial states in the spec's order, including duplicates. Calls `onGiven` for each `m.startAfter` step
+   * that leads to them.
    */
   initialStates(onGiven: (step: Successor, at: number) => void = () => {}): Parts[] {
     const first = this.#kindAt.map((kind, slot) => {
@@ -145,7 +146,7 @@ export class Stepper {
     );
   }
 
-  /** The states after a step that m.startAfter names, from those in which it is possible. */
+  /** Takes one `m.startAfter` step from each state in `from` that enables it, and returns the next states. */
   #given(
     from: readonly Parts[],
     step: string,
@@ -166,7 +167,7 @@ export class Stepper {
     );
   }
 
-  /** Everything that can happen in a state. Throws a RuleError for what a spec may never do. */
+  /** Returns all steps from a state. Throws a RuleError if the spec does something forbidden. */
   expand(parts: Parts): Expansion {
     const successors: Successor[] = [];
     const errors: StepError[] = [];
@@ -183,11 +184,12 @@ export class Stepper {
     return { successors, errors, cut, refused };
   }
 
-  /** Returns the steps of one instance in a state, with a message if it receives any. */
+  /** Returns the steps of one action instance. `message` is the message to deliver, if the action receives one. */
   expandBy(instance: Instance, message: unknown, parts: Parts): Expansion {
     const { name } = instance.action;
     const successors: Successor[] = [];
-    // Observed as in a search, which refuses what a record does not have; what it makes so cannot be kept.
+    // Evaluate once on proxies, as the search does, to reject reads of fields that a record lacks. The result may
+    // contain proxies, so it is discarded.
     if (!this.#isPlain)
       runAction(instance, message, observedParts(partsOf(parts)), new Recorder(), () => null);
     const run = runAction(instance, message, partsOf(parts));
@@ -217,12 +219,12 @@ export class Stepper {
     return { successors, errors, cut, refused };
   }
 
-  /** The variable that has a part at a location. */
+  /** Returns the state variable that a slot belongs to. */
   kindAt(slot: number): StateVariable {
     return this.#kindAt[slot];
   }
 
-  /** Equal for equal states, and for no others. */
+  /** Returns a key that is equal for two states exactly if the states are equal. */
   keyOf(parts: Parts): string {
     return parts.map((part) => Buffer.from(this.codec.encode(part)).toString("latin1")).join("\u0100");
   }
@@ -234,28 +236,28 @@ export class Stepper {
     );
   }
 
-  /** Invariants that are false, or throw, in a state. */
+  /** Returns the invariants that are false, or throw, in a state. */
   violatedInvariants(parts: Parts, isAsked = ALL): PropertyInstance[] {
     return this.#answering("invariant", false, isAsked, parts);
   }
 
-  /** Reachability properties that a state satisfies, or that throw there. */
+  /** Returns the reachability properties that are true, or throw, in a state. */
   reachedIn(parts: Parts, isAsked = ALL): PropertyInstance[] {
     return this.#answering("reachable", true, isAsked, parts);
   }
 
-  /** Step properties that a step breaks, or that throw there; a step that changes nothing breaks none. */
+  /** Returns the step properties that are false, or throw, for a step. A stuttering step violates none. */
   violatedSteps(before: Parts, { instance, parts }: Successor, isAsked = ALL): PropertyInstance[] {
     if (this.#isSame(before, parts)) return [];
     return this.#answering("step", false, isAsked, before, parts, instance.action.name);
   }
 
-  /** Has what a person asks about a state answered, by what properties see of it. */
+  /** Evaluates a user's query on the same read-only state that properties get. */
   look<T>(parts: Parts, question: (state: StateView) => T): T {
     return look(partsOf(parts), question);
   }
 
-  /** Whether an invariant holds in a state, for all its values, or a goal is reached there. Throws what it throws. */
+  /** Whether a property is true in a state for all values of its parameters. Rethrows the property's error. */
   isTrue(property: PropertyDefinition, parts: Parts): boolean {
     return productOf(property.bindings).every((bound) => {
       const answer = withNames(false, () =>
@@ -288,7 +290,7 @@ export class Stepper {
     return found;
   }
 
-  /** All values of the parameters of a property. */
+  /** Returns all combinations of values for the parameters of a property. */
   #boundOf(property: PropertyDefinition): ReturnType<typeof productOf> {
     let bound = this.#bound.get(property);
     if (bound === undefined) {
@@ -298,17 +300,17 @@ export class Stepper {
     return bound;
   }
 
-  /** Whether the spec calls a state without successors a proper end. */
+  /** Whether the spec declares the state final, so that having no successors is not a deadlock. */
   isFinal(parts: Parts): boolean {
     return isFinal(this.model, partsOf(parts));
   }
 
-  /** Whether all constraints of the spec hold: only then is a state explored further. */
+  /** Whether the state satisfies all constraints of the spec. The search expands only such states. */
   isInside(parts: Parts): boolean {
     return this.constraintsBroken(parts).length === 0;
   }
 
-  /** Names of the constraints that exclude a state; one that throws does. */
+  /** Returns the names of the constraints that are false, or throw, in a state. */
   constraintsBroken(parts: Parts): string[] {
     const names = this.model.constraints
       .filter((of) => ask({ kind: "constraint", of }, {}, partsOf(parts)) !== true)
@@ -316,13 +318,11 @@ export class Stepper {
     return [...new Set(names)];
   }
 
-  // --- telling ---------------------------------------------------------------------------------------
-
   stateOf(parts: Parts): ItfState {
     return stateToItf(this.model, (slot) => parts[slot]);
   }
 
-  /** The part that an operation makes of one, both as values; or Disabled. */
+  /** Applies an operation to a decoded part. Returns the new part, or a Disabled if the operation is not possible. */
   applied(part: unknown, { kind, code, operand }: Operation): unknown {
     refuseMistakes(this.codec, kind, part, code, operand);
     return applied(kind, part, code, operand);
@@ -349,7 +349,7 @@ export class Stepper {
     return refused ? { parts: null, ignored: [], cut: true } : { ...this.#settled(made), cut: false };
   }
 
-  /** A state without the messages that their receivers ignore, and those messages. */
+  /** Removes the messages that their receivers ignore. Returns the new state and the removed messages. */
   #settled(parts: Parts): { parts: Parts; ignored: readonly TraceMessage[] } {
     const made = [...parts];
     const ignored: TraceMessage[] = [];
@@ -362,13 +362,13 @@ export class Stepper {
     return { parts: made, ignored };
   }
 
-  /** A part as an operation made it, canonical. `by`: whose operation it is. */
+  /** Returns the canonical form of a part that an operation wrote. `by` names the writer in error messages. */
   #stored(part: unknown, { kind, slot, code }: Operation, by: string): unknown {
     const from = (): string => (code === "record" ? kind.eventNames.result : `${by}: ${kind.describe(slot)}`);
     return storing(from, null, () => this.#canonical(part));
   }
 
-  /** Messages are told as they are in the network, not with their fields in the order in which the action wrote them. */
+  /** Canonicalizes sent messages, so that traces show their fields in stored order, not in the action's order. */
   #told(operations: readonly Operation[]): readonly Operation[] {
     return operations.map((operation) =>
       SENDING.has(operation.code) ? { ...operation, operand: this.#canonical(operation.operand) } : operation,

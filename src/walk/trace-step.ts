@@ -1,4 +1,4 @@
-/** Steps of a stepper as traces have them. */
+/** Converts the Stepper's successors to the steps of a trace. */
 import { applied } from "../engine/evaluation/evaluate-spec.ts";
 import { SENDING } from "../spec/state/state-variable.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
@@ -16,7 +16,7 @@ import {
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { ReadValue, TraceMessage, TraceStep } from "./trace.ts";
 
-/** `made` is null for the initial state. */
+/** Builds one step of a trace. `made` is null for the initial state. */
 export function traceStep(stepper: Stepper, step: number, made: Successor | null, parts: Parts): TraceStep {
   return {
     step,
@@ -33,13 +33,13 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
   };
 }
 
-/** Marks the steps that wrote what a failure at the end read. */
+/** Marks as `relevant` the steps that wrote the values in `reads`. */
 export function withRelevance(trace: readonly TraceStep[], reads: readonly ReadValue[]): TraceStep[] {
   const relevant = new Set(reads.map(({ writtenAt }) => writtenAt));
   return trace.map((step) => ({ ...step, relevant: step.step > 0 && relevant.has(step.step) }));
 }
 
-/** The messages of a step: sent, received by the action, or taken out of a network unread. */
+/** Returns the messages that a step sent, received, discarded, lost or duplicated. */
 export function messagesOf(made: Successor): StepMessages {
   const { action } = made.instance;
   const moved = transported(made.instance, made.argument, (slot) => made.from[slot]);

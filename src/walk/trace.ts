@@ -1,6 +1,6 @@
 /**
- * A trace and what failed at its end, as plain data that crosses threads and can be printed. Values are in ITF's encoding
- * (Apalache ADR-015): #map, #set, #tup, plain numbers; model values by name.
+ * Traces and violations as plain data, which can cross threads and be printed. Values are in ITF's encoding (Apalache
+ * ADR-015): #map, #set, #tup and plain numbers, with model values written as their names.
  */
 import type { FaultKind } from "../spec/faults/kinds.ts";
 
@@ -14,7 +14,7 @@ export interface Place {
 /** A value in ITF's encoding. */
 export type Itf = null | boolean | number | string | readonly Itf[] | { readonly [field: string]: Itf };
 
-/** A state: a value per variable; a variable with owners is a `#map` from owner (or `#tup` of owners) to value. */
+/** The value of each variable. A variable with owners is a `#map` from the owner (or a `#tup` of owners) to a value. */
 export type ItfState = Readonly<Record<string, Itf>>;
 
 export interface TraceMessage {
@@ -27,89 +27,89 @@ export interface TraceMessage {
 export interface TraceStep {
   /** 0 for the initial state. */
   readonly step: number;
-  /** `Timeout(n1)`; null for the initial state. */
+  /** The text of the step, such as `Timeout(n1)`; null for the initial state. */
   readonly action: string | null;
   readonly actionName: string | null;
   /** Where the action is declared. */
   readonly location: Place | null;
   readonly arguments: Readonly<Record<string, Itf>>;
   readonly fault: boolean;
-  /** Which kind of fault; left out for other steps. */
+  /** Absent if the step is not a fault. */
   readonly faultKind?: FaultKind;
   readonly state: ItfState;
-  /** The value of the ALIAS of a spec in TLA+, which is printed in place of the state. */
+  /** The value of a TLA+ spec's ALIAS, which is printed instead of the state. */
   readonly alias?: ItfState;
   readonly sent: readonly TraceMessage[];
   readonly received: readonly TraceMessage[];
-  /** Taken out of a network unread: by the action, or because their receivers ignore them. */
+  /** Messages that were removed from a network unread, by the action or because their receivers ignore them. */
   readonly discarded: readonly TraceMessage[];
-  /** What the network did by itself, within its budgets of faults. */
+  /** Messages that a network fault lost or duplicated. */
   readonly lost: readonly TraceMessage[];
   readonly doubled: readonly TraceMessage[];
-  /** What is possible in the state after this step: `Timeout(n1)`, ... */
+  /** The texts of the steps that are enabled in `state`, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
-  /** Whether this step was the last to write something that the failed property read. */
+  /** Whether this step was the last to write some value that the failed property read. */
   readonly relevant: boolean;
-  /** What tells this step from others with the same text; null where the text is enough. */
+  /** Distinguishes this step from other steps with the same text; null if the text is unambiguous. */
   readonly choice: StepChoice | null;
 }
 
-/** One of several different next states that the same text leads to (or one of several initial states). */
+/** Selects one of several distinct next states that have the same step text, or one of several initial states. */
 export interface StepChoice {
-  /** How many there are. */
+  /** The number of these states. */
   readonly of: number;
-  /** The part of the arguments that leaves the fewest of them; null when the arguments tell nothing apart. */
+  /** A pattern for the arguments that narrows down the states; null if the arguments do not distinguish them. */
   readonly arguments: Readonly<Record<string, Itf>> | null;
-  /** The place among those that are left, from 1, in the order of the Stepper; null when it is the only one. */
+  /** The position (from 1, in the Stepper's order) among the states that match `arguments`; null if only one does. */
   readonly place: number | null;
 }
 
 /** A value that the failed property read. */
 export interface ReadValue {
-  /** `server[n1].log` */
+  /** The path of the value, such as `server[n1].log`. */
   readonly what: string;
-  /** Step properties read the state before and after the last step. */
+  /** Whether the value was read before or after the last step. Step properties read both states. */
   readonly side: "before" | "after";
   readonly value: Itf;
-  /** The step that last wrote it; 0 when it is as in the initial state. */
+  /** The step that last wrote the value; 0 if it is still the initial value. */
   readonly writtenAt: number;
 }
 
-/** Something that a step changed, and that mattered: had it stayed as it was, another step or the end were different. */
+/** A change that mattered: without it, a later step or the failure would have been different. */
 export interface Cause {
   readonly step: number;
-  /** `server[n3].votedFor` */
+  /** The path of the changed value, such as `server[n3].votedFor`. */
   readonly what: string;
   readonly before: Itf;
   readonly after: Itf;
-  /** The step for which it mattered; null for the failure itself. */
+  /** The later step that depended on the change; null if the failure itself did. */
   readonly by: number | null;
-  /** What that step would not have done, of what was needed later; null where it would not have been possible. */
+  /** A needed effect that step `by` would lack without the change; null if the step would not be enabled at all. */
   readonly missing: Effect | null;
 }
 
-/** What a step did: a message that it sent, or what it made of a variable or a field. */
+/** An effect of a step: a message that it sent, or the new value of a variable or field. */
 export type Effect = { readonly message: TraceMessage } | { readonly what: string; readonly value: Itf };
 
-/** How a run goes on for ever after its last step: it takes the steps after `loopTo` again and again, or none if that is the last. */
+/** The loop of a lasso. The steps after `loopTo` repeat forever; if there are none, the behaviour stutters. */
 export interface Ending {
-  /** The step whose state is the last one, too. */
+  /** The step whose state equals the last state of the trace. */
   readonly loopTo: number;
-  /** Of `leadsTo`: the step since which it is due and stays undone. */
+  /** For `leadsTo`: the step at which the premise is true and from which on the goal is never true. */
   readonly dueAt?: number;
-  /** Why the run is fair, for each that can go on somewhere in it. */
+  /** Shows that the loop is fair: says for each fairness condition how the loop satisfies it. */
   readonly fair: readonly FairProcess[];
 }
 
-/** What must go on happening where it can. */
+/** An action, an action instance or a group of actions that has a fairness condition. */
 export interface FairProcess {
-  /** `Timeout(n1)`, or names of actions. */
+  /** An instance such as `Timeout(n1)`, or the names of the actions. */
   readonly name: string;
   readonly strength: "weak" | "strong";
-  /** The step that takes it, if one does; else a state of the loop, by its step, in which it is not possible. */
+  /** The step of the loop that takes the action. If null, `impossibleAt` is a loop state in which it is disabled. */
   readonly takenAt: number | null;
   readonly impossibleAt: number | null;
-  /** Set where it is possible in no state of the loop, so that strong fairness allows it, too. */
+  /** Set if the action is disabled in every state of the loop, which also satisfies strong fairness. */
   readonly isNeverPossible?: true;
 }
 
@@ -121,38 +121,38 @@ export type ViolationKind =
   | "action-error"
   | "property-error"
   | "temporal"
-  /** No failure: a path that was replayed. */
+  /** Not a failure: the trace is a replayed path. */
   | "scenario";
 
 export interface Violation {
   readonly kind: ViolationKind;
-  /** The property; the action for assertions and errors in actions; "deadlock". */
+  /** The name of the property, the name of the action that threw or failed an assertion, or "deadlock". */
   readonly property: string;
-  /** What threw, where it is not the property itself: a constraint, which is named as if it were one, or its premise. */
+  /** Set if the error came from a constraint (`property` is then its name) or from the property's premise. */
   readonly question?: "constraint" | "premise";
-  /** Values of the property's parameters for which it failed: `(n1, n2)`, or empty. */
+  /** The parameter values for which the property failed, such as `(n1, n2)`; empty if it has no parameters. */
   readonly instance: string;
-  /** What was thrown, for assertions and errors; else empty. */
+  /** The message of the failed assertion or thrown error; otherwise empty. */
   readonly message: string;
   readonly trace: readonly TraceStep[];
   readonly reads: readonly ReadValue[];
-  /** The line that threw; else where the property or action is declared. */
+  /** The line that threw, or else the declaration of the property or action. */
   readonly location: Place | null;
-  /** Set where an initial state violates a formula of TLA+ that says nothing of later ones. The kind is `invariant`. */
+  /** Set if the violated TLA+ formula constrains only initial states. `kind` is then `invariant`. */
   readonly isInitial?: true;
-  /** Set by the ordered search for a temporal formula of TLA+ to which TLC gives the exit code of an invariant. */
+  /** Set by the ordered search for a temporal TLA+ formula that TLC reports with the exit code of an invariant. */
   readonly isSafety?: true;
-  /** Of a temporal property: how the run goes on for ever. */
+  /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: Ending;
-  /** By what earlier steps changed; left out where that is not known, as of a deadlock. */
+  /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
   /** Set where a limit or an interrupt ended the search for causes. */
   readonly isCutShort?: true;
 }
 
-/** A value that a recorded trace has otherwise than the spec gives it now. Both are texts, as traces print them. */
+/** A value that differs between a recorded trace and the current spec. Both values are formatted as in traces. */
 export interface ValueDifference {
-  /** The variable, or the part of it: `server[n1].term`. */
+  /** A variable, or a path into it, such as `server[n1].term`. */
   readonly path: string;
   readonly recorded: string;
   readonly now: string;

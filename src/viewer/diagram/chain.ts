@@ -1,15 +1,15 @@
 /**
- * The steps that a failure goes back to: those that made what it read as it was, those that these needed, and so on.
- * A message that one of them received was needed, so its sender belongs to them.
+ * Computes the causal chain of a failure: the steps that wrote the values it read, the steps that those steps depended
+ * on, and so on. If a step in the chain received a message, the step that sent the message is in the chain too.
  */
 import type { MessageCopy } from "../../report/messages.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import type { Failure } from "../source.ts";
 
-/** Steps that are shown of a chain, besides its faults: about as many as can be seen at once. */
+/** The number of chain steps to show, not counting faults. About this many rows fit on a screen. */
 const CHAIN_MAX = 12;
 
-/** How many links each of the steps is from the failure, by step; empty where nobody has looked for causes. */
+/** Maps each step of the chain to its distance from the failure. Empty if the failure has no known causes. */
 export function chainOf(
   steps: readonly TraceStep[],
   copies: readonly MessageCopy[],
@@ -33,7 +33,7 @@ export function chainOf(
   return distances;
 }
 
-/** The steps of a chain that say most: the nearest to the failure, of equally near ones the latest, and all faults. */
+/** Returns the chain steps to show first: all faults, and the steps closest to the failure. Later steps win ties. */
 export function mostRelevant(
   steps: readonly TraceStep[],
   chain: ReadonlyMap<number, number>,

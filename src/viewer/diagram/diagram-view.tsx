@@ -1,4 +1,4 @@
-/** The space-time diagram: a row a step, and beside it the lanes. Only the rows in sight are drawn. */
+/** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { TraceStep } from "../../walk/trace.ts";
 import type { View } from "../view.ts";
@@ -12,19 +12,19 @@ import { NARROW_ROW, placesOf, ROW } from "./places.ts";
 import { Icon } from "./shapes.tsx";
 import { scrollFor, windowOf } from "./window.ts";
 
-/** Width of the text before the lanes: as the longest action needs, if the lanes leave that much. */
+/** Width limits of the text column. It grows to fit the longest action, if the lanes leave enough room. */
 const TEXT_MIN = 230;
 const TEXT_MAX = 420;
-/** Distance between lanes. Names of actions go before more than the least, which most names of messages fit. */
+/** Limits of the distance between lanes. The minimum fits most message names; spare room goes to action names first. */
 const LANE_MIN = 92;
 const LANE_MAX = 230;
-/** Width of the diagram below which the text is above the lanes, which may then be closer; as where lanes are many. */
+/** Below this width, or with too many lanes, the text moves above the lanes and the lanes may be closer together. */
 const NARROW = 600;
 const NARROW_LANE_MIN = 62;
-/** What is before the name of an action: the step's number, of which three digits fit, and its marks. */
+/** The width before an action's name: a step number of up to three digits, and the icons. */
 const TEXT_START = 92;
 const DIGIT = 10;
-/** Height of the names of the lanes, and with what nodes are at the selected step. */
+/** The height of the lane headers, without and with the line that shows each node's role. */
 const HEAD = 32;
 const ROLE_HEAD = 46;
 
@@ -60,7 +60,7 @@ export function DiagramView({ view }: { readonly view: View }) {
     const room = element.clientHeight - head;
     const wanted = scrollFor(row, element.scrollTop, room, look.height, rowCount);
     if (wanted !== element.scrollTop) element.scrollTop = wanted;
-    // Where the page itself scrolls, it follows; but it opens at its beginning.
+    // If the whole page scrolls, keep the selected row visible. On load, stay at the top of the page.
     if (last.current !== null && last.current !== position)
       scrollIntoWindow(element.getBoundingClientRect().top + head + row * look.height - wanted, look.height);
     last.current = position;
@@ -128,7 +128,7 @@ export function DiagramView({ view }: { readonly view: View }) {
   );
 }
 
-/** Scrolls the page as little as it takes to see a row whole, below the controls that stay at its top. */
+/** Scrolls the page just enough to show a whole row below the sticky toolbar. */
 function scrollIntoWindow(top: number, height: number): void {
   const upper = document.querySelector<HTMLElement>(".toolbar")?.offsetHeight ?? 0;
   if (top < upper) scrollBy(0, top - upper);
@@ -143,7 +143,7 @@ function textWidth(view: View, width: number, longest: number): number {
   return Math.min(most, Math.max(TEXT_MIN, needed, Math.round(width * 0.34)));
 }
 
-/** How much of the trace is not shown, and how to see it. */
+/** Says how many steps are hidden, with a button that shows them. */
 function Hidden({ view }: { readonly view: View }) {
   const steps = view.steps.value;
   const hidden = steps.length - view.shown.value.length;
@@ -170,7 +170,7 @@ function shownText({ chain, mostRelevant }: Diagram): string {
     : "Shown are the nearest causes of the failure, and each fault on the way to it.";
 }
 
-/** Width of the longest text as the name of an action is written: by length first, as measuring takes time. */
+/** Returns the rendered width of the text with the most characters. Measuring every text would be slow. */
 function widthOf(texts: readonly string[]): number {
   const longest = texts.reduce((one, other) => (other.length > one.length ? other : one), "");
   const context = document.createElement("canvas").getContext("2d");
@@ -179,7 +179,7 @@ function widthOf(texts: readonly string[]): number {
   return context.measureText(longest).width;
 }
 
-/** Drawn anew every few rows of scrolling, as some more than those in sight are drawn. */
+/** Rounds the scroll position down, to redraw only every few rows. The extra rows of `windowOf` cover the gap. */
 function coarse(scrollTop: number, rowHeight: number): number {
   return Math.floor(scrollTop / (COARSE_ROWS * rowHeight)) * COARSE_ROWS * rowHeight;
 }
@@ -201,7 +201,7 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   const selected = view.position.value === at;
   const { subject } = view.snapshot.value;
   const [head, tail] = nameParts(step.actionName ?? step.action ?? "initial state");
-  // Comparing states costs more than all else here, and each step draws all rows in sight.
+  // Memoized, because comparing states is the main cost here and every selection redraws all visible rows.
   const { announcement, summary } = useMemo(() => {
     const before = steps[at - 1] ?? null;
     return {
@@ -221,7 +221,7 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
       id={`step-${at}`}
       class={classes.join(" ")}
       role="option"
-      // The list box has the focus; the rows are reached by its keys.
+      // The list box keeps the focus, and its key handlers select the rows.
       tabIndex={-1}
       aria-selected={selected}
       aria-setsize={view.shown.value.length}
@@ -255,13 +255,13 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   );
 }
 
-/** The name before its last word, which is cut where there is no room, and that word, by which names differ. */
+/** Splits an action's name before its last word. Only the head may be truncated: names often differ in the tail. */
 function nameParts(name: string): readonly [head: string, tail: string] {
   const at = name.search(/(?<=[a-z0-9])[A-Z][a-z0-9]*$/);
   return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at)];
 }
 
-/** What follows the name of the action, which is never cut: `(n1->n2)`. */
+/** Returns the text after the action's name, such as `(n1->n2)`. This text is never truncated. */
 function argumentsText({ action, actionName }: TraceStep): string {
   return action !== null && actionName !== null && action.startsWith(actionName)
     ? action.slice(actionName.length)

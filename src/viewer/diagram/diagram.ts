@@ -1,6 +1,6 @@
 /**
- * The space-time diagram of a trace: which lanes there are, on which of them each step happens, which messages there
- * were, and which steps are shown. Where lines and texts go is in lines.ts and texts.ts.
+ * Builds the data of a trace's space-time diagram: the lanes, the lane of each step, the messages, and the steps to
+ * show. lines.ts and texts.ts lay out the lines and the labels.
  */
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
@@ -11,28 +11,28 @@ import { chainOf, mostRelevant } from "./chain.ts";
 import { type Lane, nodesOf, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
-/** What a step looks like on a lane. */
+/** The kind of mark that a step gets on its lane. */
 export type Look = "initial" | "local" | "delivery" | "fault" | "crash" | "restart" | "partition" | "heal";
 
 export interface StepMark {
   readonly look: Look;
-  /** The lane of who or what acts; null for the initial state, and where there are no lanes. */
+  /** The lane that acts in this step. Null for the initial state, and if the diagram has no lanes. */
   readonly lane: string | null;
-  /** All lanes that it concerns: of nodes that act, send or receive, are named, or have something changed. */
+  /** The nodes that the step involves: senders, receivers, arguments, and nodes whose state changed. */
   readonly concerns: ReadonlySet<string>;
 }
 
 export interface Diagram {
   readonly lanes: readonly Lane[];
-  /** One for each step of the trace. */
+  /** One mark for each step of the trace. */
   readonly marks: readonly StepMark[];
   readonly copies: readonly MessageCopy[];
-  /** What is written at each copy. */
+  /** One label for each element of `copies`. */
   readonly labels: readonly MessageLabel[];
-  /** The copies that another overtook, which was sent later on the same way. */
+  /** The ids of the copies that arrived after a message sent later on the same link. */
   readonly overtaken: ReadonlySet<number>;
   readonly roles: Roles | null;
-  /** The steps that the failure goes back to, and of them those to show first; empty where they are not known. */
+  /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
   readonly chain: ReadonlyMap<number, number>;
   readonly mostRelevant: ReadonlySet<number>;
 }
@@ -95,7 +95,7 @@ function markOf(
   for (const name of [...named, ...ends, ...changed]) concerns.add(name);
   if (isTransport(before, step, subject)) return { look: faultLook(step), lane: null, concerns };
   const look = step.fault ? faultLook(step) : step.received.length > 0 ? "delivery" : "local";
-  // A step that names a node but changes a variable of none is one of whoever keeps that variable: a lock's service, say.
+  // A step that names a node but changes only a shared variable, such as a lock, goes on that variable's lane.
   const lane =
     [step.received[0]?.to ?? null, step.sent.find(({ from }) => from !== null)?.from ?? null].find(isNode) ??
     (changed.length > 0 || look === "crash" || look === "restart" ? (named[0] ?? changed[0]) : undefined) ??
@@ -111,13 +111,13 @@ function faultLook({ faultKind }: TraceStep): Look {
 function namesIn(value: Itf): string[] {
   if (typeof value === "string") return [value];
   if (typeof value !== "object" || value === null) return [];
-  // Of a message, who sends and receives it, not whom it mentions.
+  // For a message, take only its sender and receiver, not the nodes that other fields mention.
   const fields = recordFields(value);
   if (fields !== null) return [fields.to ?? null, fields.from ?? null].flatMap(namesIn);
   return Object.values(value).flatMap((part) => namesIn(part as Itf));
 }
 
-/** Whose part of a variable a step changed; what is on its way to them is not theirs. */
+/** Returns the owners whose part of a variable changed in a step. Network variables do not count. */
 function changedOwners(before: TraceStep, after: TraceStep, networks: readonly string[]): string[] {
   return Object.entries(after.state).flatMap(([name, value]) => {
     const old = before.state[name];
@@ -141,7 +141,7 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
   }
   const found = new Set<number>();
   for (const sent of ways.values()) {
-    // From the last one sent: whoever arrives after one that was sent later was overtaken.
+    // Scan backwards from the last send. A message was overtaken if a later send arrived before it.
     let earliest = Number.POSITIVE_INFINITY;
     for (let at = sent.length - 1; at >= 0; ) {
       const together = sent.filter(({ sentAt }) => sentAt === sent[at].sentAt);
@@ -153,16 +153,14 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
   return found;
 }
 
-// --- what is shown of it -----------------------------------------------------------------------------
-
 export interface Filter {
-  /** Lanes that are hidden, with the steps that concern no other. */
+  /** The lanes to hide. A step is hidden too if it involves only hidden lanes. */
   readonly hiddenLanes: ReadonlySet<string>;
-  /** Only the steps that the failure goes back to; where these are not known, those that wrote what it read. */
+  /** Shows only the main steps of the causal chain or, if that is unknown, the steps marked `relevant`. */
   readonly causeOnly: boolean;
 }
 
-/** The positions in the trace that are shown, in order. The first and the last always are. */
+/** Returns the positions of the steps to show, in order. The first and the last step are always shown. */
 export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter: Filter): number[] {
   const { hiddenLanes, causeOnly } = filter;
   return Array.from(steps.keys()).filter((at) => {
@@ -175,7 +173,7 @@ export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter
   });
 }
 
-/** The row of a position: between two rows where it is hidden. */
+/** Returns the row of a trace position. A hidden position gets the half-integer between its neighbouring rows. */
 export function rowOf(shown: readonly number[], position: number): number {
   let [low, high] = [0, shown.length];
   while (low < high) {
@@ -186,7 +184,7 @@ export function rowOf(shown: readonly number[], position: number): number {
   return shown[low] === position ? low : low - 0.5;
 }
 
-/** The stretches of a lane during which its node is down: from a crash to its restart, in rows. */
+/** Returns the row intervals in which a node is down, each from a crash to the following restart. */
 export function downRows(
   diagram: Diagram,
   shown: readonly number[],

@@ -1,4 +1,4 @@
-/** How the run goes on after its last step, in a row of its own: back to an earlier one, along a line beside the rows, or not at all. */
+/** The extra row at the end of a lasso. It draws a line back to the loop's start, or says that the state stutters. */
 import { afterLast, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
 import type { View } from "../view.ts";
 import { rowOf } from "./diagram.ts";
@@ -7,11 +7,11 @@ import { WAY_STYLES } from "./shapes.tsx";
 interface EndingProps {
   readonly view: View;
   readonly rowHeight: number;
-  /** The middle of what is written in a row. */
+  /** The vertical centre of a row's text, in pixels from the top of the row. */
   readonly middle: number;
 }
 
-/** Where the line goes up, and where it comes to the number of a step. */
+/** The x coordinates of the line's vertical part, and of its tip next to the step number. */
 const UP = 9;
 const TIP = 21;
 const CORNER = 7;

@@ -1,6 +1,6 @@
 /**
- * Which lanes a trace has, and what becomes of them: a node has one, so has a variable of no node that matters, and
- * there is one for whatever else acts. What a reader calls the role of a node is found by its values alone.
+ * Chooses the lanes of a trace and computes their contents. Each node gets a lane, as does each relevant shared
+ * variable; one more lane takes all other steps. The role of a node is guessed from the values of its fields.
  */
 import { changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
 import { format, mapEntries, recordFields } from "../../report/itf.ts";
@@ -10,14 +10,14 @@ import type { Failure, Subject } from "../source.ts";
 
 export interface Lane {
   readonly name: string;
-  /** A node; a variable that belongs to none; or what acts without either, such as the network. */
+  /** `variable` is a variable without an owner. `outside` is for all other actors, such as the network. */
   readonly kind: "node" | "variable" | "outside";
 }
 
-/** Variables that have a lane, at most: more would take the room of the nodes. */
+/** The maximum number of variable lanes. More would leave too little room for the nodes. */
 const VARIABLES_MAX = 4;
 
-/** The nodes: who owns mailboxes or channels, sends or receives; else who owns anything. */
+/** Returns the nodes: the owners of networks (or else of per-node variables), and all senders and receivers. */
 export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): string[] {
   const { idSets, variables } = declared;
   const ownersOf = (roles: readonly string[]): string[] =>
@@ -30,8 +30,9 @@ export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): 
 }
 
 /**
- * Variables of no node that changed and mattered to the failure: first those that it read itself, then by how late they
- * mattered. Without a failure that is known to go back to anything, all cells that changed.
+ * Returns the ownerless variables that get a lane: those that changed and mattered to the failure. If there are too
+ * many, prefers those that the failure read, then the latest causes. If the causes are unknown, takes cells that
+ * changed.
  */
 export function sharedVariables(
   steps: readonly TraceStep[],
@@ -59,7 +60,7 @@ function isPartOf(what: string, variable: string): boolean {
   return what === variable || what.startsWith(`${variable}.`) || what.startsWith(`${variable}[`);
 }
 
-/** What a step made of a variable, as briefly as can be; null if it left it as it was. At first all of its value. */
+/** Summarizes how a step changed a variable; null if it did not. Returns the whole value for the initial state. */
 export function valueChange(name: string, before: TraceStep | null, after: TraceStep): string | null {
   const [was, is] = [before?.state[name], after.state[name]];
   if (is === undefined || was === is) return null;
@@ -84,18 +85,16 @@ export function valueChange(name: string, before: TraceStep | null, after: Trace
     .join(", ");
 }
 
-/** A value of this length is told whole. */
+/** A value of up to this many characters is shown whole. */
 const BRIEF = 14;
 
-// --- roles -------------------------------------------------------------------------------------------
-
-/** What nodes are at each time, by a field that says so. */
+/** The role of each node over time, such as follower or leader. */
 export interface Roles {
-  /** `server.role` */
+  /** The field that holds the role, such as `server.role`. */
   readonly what: string;
-  /** All values, in the order in which they come up. */
+  /** All roles, in order of first appearance. */
   readonly values: readonly string[];
-  /** Of each node its values, each with the position of the step since which it has been so. */
+  /** For each node: its successive roles, each with the trace position at which it began. */
   readonly of: ReadonlyMap<string, readonly RoleSince[]>;
 }
 
@@ -104,13 +103,13 @@ export interface RoleSince {
   readonly value: string;
 }
 
-/** More different values than this are no roles. */
+/** A field with more distinct values than this is not considered a role. */
 const ROLES_MAX = 6;
 const USUAL_NAMES = ["role", "state", "status", "phase", "mode"];
 
 /**
- * The field of the nodes that takes a few different texts, none of which names a node or another id: of several the one
- * that is called as roles usually are, else the one with the fewest values. Null where no node changes such a field.
+ * Guesses the per-node field that holds the role: it has a few distinct string values, and none of them is an id.
+ * Prefers a field with a usual name, then the field with the fewest values. Returns null if no such field ever changes.
  */
 export function rolesOf(
   steps: readonly TraceStep[],

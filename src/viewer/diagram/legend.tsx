@@ -1,4 +1,4 @@
-/** What the lines, bands and marks mean, of those that the trace has. */
+/** The legend of the diagram. It lists only the lines, bands and marks that occur in the trace. */
 
 import type { View } from "../view.ts";
 import type { Way } from "./lines.ts";

@@ -1,43 +1,43 @@
 /**
- * The lines of messages. A message waits on a track beside the lane of its sender, and goes to its receiver within the
- * row of the step that receives it. A row has the mark of one step, that of the receiver, so that no line runs through
- * a mark; no two messages that wait at the same time share a track, so that no two lines lie on each other. Copies of
- * one message that a step sends to several share a line, from which each branches off where it is received.
+ * Lays out the lines of messages. A line runs down a track beside the sender's lane, then crosses to the receiver in
+ * the row of the receiving step. That row has only the receiver's mark, so no line crosses a mark. Messages in flight
+ * at the same time get different tracks, so lines do not overlap. A broadcast has one line with a branch for each
+ * receiver.
  */
 import type { MessageCopy } from "../../report/messages.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 
-/** How a message went; each is drawn in another line and another end. */
+/** What happened to a message. Each fate has its own line style and line end. */
 export type Way = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded";
 
 export interface Branch {
   readonly copy: MessageCopy;
   readonly way: Way;
-  /** Lane and row of its end. */
+  /** The lane and the row in which the branch ends. */
   readonly to: number;
   readonly row: number;
-  /** Which one it is of those that would lie on each other in the row: 0, 1, ... */
+  /** An index, from 0, that separates branches which would otherwise overlap in the row. */
   readonly place: number;
 }
 
 export interface Line {
-  /** The lane beside which it runs, and on which side. */
+  /** The sender's lane, and the side of that lane on which the line runs. */
   readonly from: number;
   readonly side: Side;
-  /** 0 is next to the lane. */
+  /** Track 0 is closest to the lane. */
   readonly track: number;
-  /** Rows; it starts between two where the step that sent it is hidden. */
+  /** The first and the last row. `start` lies between two rows if the sending step is hidden. */
   readonly start: number;
   readonly end: number;
   readonly label: MessageLabel;
   readonly branches: readonly Branch[];
-  /** Receivers of copies that are on their way when the trace ends. */
+  /** The receivers of the copies that are still in flight at the end of the trace. */
   readonly waiting: readonly string[];
 }
 
-/** Left or right. */
+/** -1 is left, 1 is right. */
 export type Side = -1 | 1;
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -54,15 +54,15 @@ export function linesOf(
   const lines = new Map<string, Draft>();
   for (const copy of diagram.copies) {
     const to = laneOf.get(copy.to);
-    // What has no sender comes from where the step is that sent it.
+    // A message without a sender starts on the lane of the step that sent it.
     const from = laneOf.get(copy.from ?? diagram.marks[copy.sentAt - first]?.lane ?? copy.to);
     if (to === undefined || from === undefined) continue;
     const start = rowOf(shown, copy.sentAt - first);
     const ended = copy.receivedAt ?? copy.lostAt;
     const row = ended === null ? start : rowOf(shown, ended - first);
-    // Of what ends in a step that is hidden nothing can be told.
+    // Skip a message that ends in a hidden step.
     if (!Number.isInteger(row)) continue;
-    // An equal one was there already, which is drawn itself.
+    // The network merged this copy into an equal message, which has its own line.
     if (copy.mergedInto !== null) continue;
     const label = diagram.labels[copy.id];
     const side = to < from ? -1 : 1;
@@ -90,12 +90,12 @@ export function linesOf(
 
 function wayOf({ id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy, diagram: Diagram): Way {
   if (receivedAt === null) return discarded ? "discarded" : "lost";
-  // The network made it, or let its receiver have the same one again.
+  // A duplicate is either a redelivery of the same message or a copy that the network made.
   if (duplicateOf !== null) return diagram.copies[duplicateOf].sentAt === sentAt ? "again" : "copy";
   return diagram.overtaken.has(id) ? "overtaken" : "received";
 }
 
-/** Each line the track next to its lane that is free for as long as it lasts. */
+/** Assigns each line the innermost track that is free for the line's whole length. */
 function giveTracks(lines: readonly Draft[]): void {
   const busyUntil = new Map<string, number[]>();
   for (const line of lines) {
@@ -108,7 +108,7 @@ function giveTracks(lines: readonly Draft[]): void {
   }
 }
 
-/** Several that end in one row lie beside each other where they run along the same lanes; the received one in the middle. */
+/** Assigns different places to branches that overlap in a row. The received message gets the middle place, 0. */
 function givePlaces(lines: readonly Draft[]): void {
   const byRow = new Map<number, { from: number; to: number; place: number }[]>();
   const all = lines.flatMap(({ from, branches }) => branches.map((branch) => ({ from, branch })));
@@ -123,7 +123,7 @@ function givePlaces(lines: readonly Draft[]): void {
   }
 }
 
-/** How many tracks each side of a lane needs. */
+/** Returns the number of tracks in use on one side of a lane. */
 export function trackCount(lines: readonly Line[], lane: number, side: Side): number {
   return lines.reduce(
     (most, line) => (line.from === lane && line.side === side ? Math.max(most, line.track + 1) : most),

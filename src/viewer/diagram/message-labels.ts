@@ -1,4 +1,4 @@
-/** What is written at a message: its type, and by what it differs from the others of its type in the trace. */
+/** Labels each message with its type and with the fields that distinguish it from other messages of that type. */
 import {
   format,
   formatMessage,
@@ -11,18 +11,18 @@ import type { MessageCopy } from "../../report/messages.ts";
 import type { Itf } from "../../walk/trace.ts";
 
 export interface MessageLabel {
-  /** What may be cut where there is little room. */
+  /** The message type. It is truncated first if room is short. */
   readonly type: string;
-  /** `term 2, granted`; may be empty. */
+  /** The distinguishing fields, such as `term 2, granted`; may be empty. */
   readonly detail: string;
 }
 
-/** Fields that are told of a message. */
+/** The maximum number of fields in a label. */
 const FIELDS_MAX = 2;
 const TYPE_MAX = 28;
 const VALUE_MAX = 12;
 
-/** One for each copy. */
+/** Returns one label for each copy. */
 export function messageLabels(copies: readonly MessageCopy[], networks: readonly string[]): MessageLabel[] {
   const byType = new Map<string, ItfFields[]>();
   const typed = copies.map(({ network, message }) => {
@@ -46,7 +46,7 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
   });
 }
 
-/** The fields that tell most messages apart, each adding to those before it; of equally good ones the shortest to tell. */
+/** Greedily picks the fields that distinguish the most messages. The field with the shortest text wins a tie. */
 function tellingFields(messages: readonly ItfFields[]): string[] {
   const different = [...new Map(messages.map((fields) => [format(withoutEnds(fields)), fields])).values()];
   const names = [...new Set(different.flatMap(Object.keys))].filter((name) => !ENDS.has(name));
@@ -73,7 +73,7 @@ function withoutEnds(fields: ItfFields): ItfFields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !ENDS.has(name)));
 }
 
-/** `term 2`, `granted`, `not granted`, `no entries`; empty for what cannot be said briefly. */
+/** Formats a field as `term 2`, `granted`, `not granted` or `no entries`. Returns "" if there is no short form. */
 function fieldText(name: string, value: Itf | undefined): string {
   if (value === undefined) return "";
   if (value === true) return name;

@@ -1,4 +1,4 @@
-/** What is drawn beside the rows: lanes with what nodes are at each time, lines of messages, marks, values and texts. */
+/** Renders the SVG beside the rows: lanes, role bands, message lines, marks, values and labels. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import type { View } from "../view.ts";
@@ -14,7 +14,7 @@ interface PictureProps {
   readonly view: View;
   readonly places: Places;
   readonly rows: RowWindow;
-  /** Where the lanes begin. */
+  /** The x offset of the lanes, in pixels. */
   readonly left: number;
 }
 
@@ -82,7 +82,7 @@ export function Picture({ view, places, rows, left }: PictureProps) {
 const widths = new Map<string, number>();
 let context: CanvasRenderingContext2D | null = null;
 
-/** How wide a text is at its boldest; each is measured once. */
+/** Returns the width of a text in the boldest label font. The result is cached. */
 function measured(text: string): number {
   const known = widths.get(text);
   if (known !== undefined) return known;
@@ -144,7 +144,7 @@ interface RoleBandsProps {
   readonly node: string;
 }
 
-/** What a node is, as a band along its lane: each role has a pattern and a colour; the first is the bare lane. */
+/** Draws a node's roles as bands along its lane, each with a pattern and a colour. The first role has no band. */
 function RoleBands({ roles, shown, places, x, bottom, node }: RoleBandsProps) {
   const own = roles.of.get(node) ?? [];
   return (
@@ -170,7 +170,7 @@ interface MessageLineProps {
 /** Room for the mark of the receiver, with its ring, and the head of the line. */
 const HEAD_ROOM = 17;
 const CORNER = 7;
-/** Where a line leaves the mark of its sender, which is below where others come in. */
+/** A line leaves this far below the centre of the sender's mark, to stay clear of incoming lines. */
 const SHOULDER = 7;
 
 function MessageLine({ line, branch, places, selected }: MessageLineProps) {
@@ -182,7 +182,7 @@ function MessageLine({ line, branch, places, selected }: MessageLineProps) {
   const isCopy = way === "copy" || (copy.duplicateOf !== null && copy.receivedAt === null);
   const isSent = Number.isInteger(start);
   const y = yOf(start) + (isSent ? SHOULDER : -places.rowHeight / 4);
-  // Beside the one in the middle: below it, above it, and so on.
+  // Place 0 is the middle of the row; further places alternate below and above it.
   const end = yOf(row) + (place % 2 === 0 ? -1 : 1) * Math.ceil(place / 2) * 6;
   const target = xOf(to);
   const inwards = to === from ? (-side as -1 | 1) : side;
@@ -203,7 +203,7 @@ function MessageLine({ line, branch, places, selected }: MessageLineProps) {
   );
 }
 
-/** Copies that wait at the end of the trace: a short line that ends in a ring. */
+/** Draws a message that is still in flight at the end of the trace, as a short line that ends in a ring. */
 function Stub({ line: { from, side, start }, places }: { readonly line: Line; readonly places: Places }) {
   const [x, y] = [places.xOf(from), places.yOf(start)];
   return (
@@ -222,7 +222,7 @@ interface MarksProps {
   readonly values: readonly Value[];
 }
 
-/** A step on its lane, and the values that it gave to variables. */
+/** Draws a step's mark on its lane, and the values that the step wrote to variable lanes. */
 function Marks({ view, at, row, places, values }: MarksProps) {
   const step = view.steps.value[at];
   const { look, lane } = view.diagram.value.marks[at];

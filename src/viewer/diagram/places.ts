@@ -1,9 +1,9 @@
-/** From lanes, tracks and rows to pixels. */
+/** Converts lanes, tracks and rows to pixel coordinates. */
 import { type Line, type Side, trackCount } from "./lines.ts";
 
 export interface Places {
   readonly xOf: (lane: number) => number;
-  /** The middle of a row, where its mark is. */
+  /** Returns the y coordinate of a row's mark. */
   readonly yOf: (row: number) => number;
   readonly trackOf: (lane: number, side: Side, track: number) => number;
   /** Distance between lanes. */
@@ -12,11 +12,11 @@ export interface Places {
   readonly rowHeight: number;
 }
 
-/** Height of a row, and its middle in it; in a narrow diagram the text is above the lanes, not beside them. */
+/** The height of a row and the y offset of its mark. Narrow rows are taller: their text is above the lanes. */
 export const ROW = { height: 44, middle: 22 };
 export const NARROW_ROW = { height: 62, middle: 41 };
 
-/** From a lane to its first track: past the ring of a selected mark. */
+/** The distance from a lane to its first track. It clears the ring around a selected mark. */
 const FIRST_TRACK = 17;
 const TRACK = 7;
 
@@ -30,7 +30,7 @@ export function placesOf(
   const rooms = new Map<string, number>();
   for (let lane = 0; lane < laneCount; lane++)
     for (const side of [-1, 1] as const) {
-      // Two lanes share the gap between them.
+      // Neighbouring lanes each get half of the gap between them.
       const room = (gap / 2 - FIRST_TRACK - 2) / Math.max(1, trackCount(lines, lane, side) - 1);
       rooms.set(`${lane} ${side}`, Math.min(TRACK, room));
     }

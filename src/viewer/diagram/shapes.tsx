@@ -6,7 +6,7 @@ import type { Way } from "./lines.ts";
 interface WayStyle {
   readonly dash?: string;
   readonly double?: boolean;
-  /** Drawn at the end of the line, which comes from the left. */
+  /** The shape at the end of the line, drawn for a line that comes from the left. */
   readonly end: ComponentChildren;
 }
 
@@ -31,7 +31,7 @@ interface LaneMarkProps {
   readonly relevant: boolean;
 }
 
-/** A step at its lane. Faults have shapes of their own, so that they are seen without colour. */
+/** Draws the mark of a step. Faults have their own shapes, so that they can be recognized without colour. */
 export function LaneMark({ look, x, y, selected, relevant }: LaneMarkProps) {
   const isFault = look !== "local" && look !== "delivery";
   return (
@@ -59,7 +59,7 @@ export function LaneMark({ look, x, y, selected, relevant }: LaneMarkProps) {
   );
 }
 
-/** A line over all lanes: jagged for a partition, dotted for its end. */
+/** Draws a line across all lanes: jagged when a partition begins, dotted when it heals. */
 export function Across({
   look,
   y,

@@ -1,6 +1,7 @@
 /**
- * What is written among the lanes, and where: a text has a place above or below the line of its row, which it shares
- * with no other text and no mark. What finds no place is cut or left out; the row and its details say it as well.
+ * Places the labels between the lanes. Each label goes above or below the line of its row, and overlaps no mark or
+ * other label. A label that does not fit is truncated or omitted; the row and the details panel have the same
+ * information.
  */
 import { type Diagram, rowOf, type StepMark } from "./diagram.ts";
 import type { Lane } from "./lanes.ts";
@@ -16,9 +17,9 @@ export interface PlacedText {
   readonly level: Level;
   readonly kind: "message" | "role" | "waiting";
   readonly text: string;
-  /** What became of the message; may be empty. */
+  /** The fate of the message, such as `lost`; may be empty. */
   readonly note: string;
-  /** Positions of the steps to which it belongs. */
+  /** The positions of the steps that the label belongs to. */
   readonly steps: readonly number[];
 }
 
@@ -31,19 +32,19 @@ export interface Value {
   readonly text: string;
 }
 
-/** How wide a text is when it is drawn. */
+/** Returns the rendered width of a text, in pixels. */
 export type Measure = (text: string) => number;
 
-/** How wide a character of a value is, and the room to either side of a lane that a mark needs, and the lane itself. */
+/** In pixels: the width of one character of a value, and the clearance on each side of a mark and of a bare lane. */
 const CHARACTER = 7;
 const MARK_ROOM = 15;
 const LANE_ROOM = 6;
-/** From a lane to what is written at a message that waits there, past its ring. */
+/** The distance from a lane to the label of an undelivered message. It clears the message's ring. */
 const WAITING_ROOM = 20;
 const BETWEEN = 8;
-/** How far from its place a text may be moved by others. */
+/** How far other labels may push a label from its lane, in pixels. */
 const MOVED_MAX = { message: 140, role: 24, waiting: 12 } as const;
-/** The least of a name that is worth showing. */
+/** A name that would be truncated to this many characters or fewer is omitted. */
 const NAME_MIN = 4;
 
 export interface Picture {
@@ -56,18 +57,17 @@ export interface Picture {
   readonly measure: Measure;
 }
 
-/** How wide the box around a value is. */
 export function valueWidth(text: string, gap: number): number {
   return Math.min(gap - 6, Math.max(22, text.length * CHARACTER + 12));
 }
 
-/** A value as it fits its box. */
+/** Truncates a value to fit its box. */
 export function valueText(text: string, gap: number): string {
   const length = Math.floor((valueWidth(text, gap) - 10) / CHARACTER);
   return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }
 
-/** The texts of the rows from `first` to before `end`. */
+/** Places the labels of the rows from `first` up to, but excluding, `end`. */
 export function textsOf(
   picture: Picture,
   { first, end }: { readonly first: number; readonly end: number },
@@ -128,7 +128,7 @@ export function textsOf(
   return [...rows.values()].flatMap(({ placed }) => placed);
 }
 
-/** From which side of a lane a line comes to it. */
+/** Returns the side from which a line reaches a lane. */
 function sideOf({ from, side }: Line, lane: number): Side {
   return from === lane ? side : (-side as Side);
 }
@@ -153,7 +153,7 @@ class Row {
       this.#taken.push({ level, from: x - room, to: x + room });
   }
 
-  /** Writes a text beside a lane, at the first of some places that has room for all of it, else for some. */
+  /** Places a label at the first `wanted` spot where it fits whole, or else truncated at the first usable spot. */
   put(told: Told, label: MessageLabel, lane: number, wanted: readonly (readonly [Level, Side])[]): void {
     const widthOf = (text: string): number => this.#measure(told.note === "" ? text : `${text} ${told.note}`);
     const spots = wanted
@@ -172,7 +172,7 @@ class Row {
     this.placed.push({ row: this.row, x, width, anchor: side > 0 ? "start" : "end", level, text, ...told });
   }
 
-  /** Where there is room beside a lane, and how much until the next thing. */
+  /** Returns the first free x coordinate beside a lane, and the free width from there to the next obstacle. */
   #roomAt(level: Level, lane: number, side: Side): { readonly x: number; readonly room: number } {
     const here = this.#taken.filter((one) => one.level === level);
     let x = lane;
@@ -189,7 +189,7 @@ class Row {
   }
 }
 
-/** A label in so many characters: the type is cut first, as what tells a message apart is worth more. */
+/** Shortens a label to `length` characters, cutting the type before the detail. Null if too little would remain. */
 function textOf({ type, detail }: MessageLabel, length: number): string | null {
   const whole = [type, detail].filter((part) => part !== "").join(" ");
   if (whole.length <= length) return whole;

@@ -1,4 +1,4 @@
-/** Which rows of a long list are drawn. All rows have one height, so this is arithmetic. */
+/** Computes which rows of a long list are drawn. All rows have the same height. */
 
 export interface RowWindow {
   readonly first: number;
@@ -6,18 +6,18 @@ export interface RowWindow {
   readonly end: number;
 }
 
-// Rows beyond the edges, so that scrolling by a few shows no gap before they are drawn.
+// Rows drawn beyond each edge, so that a short scroll shows no gap before the next redraw.
 const EXTRA = 6;
 
 export function windowOf(scrollTop: number, height: number, rowHeight: number, count: number): RowWindow {
-  // A list that became shorter is scrolled back by the browser, which tells so later.
+  // When the list shrinks, the browser scrolls back but reports the new position only later.
   const top = Math.min(scrollTop, Math.max(0, count * rowHeight - height));
   const first = Math.max(0, Math.floor(top / rowHeight) - EXTRA);
   const end = Math.min(count, Math.ceil((top + height) / rowHeight) + EXTRA);
   return { first, end };
 }
 
-/** Where to scroll so that a row can be seen with some around it; where it is now if it can. */
+/** Returns a scroll position that shows a row with some margin. Keeps `scrollTop` if the row is already visible. */
 export function scrollFor(
   row: number,
   scrollTop: number,
@@ -33,7 +33,7 @@ export function scrollFor(
   return scrollTop;
 }
 
-/** Whether any of an interval of rows is drawn. */
+/** Whether the rows from `start` to `end` overlap the drawn rows. */
 export function isDrawn(start: number, end: number, { first, end: last }: RowWindow): boolean {
   return Math.max(start, end) >= first - 1 && Math.min(start, end) <= last;
 }

@@ -1,4 +1,4 @@
-/** The page: head, controls, diagram, details, help, and what a screen reader is told. */
+/** The root of the page: header, toolbar, diagram, details, help, and announcements for screen readers. */
 import { effect } from "@preact/signals";
 import { type ComponentType, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
@@ -11,9 +11,9 @@ import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";
 import { KEYS, listenToKeys } from "./keys.ts";
 
-/** Shows a source in an element. Called once a page; a live one has a panel before the details of the step. */
+/** Renders the viewer into `root`; call it once per page. A live page passes a `Panel` to show above the details. */
 export function start(source: TraceSource, root: HTMLElement, Panel?: Panel): void {
-  // The address of a live path is its own business (`LiveCommands.link`); it is looked at where it ends.
+  // A live source manages the URL itself (`LiveCommands.link`), and opens at the last step.
   const isLive = source.commands !== null;
   const view = createView(
     source,
@@ -53,7 +53,7 @@ function App({ view, Panel }: { readonly view: View; readonly Panel: Panel | und
   );
 }
 
-/** The diagram's share of the width, the details having one part: more lanes need more. */
+/** Returns the diagram's width as a multiple of the details' width. It grows with the number of lanes. */
 function share(view: View): number {
   return Math.min(2.2, 1.35 + 0.15 * view.lanes.value.length);
 }

@@ -1,6 +1,6 @@
 /**
- * Two states as one tree in which what differs is marked: each node is a value before and after a step, and its
- * children are made when asked for. Lists are aligned, so that an item taken off the front does not mark the rest.
+ * Compares two states as a tree. Each node holds a value before and after a step, and its children are computed on
+ * demand. Lists are aligned, so that removing the first item does not mark all other items as changed.
  */
 import {
   commonItems,
@@ -19,12 +19,12 @@ import type { Itf, ItfState } from "../../walk/trace.ts";
 export type Mark = "same" | "changed" | "added" | "removed";
 
 export interface Difference {
-  /** The last part of the path, as a reader calls it: `log`, `[2]`, `n1`. */
+  /** The last segment of the path, as it is displayed: `log`, `[2]`, `n1`. */
   readonly label: string;
-  /** `server[n1].log[2]` */
+  /** The full path, such as `server[n1].log[2]`. */
   readonly path: string;
   readonly mark: Mark;
-  /** Undefined where there is none. */
+  /** `before` is undefined for an added value, and `after` for a removed value. */
   readonly before: Itf | undefined;
   readonly after: Itf | undefined;
 }
@@ -46,14 +46,14 @@ export function difference(
   return { label, path, mark, before, after };
 }
 
-/** One for each variable. Without a state before (the initial state) everything is as it is. */
+/** Returns one node for each variable. If `before` is null (the initial state), all nodes are marked `same`. */
 export function differencesOf(before: ItfState | null, after: ItfState): Difference[] {
   return Object.entries(after).map(([name, value]) =>
     difference(name, name, before === null ? value : before[name], value),
   );
 }
 
-/** The parts of a value that has any, else none. A value that became one of another kind has none to compare. */
+/** Returns the children of a node. A leaf has none, and neither has a value whose kind changed. */
 export function childrenOf({ path, before, after, mark }: Difference): Difference[] {
   const value = after ?? before;
   if (value === undefined || typeof value !== "object" || value === null) return [];
@@ -88,14 +88,14 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
   }
 }
 
-/** Whether a value has parts to show. */
+/** Whether a value is a non-empty collection or record. */
 export function hasParts(value: Itf | undefined): boolean {
   if (value === undefined || kindOf(value) === "leaf") return false;
   const parts = mapEntries(value) ?? setMembers(value) ?? tupleItems(value) ?? listItems(value);
   return (parts ?? Object.keys(value as object)).length > 0;
 }
 
-/** How many leaves of a difference changed. */
+/** Counts the changed leaves under a node. */
 export function changeCount(one: Difference): number {
   if (one.mark === "same") return 0;
   if (one.mark !== "changed") return 1;
@@ -103,7 +103,7 @@ export function changeCount(one: Difference): number {
   return children.length === 0 ? 1 : children.reduce((sum, child) => sum + changeCount(child), 0);
 }
 
-/** Whether a path or a value contains a text, letters of either case. */
+/** Whether the node's path or one of its values contains `text`, ignoring case. */
 export function matches({ path, before, after }: Difference, text: string): boolean {
   const wanted = text.toLowerCase();
   const texts = [
@@ -164,7 +164,7 @@ function members(path: string, before: readonly Itf[], after: readonly Itf[]): D
   ];
 }
 
-/** Items in order; what was removed and added at one place is a change. Positions are those after the step. */
+/** Compares two lists. A removal and an insertion at one place count as a change. Indexes refer to `after`. */
 function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): Difference[] {
   const made: Difference[] = [];
   const add = (at: number, old: Itf | undefined, now: Itf | undefined): void => {

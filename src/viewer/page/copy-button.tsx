@@ -1,10 +1,10 @@
-/** A button that copies a text, and says whether it did. */
+/** A button that copies a text to the clipboard and shows whether that worked. */
 import { useState } from "preact/hooks";
 import type { View } from "../view.ts";
 
 interface CopyProps {
   readonly label: string;
-  /** Null where there is nothing to copy, which `without` then says. */
+  /** Returns the text to copy. If the result is null, the button shows the message `without`. */
   readonly text: () => string | Promise<string | null>;
   readonly without?: string;
   readonly view: View;
@@ -27,7 +27,7 @@ export function CopyButton({ label, text, without = "", view }: CopyProps) {
   );
 }
 
-/** Some browsers give pages from files no clipboard; there the old way works. */
+/** Copies a text. Falls back to `execCommand`, because some browsers deny the clipboard API to file: pages. */
 async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

@@ -1,4 +1,4 @@
-/** The panels beside the diagram: what the step did, why the property failed, what else was possible. */
+/** The panels beside the diagram: the selected step, the reason for the failure, and the other enabled steps. */
 import type { ComponentChildren } from "preact";
 import { format, MESSAGE_WORDS } from "../../report/itf.ts";
 import { fairRows, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
@@ -13,7 +13,7 @@ import { StepLink, withLinks } from "./story.tsx";
 
 interface DetailsProps {
   readonly view: View;
-  /** What a live page has before all else. */
+  /** The panel that a live page shows above the other panels. */
   readonly first: ComponentChildren;
 }
 
@@ -70,7 +70,7 @@ function StepPanel({ view }: { readonly view: View }) {
   );
 }
 
-/** What the step changed that later steps, or the failure, depended on. */
+/** Lists the changes of a step that later steps or the failure depended on. */
 function Mattered({ view, step }: { readonly view: View; readonly step: number }) {
   const causes = (view.trace.value.failure?.causes ?? []).filter((cause) => cause.step === step);
   const by = [...new Set(causes.map((cause) => cause.by))].sort((a, b) => (a ?? -1) - (b ?? -1));
@@ -152,7 +152,7 @@ function WhyPanel({ view }: { readonly view: View }) {
   );
 }
 
-/** Who must go on where it can, and why the run is fair to each. */
+/** Lists each fair action, and how the loop satisfies its fairness condition. */
 function FairTable({ view, ending }: { readonly view: View; readonly ending: Ending }) {
   const rows = fairRows(ending);
   if (rows.length === 0) return <p class="faint">{capital(NOTHING_MUST_HAPPEN)} after the last step.</p>;
@@ -190,7 +190,7 @@ interface ReadRow {
   readonly writtenAt: number;
 }
 
-/** One row for each place; the two sides of a step property share it. */
+/** Returns one row for each path that was read. A step property's reads before and after the step share a row. */
 function readRows(reads: readonly ReadValue[], isStep: boolean): ReadRow[] {
   return [...new Set(reads.map(({ what }) => what))].map((what) => {
     const [before, after] = (["before", "after"] as const).map((side) =>
@@ -198,7 +198,7 @@ function readRows(reads: readonly ReadValue[], isStep: boolean): ReadRow[] {
     );
     const writtenAt = (after ?? before)?.writtenAt ?? 0;
     const [was, is] = [before?.value, (after ?? before)?.value];
-    // What only one side was asked for is a value, not a change.
+    // A value that was read on only one side of the step is shown as unchanged.
     return { what, before: isStep && was !== undefined ? was : is, after: is, writtenAt };
   });
 }
@@ -247,17 +247,17 @@ function writtenBy(view: View, step: number): string {
   return action === null ? "initial value" : `step ${step}, ${unbroken(action)}`;
 }
 
-/** With a place to break a line after the owner of a field. */
+/** Inserts a zero-width space after `].`, so that a line can break between the owner and the field. */
 function breakable(path: string): string {
   return path.replaceAll("].", "].\u200b");
 }
 
-/** With a word joiner, so that no line ends within an arrow. */
+/** Inserts a word joiner, so that no line breaks inside `->`. */
 function unbroken(action: string): string {
   return action.replaceAll("->", "-\u2060>");
 }
 
-/** What could have happened instead of this step, and after the last one what can happen next. */
+/** Lists the steps that were enabled instead of this step and, at either end of the trace, the steps enabled next. */
 function EnabledPanel({ view }: { readonly view: View }) {
   const step = view.step.value;
   const before = view.before.value;

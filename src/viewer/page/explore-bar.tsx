@@ -1,4 +1,4 @@
-/** What `dscheck explore` tells above the page: the search for violations, the present state, what has changed. */
+/** The bar above the `dscheck explore` page: the background search, facts about the last state, and notices. */
 import type { SearchStatus } from "../../explore/api.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import type { ExploreSnapshot, LiveSource } from "../live.ts";
@@ -97,7 +97,7 @@ function Search({ source, search }: { readonly source: LiveSource; readonly sear
   }
 }
 
-/** What holds in the state at the end of the path. */
+/** Shows badges for the last state of the path: reached properties, violated constraints, and bounds that were hit. */
 function Here({ now: { reached, outside, isCut } }: { readonly now: ExploreSnapshot }) {
   return (
     <span class="explore-here">

@@ -1,4 +1,4 @@
-/** The head of the page: what was run and what came of it, which trace is shown, and the controls. */
+/** The page header, with the run, its verdict and the choice of trace, and the toolbar. */
 import { useEffect, useRef } from "preact/hooks";
 import type { Verdict } from "../../search/result.ts";
 import { addressOf } from "../link.ts";
@@ -98,7 +98,7 @@ async function linkWithTrace(view: View): Promise<string | null> {
   return location.href.replace(/#.*$/s, "") + addressOf({ trace: 0, step: view.position.value }, carried);
 }
 
-/** Another run's report, by a file that is chosen here or dropped anywhere on the page. */
+/** Opens the JSON report of another run, from a file dialog or from a file dropped anywhere on the page. */
 function OpenReport({ reports }: { readonly reports: ReportCommands }) {
   const input = useRef<HTMLInputElement>(null);
   const open = (files: FileList | null | undefined): void => {
@@ -187,7 +187,7 @@ function ThemeSwitch({ view }: { readonly view: View }) {
   );
 }
 
-/** Going through the steps, and hiding some of them. */
+/** The controls that move through the steps and filter them. */
 export function Toolbar({ view }: { readonly view: View }) {
   const shown = view.shown.value;
   const steps = view.steps.value;

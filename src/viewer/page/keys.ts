@@ -1,8 +1,8 @@
-/** The keys: which there are, what they do, and when they are left to what has the focus. */
+/** The keyboard shortcuts of the page. */
 import type { View } from "../view.ts";
 
 interface Key {
-  /** As `KeyboardEvent.key` names them. */
+  /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
   readonly shown: string;
   readonly meaning: string;
@@ -10,7 +10,7 @@ interface Key {
   readonly act: (view: View, key: string) => void;
 }
 
-/** Rows that PageUp and PageDown go by. */
+/** The number of rows that PageUp and PageDown move. */
 const PAGE = 10;
 
 export const KEYS: readonly Key[] = [
@@ -89,7 +89,6 @@ export const KEYS: readonly Key[] = [
   },
 ];
 
-/** Listens to all keys of the page. */
 export function listenToKeys(view: View): void {
   const byKey = new Map(KEYS.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
@@ -102,7 +101,7 @@ export function listenToKeys(view: View): void {
   });
 }
 
-/** Text is typed into fields, and what scrolls or slides does so by the arrows. */
+/** Whether the focused element needs the key. Fields take all keys; sliders and scroll areas take arrows and such. */
 function belongsToFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target instanceof HTMLInputElement && target.type === "checkbox") return false;

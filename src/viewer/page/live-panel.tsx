@@ -1,4 +1,4 @@
-/** What a live source can do from here: the steps to pick, going back, and jumping to a violation. */
+/** The panel of a live page, in which the user picks the next step, goes back, or jumps to a violation. */
 import { useState } from "preact/hooks";
 import type { Choice, LiveCommands, LiveSnapshot } from "../source.ts";
 import type { View } from "../view.ts";

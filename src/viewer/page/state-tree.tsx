@@ -1,4 +1,4 @@
-/** The state after a step, as a tree in which what the step changed is marked and open, and the rest is folded. */
+/** Shows the state after a step as a tree. Changed values are marked and expanded; the rest is collapsed. */
 import { useState } from "preact/hooks";
 import { format } from "../../report/itf.ts";
 import type { Itf } from "../../walk/trace.ts";
@@ -70,7 +70,7 @@ interface BranchProps {
   readonly depth: number;
 }
 
-// Values that differ are opened down to this depth; below, one line for each side is clearer.
+// Changed values are expanded automatically down to this depth. Deeper values read better on one line.
 const DEPTH_MAX = 8;
 
 function Branch({ one, text, changedOnly, depth }: BranchProps) {
@@ -83,7 +83,7 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
     return <Leaf one={one} text={text} />;
   const rest = children.filter((child) => !changedOnly || child.mark !== "same");
   const found = inside ? rest.filter((child) => matches(child, text)) : rest;
-  // Many equal owners and items say nothing one by one: they are told in one line each.
+  // A collapsed branch shows its whole value on one line, which keeps unchanged owners and items short.
   return (
     <details
       class={`branch ${one.mark}`}
@@ -114,7 +114,7 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
   );
 }
 
-/** Whether a child is found only because the path of its parent contains the text. */
+/** Whether a child matches the search text only because its parent's path does. */
 function named(child: Difference, text: string, parent: Difference): boolean {
   const wanted = text.toLowerCase();
   const own = [
@@ -140,7 +140,7 @@ interface ChangeProps {
   readonly text?: string;
 }
 
-/** A value, or both of it: struck out and inserted, so that it reads without colour and aloud. */
+/** Shows a value, or its old and new version. Uses <del> and <ins>, which work without colour and in screen readers. */
 export function Change({ before, after, same, text = "" }: ChangeProps) {
   if (same) return <Value value={after} text={text} />;
   return (
@@ -181,7 +181,7 @@ function Value({ value, text }: { readonly value: Itf | undefined; readonly text
   );
 }
 
-/** A text with what is searched for marked in it. */
+/** Renders `of` with each occurrence of the search text highlighted. */
 function Marked({ of, text }: { readonly of: string; readonly text: string }) {
   if (text === "") return <>{of}</>;
   const parts: (string | { readonly hit: string })[] = [];

@@ -1,4 +1,4 @@
-/** What went wrong, first thing on the page: what failed, what that means, and how it came to be. */
+/** The summary at the top of the page: the failed property, its meaning, and the steps that led to the failure. */
 import type { ComponentChildren } from "preact";
 import { addressOf, carriedIn } from "../link.ts";
 import type { View } from "../view.ts";
@@ -24,7 +24,7 @@ export function Story({ view }: { readonly view: View }) {
   );
 }
 
-/** A sentence in which each step that it names can be clicked. */
+/** Turns each "step N" in a sentence into a link to that step. */
 export function withLinks(view: View, sentence: string): ComponentChildren[] {
   return sentence.split(/\b(step \d+)\b/i).map((part, at) =>
     at % 2 === 0 ? (
