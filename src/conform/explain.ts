@@ -8,12 +8,20 @@ import { isId } from "../spec/values/ids.ts";
 import { actionText } from "../walk/step-text.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 import type { Place } from "../walk/trace.ts";
+import {
+  byPlausibility,
+  type Link,
+  linksOf,
+  type Path,
+  type Replayed,
+  type Run,
+  replayed,
+} from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { isSame } from "./equality.ts";
 import { type Attempt, nearestAttempt } from "./nearest.ts";
 import { valueAtPath } from "./pattern.ts";
 import type { BrokenProperty, Condition, Mismatch, SpecValue, StepAt } from "./result.ts";
-import { byPlausibility, type Link, linksOf, type Path, type Replayed, type Run, replayed } from "./runs.ts";
 import type { Log } from "./search.ts";
 import { alone, type Call, type Steps } from "./steps.ts";
 

@@ -3,10 +3,10 @@ import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import type { Parts } from "../walk/stepper.ts";
+import type { Run } from "./behaviours.ts";
 import type { Claim, Line, ShownPart } from "./claims.ts";
 import { type Difference, differences, fits, patternToItf } from "./pattern.ts";
 import { CAUSES, type Mismatch } from "./result.ts";
-import type { Run } from "./runs.ts";
 import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "./steps.ts";
 
 /** A difference in a slot of the state. `slot` is null for a difference in a message or an argument. */

@@ -13,10 +13,10 @@ import type { Instance } from "../engine/evaluation/instances.ts";
 import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../walk/stepper.ts";
+import { byPlausibility, type Run, RunSet } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { Independence, UNSEEN_MACHINE } from "./independence.ts";
 import type { Properties } from "./properties.ts";
-import { byPlausibility, type Run, RunSet } from "./runs.ts";
 import type { Move, Steps } from "./steps.ts";
 
 /** The next line of a machine. */

@@ -19,7 +19,7 @@ import type { Parts, Successor } from "../walk/stepper.ts";
 import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../walk/trace.ts";
 import { messagesOf, traceStep } from "../walk/trace-step.ts";
 import type { FailureNow, Offer, Path, StateAnswer } from "./api.ts";
-import { MemoizingStepper } from "./remembering-stepper.ts";
+import { MemoizingStepper } from "./memoizing-stepper.ts";
 
 /** The number of states whose successors are cached. Each takes about 10 KB in a model with five servers. */
 const STATES_MAX = 2000;

@@ -5,7 +5,7 @@ import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import type { Subject } from "./source.ts";
-import type { View } from "./view.ts";
+import type { View } from "./ui-state.ts";
 
 /** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(

@@ -1,7 +1,8 @@
 /** Converts the last steps of a behaviour that explains a log into a trace for the viewer. */
+
+import { type Path, type Replayed, replayed } from "../../conform/behaviours.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { StepAt } from "../../conform/result.ts";
-import { type Path, type Replayed, replayed } from "../../conform/runs.ts";
 import { actionText, argumentsOf, faultOf, NO_MESSAGES } from "../../walk/step-text.ts";
 import type { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";

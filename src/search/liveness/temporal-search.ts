@@ -21,7 +21,7 @@ import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { endingOf, type LassoTrace } from "../../walk/fair-run.ts";
+import { endingOf, type LassoTrace } from "../../walk/lasso-check.ts";
 import { boundText } from "../../walk/step-text.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";

@@ -1,6 +1,6 @@
 /** The extra row at the end of a lasso. It draws a line back to the loop's start, or says that the state stutters. */
 import { afterLast, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
 import { WAY_STYLES } from "./shapes.tsx";
 

@@ -1,6 +1,6 @@
 /** The legend of the diagram. It lists only the lines, bands and marks that occur in the trace. */
 
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import type { Way } from "./lines.ts";
 import { Icon, RoleBand, WAY_STYLES } from "./shapes.tsx";
 

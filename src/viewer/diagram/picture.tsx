@@ -1,7 +1,7 @@
 /** Renders the SVG beside the rows: lanes, role bands, message lines, marks, values and labels. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
 import type { Branch, Line } from "./lines.ts";

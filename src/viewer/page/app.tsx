@@ -2,10 +2,10 @@
 import { effect } from "@preact/signals";
 import { type ComponentType, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { DiagramView } from "../diagram/diagram-view.tsx";
+import { DiagramView } from "../diagram/diagram-panel.tsx";
 import { targetOf } from "../link.ts";
 import type { TraceSource } from "../source.ts";
-import { createView, followAddress, type View } from "../view.ts";
+import { createView, followAddress, type View } from "../ui-state.ts";
 import { announcementOf, endingText } from "../words.ts";
 import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";

@@ -1,6 +1,6 @@
 /** A button that copies a text to the clipboard and shows whether that worked. */
 import { useState } from "preact/hooks";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 
 interface CopyProps {
   readonly label: string;

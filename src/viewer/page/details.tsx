@@ -6,7 +6,7 @@ import { capital } from "../../report/layout.ts";
 import { notation } from "../../report/notation.ts";
 import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../../walk/trace.ts";
 import { Icon } from "../diagram/shapes.tsx";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { messageText } from "../words.ts";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { Verdict } from "../../search/result.ts";
 import { addressOf } from "../link.ts";
 import type { ReportCommands } from "../source.ts";
-import type { Theme, View } from "../view.ts";
+import type { Theme, View } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 import { Story } from "./story.tsx";
 

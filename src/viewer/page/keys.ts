@@ -1,5 +1,5 @@
 /** The keyboard shortcuts of the page. */
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 
 interface Key {
   /** Values of `KeyboardEvent.key`. */

@@ -1,7 +1,7 @@
 /** The panel of a live page, in which the user picks the next step, goes back, or jumps to a violation. */
 import { useState } from "preact/hooks";
 import type { Choice, LiveCommands, LiveSnapshot } from "../source.ts";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 
 export function LivePanel({ view }: { readonly view: View }) {

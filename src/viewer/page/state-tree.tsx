@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { format } from "../../report/itf.ts";
 import type { Itf } from "../../walk/trace.ts";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
 
 export function StatePanel({ view }: { readonly view: View }) {

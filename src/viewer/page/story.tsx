@@ -1,7 +1,7 @@
 /** The summary at the top of the page: the failed property, its meaning, and the steps that led to the failure. */
 import type { ComponentChildren } from "preact";
 import { addressOf, carriedIn } from "../link.ts";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 
 export function Story({ view }: { readonly view: View }) {
   const { title, failure } = view.trace.value;

@@ -1,7 +1,7 @@
 /** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { TraceStep } from "../../walk/trace.ts";
-import type { View } from "../view.ts";
+import type { View } from "../ui-state.ts";
 import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
 import type { Diagram } from "./diagram.ts";
 import { EndingRow } from "./ending.tsx";
