@@ -58,8 +58,8 @@ export function byPlausibility(one: Run, other: Run): number {
 }
 
 /** Merges behaviours with the same future: equal states and positions, and both or neither violate a property. */
-export class RunSet {
-  readonly runs: Run[] = [];
+export class BehaviourSet {
+  readonly all: Run[] = [];
   readonly #codec: Codec;
   readonly #slots: readonly number[];
   /** Indexes of behaviours by hash. Filled only from the second behaviour on, because most log lines leave just one. */
@@ -71,19 +71,19 @@ export class RunSet {
   }
 
   /** Returns whether the behaviour is new. Of two equivalent behaviours, keeps the one with fewer unseen steps. */
-  add(run: Run): boolean {
-    const { runs } = this;
-    if (runs.length > 0) {
-      if (this.#buckets.size === 0) this.#bucketOf(runs[0]).push(0);
-      const bucket = this.#bucketOf(run);
-      const twin = bucket.find((at) => this.#areOne(runs[at], run));
+  add(behaviour: Run): boolean {
+    const { all } = this;
+    if (all.length > 0) {
+      if (this.#buckets.size === 0) this.#bucketOf(all[0]).push(0);
+      const bucket = this.#bucketOf(behaviour);
+      const twin = bucket.find((at) => this.#areOne(all[at], behaviour));
       if (twin !== undefined) {
-        if (run.unseenCount < runs[twin].unseenCount) runs[twin] = run;
+        if (behaviour.unseenCount < all[twin].unseenCount) all[twin] = behaviour;
         return false;
       }
-      bucket.push(runs.length);
+      bucket.push(all.length);
     }
-    runs.push(run);
+    all.push(behaviour);
     return true;
   }
 

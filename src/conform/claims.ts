@@ -250,9 +250,9 @@ function unknownId(name: unknown, ids: readonly Id[], where: string): MapError {
   );
 }
 
-function called(run: unknown, event: unknown, name: string): unknown {
+function called(fn: unknown, event: unknown, name: string): unknown {
   try {
-    return (run as (event: unknown) => unknown)(event);
+    return (fn as (event: unknown) => unknown)(event);
   } catch (cause) {
     throw new MapError(`the map's ${name} threw: ${messageOf(cause)}`, { cause });
   }

@@ -29,11 +29,11 @@ import { alone, type Call, type Steps } from "./steps.ts";
 export interface Source {
   readonly place: (location: SourceLocation | null) => Place | null;
   /** Calls the function and returns the conditions that the spec evaluated meanwhile, in order. */
-  readonly conditionsOf: (run: () => void) => Condition[];
+  readonly conditionsOf: (body: () => void) => Condition[];
 }
 
 /** The verdict does not depend on these limits; they keep the explanation quick and short. */
-const RUNS_MAX = 2000;
+const BEHAVIOURS_MAX = 2000;
 const MEMBERS_MAX = 30;
 const CONDITIONS_MAX = 3;
 
@@ -54,12 +54,14 @@ export class Explainer {
   mismatches(stuck: readonly Run[], log: Log): { readonly mismatch: Mismatch; readonly run: Run }[] {
     const sorted = stuck.toSorted(byPlausibility);
     const { positions } = sorted[0];
-    const runs = sorted.filter((run) => String(run.positions) === String(positions)).slice(0, RUNS_MAX);
+    const behaviours = sorted
+      .filter((behaviour) => String(behaviour.positions) === String(positions))
+      .slice(0, BEHAVIOURS_MAX);
     return log
       .heads(positions)
-      .map(({ line }) => ({ line, attempt: nearestAttempt(this.#steps, runs, line) }))
+      .map(({ line }) => ({ line, attempt: nearestAttempt(this.#steps, behaviours, line) }))
       .sort((one, other) => waits(one.attempt) - waits(other.attempt))
-      .map(({ line, attempt }) => ({ mismatch: this.#mismatch(line, attempt), run: attempt.run }));
+      .map(({ line, attempt }) => ({ mismatch: this.#mismatch(line, attempt), run: attempt.behaviour }));
   }
 
   violation(broken: NonNullable<Run["broken"]>): BrokenProperty {
@@ -84,9 +86,11 @@ export class Explainer {
   }
 
   #mismatch(line: Line, attempt: Attempt): Mismatch {
-    const { run, claim, cause, call, step, assertion } = attempt;
+    const { behaviour, claim, cause, call, step, assertion } = attempt;
     const path =
-      step === undefined ? run : { ...run, last: { previous: run.last, step, line, isUnseen: false } };
+      step === undefined
+        ? behaviour
+        : { ...behaviour, last: { previous: behaviour.last, step, line, isUnseen: false } };
     const slots = attempt.differences.map(({ slot, path }) =>
       slot === null
         ? null
@@ -99,10 +103,10 @@ export class Explainer {
       spec,
       written: writers[at] ? this.#stepAt(writers[at].link) : null,
     }));
-    const { conditions, reads } = this.#observed(call, run.parts);
+    const { conditions, reads } = this.#observed(call, behaviour.parts);
     const guard = cause === "guard" && conditions.at(-1)?.refuses ? conditions.at(-1) : undefined;
     const declared = claim.action?.location ?? (slots[0] ? this.#stepper.kindAt(slots[0].slot).place : null);
-    const links = linksOf(run);
+    const links = linksOf(behaviour);
     return {
       file: line.file,
       line: line.line,
@@ -114,7 +118,7 @@ export class Explainer {
         guard?.location ?? this.#source.place(assertion === undefined ? declared : callSite(assertion)),
       differences,
       conditions: guard === undefined ? conditions.slice(-CONDITIONS_MAX) : [guard],
-      reads: this.#values(run, [...reads, ...slotsBehind(attempt)]),
+      reads: this.#values(behaviour, [...reads, ...slotsBehind(attempt)]),
       assumed: links
         .slice(links.findLastIndex(({ isUnseen }) => !isUnseen) + 1)
         .map((link) => textOf(link.step)),
@@ -132,7 +136,7 @@ export class Explainer {
     return { conditions, reads: recorder.reads };
   }
 
-  #enabled({ run: { parts }, claim }: Attempt): string[] {
+  #enabled({ behaviour: { parts }, claim }: Attempt): string[] {
     const steps = this.#steps;
     const actor = ({ action, bound }: Call["instance"]): unknown =>
       action.receive === null ? Object.values(bound).find(isId) : bound.to;
@@ -140,7 +144,7 @@ export class Explainer {
       ...claim.instances.map(actor),
       ...claim.before.map(({ kind, slot }) => kind.ownerIds(slot)[0]),
     ]);
-    const isEnabled = (call: Call): boolean => steps.run(call, parts).moves.length > 0;
+    const isEnabled = (call: Call): boolean => steps.evaluate(call, parts).moves.length > 0;
     const texts = this.#stepper.instances
       .toSorted((one, other) => Number(ids.has(actor(other))) - Number(ids.has(actor(one))))
       // An action that is not in the log may throw in this state. Such an error is irrelevant to the log.

@@ -13,7 +13,7 @@ import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "
 export type PartDifference = Difference & { readonly slot: number | null };
 
 export interface Attempt {
-  readonly run: Run;
+  readonly behaviour: Run;
   readonly claim: Claim;
   readonly cause: Mismatch["cause"];
   readonly differences: readonly PartDifference[];
@@ -26,9 +26,9 @@ export interface Attempt {
 }
 
 /** Returns the attempt that passes the most tests, then has the fewest differences. The first attempt wins a tie. */
-export function nearestAttempt(steps: Steps, runs: readonly Run[], line: Line): Attempt {
-  return runs
-    .flatMap((run) => line.claims.flatMap((claim) => attempts(steps, run, claim)))
+export function nearestAttempt(steps: Steps, behaviours: readonly Run[], line: Line): Attempt {
+  return behaviours
+    .flatMap((behaviour) => line.claims.flatMap((claim) => attempts(steps, behaviour, claim)))
     .reduce((best, one) => {
       const lead = CAUSES.indexOf(one.cause) - CAUSES.indexOf(best.cause) || distance(best) - distance(one);
       return lead > 0 ? one : best;
@@ -41,23 +41,23 @@ function distance({ cause, differences, readCount = 0 }: Attempt): number {
   return cause === "message" && differences.length === 0 ? Number.MAX_SAFE_INTEGER : differences.length;
 }
 
-function attempts(steps: Steps, run: Run, claim: Claim): Attempt[] {
-  const base = { run, claim, differences: [] };
-  const before = stateDifferences(claim.before, run.parts);
+function attempts(steps: Steps, behaviour: Run, claim: Claim): Attempt[] {
+  const base = { behaviour, claim, differences: [] };
+  const before = stateDifferences(claim.before, behaviour.parts);
   if (before.length > 0 || claim.action === null) return [{ ...base, cause: "state", differences: before }];
-  const calls = steps.calls(claim.instances, run.parts, claim.argument);
+  const calls = steps.calls(claim.instances, behaviour.parts, claim.argument);
   if (calls.length === 0 && claim.action.receive === null)
-    return [{ ...base, cause: "argument", differences: outOfRange(steps, run.parts, claim) }];
+    return [{ ...base, cause: "argument", differences: outOfRange(steps, behaviour.parts, claim) }];
   if (calls.length === 0) {
     const others = steps
-      .calls(claim.instances, run.parts)
+      .calls(claim.instances, behaviour.parts)
       .map(({ argument }) => outside(claim.argument, argument, "message"));
     return [[], ...others].map((differences) => ({ ...base, cause: "message", differences }));
   }
   return calls.flatMap((call): Attempt[] => {
     let readCount = 0;
     const counter = { reads: () => readCount++, receives: () => {}, operates: () => {} };
-    const { moves, refused, assertion } = steps.watched(counter, () => steps.run(call, run.parts));
+    const { moves, refused, assertion } = steps.watched(counter, () => steps.evaluate(call, behaviour.parts));
     if (assertion !== null) return [{ ...base, call, cause: "assertion", assertion }];
     if (moves.length === 0)
       return [

@@ -13,7 +13,7 @@ import type { Instance } from "../engine/evaluation/instances.ts";
 import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../walk/stepper.ts";
-import { byPlausibility, type Run, RunSet } from "./behaviours.ts";
+import { BehaviourSet, byPlausibility, type Run } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { Independence, UNSEEN_MACHINE } from "./independence.ts";
 import type { Properties } from "./properties.ts";
@@ -125,7 +125,7 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     if (pass.hasEnded) return { ending, isProof: false };
     if (independence.hasLearned()) continue;
     // Another order of the same lines may avoid the violation, so it is only suspected.
-    const frontier = ending.frontier.map((run) => ({ ...run, broken: null }));
+    const frontier = ending.frontier.map((behaviour) => ({ ...behaviour, broken: null }));
     return { ending: { ...ending, frontier, suspected: ending.frontier[0].broken }, isProof: true };
   }
 }
@@ -147,7 +147,7 @@ class Pass {
   #stateCount = 0;
   #isCut = false;
   /** Whether an error has ended a behaviour that had no violation. In that case no violation is certain. */
-  #hasLostCleanRun = false;
+  #hasLostClean = false;
   #widest: Ending["widest"];
 
   constructor(problem: Problem, effort: Effort, independence: Independence | null) {
@@ -205,7 +205,7 @@ class Pass {
     for (;;) {
       const best = this.#frontier[0];
       if (best.broken !== null && this.#independence === null) {
-        if (!this.isExact || this.missesBudget || this.#hasLostCleanRun) return [];
+        if (!this.isExact || this.missesBudget || this.#hasLostClean) return [];
         onBroken(this.#ending([], null));
       }
       // All behaviours have taken the same number of lines, so they reach the end together.
@@ -228,8 +228,8 @@ class Pass {
   #advance(): { readonly tried: readonly Run[]; readonly next: Run[] } {
     const { codec, unseen, unseenMax } = this.#problem;
     const { enough, hopeless } = this.#effort;
-    const next = new RunSet(codec, this.#slots);
-    const seen = new RunSet(codec, this.#slots);
+    const next = new BehaviourSet(codec, this.#slots);
+    const seen = new BehaviourSet(codec, this.#slots);
     let layer = this.#frontier;
     for (let depth = 0; layer.length > 0; depth++) {
       this.#takeLines(layer, next);
@@ -238,51 +238,51 @@ class Pass {
         this.#isCut = true;
         break;
       }
-      const countMax = next.runs.length > 0 ? enough : hopeless;
-      if (seen.runs.length >= countMax) {
+      const countMax = next.all.length > 0 ? enough : hopeless;
+      if (seen.all.length >= countMax) {
         this.isExact = false;
         break;
       }
-      if (depth === 0) for (const run of layer) seen.add(run);
+      if (depth === 0) for (const behaviour of layer) seen.add(behaviour);
       layer = this.#takeUnseen(layer, seen, countMax + layer.length);
     }
-    return { tried: seen.runs.length > 0 ? seen.runs : this.#frontier, next: next.runs };
+    return { tried: seen.all.length > 0 ? seen.all : this.#frontier, next: next.all };
   }
 
-  #takeLines(layer: readonly Run[], next: RunSet): void {
+  #takeLines(layer: readonly Run[], next: BehaviourSet): void {
     const { log } = this.#problem;
     if (this.#effort.orders !== "one") {
-      for (const run of layer) this.#takeAny(run, log.heads(run.positions), next);
+      for (const behaviour of layer) this.#takeAny(behaviour, log.heads(behaviour.positions), next);
       return;
     }
     const heads = log.heads(layer[0].positions);
     if (heads.length > 1) this.isExact = false;
     for (const head of heads) {
-      for (const run of layer) this.#takeAny(run, [head], next);
-      if (next.runs.length > 0) return;
+      for (const behaviour of layer) this.#takeAny(behaviour, [head], next);
+      if (next.all.length > 0) return;
     }
   }
 
   /** Extends a behaviour by each of the lines in `heads`, and adds the results to `next`. */
-  #takeAny(run: Run, heads: readonly Head[], next: RunSet): void {
+  #takeAny(behaviour: Run, heads: readonly Head[], next: BehaviourSet): void {
     const { steps, onLine } = this.#problem;
     let taken: (Head & { readonly moves: readonly Move[] })[] = [];
     for (const { machine, line } of heads) {
       onLine(line);
       const moves = this.#as(machine, () =>
         line.claims.flatMap((claim) =>
-          steps.claimed(claim, run.parts, (call) => this.#guarded(run, line, call)),
+          steps.claimed(claim, behaviour.parts, (call) => this.#guarded(behaviour, line, call)),
         ),
       );
       taken.push({ machine, line, moves });
-      if (moves.length > 0 && this.#independence?.goesFirst(line, run.parts)) {
+      if (moves.length > 0 && this.#independence?.goesFirst(line, behaviour.parts)) {
         taken = taken.slice(-1);
         break;
       }
     }
     for (const { machine, line, moves } of taken) {
-      const positions = run.positions.with(machine, run.positions[machine] + 1);
-      for (const move of moves) this.#add(next, this.#extended(run, move, line, positions), line);
+      const positions = behaviour.positions.with(machine, behaviour.positions[machine] + 1);
+      for (const move of moves) this.#add(next, this.#extended(behaviour, move, line, positions), line);
     }
   }
 
@@ -294,7 +294,7 @@ class Pass {
       if (!(error instanceof EvaluationError)) throw error;
       if (unseenCount > 0) error.message += ", in a run with unseen steps, which no budget limits";
       this.thrown ??= { error, line };
-      this.#hasLostCleanRun ||= broken === null;
+      this.#hasLostClean ||= broken === null;
       return undefined;
     }
   }
@@ -305,43 +305,43 @@ class Pass {
   }
 
   /** Extends each behaviour of a layer by one unseen step, and returns the results that are new. */
-  #takeUnseen(layer: readonly Run[], seen: RunSet, countMax: number): Run[] {
+  #takeUnseen(layer: readonly Run[], seen: BehaviourSet, countMax: number): Run[] {
     const { log, steps, unseen, onLine } = this.#problem;
-    const from = seen.runs.length;
-    for (const run of layer) {
-      if (seen.runs.length >= countMax) {
+    const from = seen.all.length;
+    for (const behaviour of layer) {
+      if (seen.all.length >= countMax) {
         this.isExact = false;
         break;
       }
-      const { line } = log.heads(run.positions)[0];
+      const { line } = log.heads(behaviour.positions)[0];
       onLine(line);
       for (const move of this.#as(UNSEEN_MACHINE, () =>
-        steps.moves(unseen, run.parts, (call) => this.#guarded(run, line, call)),
+        steps.moves(unseen, behaviour.parts, (call) => this.#guarded(behaviour, line, call)),
       ))
-        this.#add(seen, this.#extended(run, move, line, run.positions), line);
+        this.#add(seen, this.#extended(behaviour, move, line, behaviour.positions), line);
     }
-    return seen.runs.slice(from);
+    return seen.all.slice(from);
   }
 
   /** Extends a behaviour by a move, which is unseen if `positions` is unchanged. Returns null if a property throws. */
-  #extended(run: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
-    if (step === null) return { ...run, positions };
-    const { start } = run;
-    const isUnseen = positions === run.positions;
-    const last = { previous: run.last, step, line, isUnseen };
+  #extended(behaviour: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
+    if (step === null) return { ...behaviour, positions };
+    const { start } = behaviour;
+    const isUnseen = positions === behaviour.positions;
+    const last = { previous: behaviour.last, step, line, isUnseen };
     const failure =
-      run.broken === null
-        ? this.#guarded(run, line, () => this.#problem.properties.failure(run.parts, step, parts))
+      behaviour.broken === null
+        ? this.#guarded(behaviour, line, () => this.#problem.properties.failure(behaviour.parts, step, parts))
         : null;
     if (failure === undefined) return null;
-    const broken = failure === null ? run.broken : { ...failure, start, last };
-    return { start, last, parts, positions, unseenCount: run.unseenCount + Number(isUnseen), broken };
+    const broken = failure === null ? behaviour.broken : { ...failure, start, last };
+    return { start, last, parts, positions, unseenCount: behaviour.unseenCount + Number(isUnseen), broken };
   }
 
-  #add(set: RunSet, run: Run | null, line: Line): void {
-    if (run === null || !set.add(run)) return;
+  #add(set: BehaviourSet, behaviour: Run | null, line: Line): void {
+    if (behaviour === null || !set.add(behaviour)) return;
     const { statesMax } = this.#problem;
-    const states = set.runs.length;
+    const states = set.all.length;
     if (states > this.#widest.states) this.#widest = { states, line };
     const allMax = statesMax ?? STATES_MAX + STATES_PER_LINE * this.#lineCount;
     if (++this.#stateCount > allMax || states > (statesMax ?? STATES_MAX)) throw new Stop("states");

@@ -89,10 +89,10 @@ export class Steps {
   }
 
   /** Calls a function, and reports all slot accesses during the call to `watcher`. */
-  watched<T>(watcher: Watcher | null, run: () => T): T {
+  watched<T>(watcher: Watcher | null, body: () => T): T {
     this.#watcher = watcher;
     try {
-      return run();
+      return body();
     } finally {
       this.#watcher = null;
     }
@@ -133,7 +133,7 @@ export class Steps {
   ): CallResult["moves"] {
     return instances
       .flatMap((instance) => guard(() => this.calls([instance], parts, pattern)) ?? [])
-      .flatMap((call) => guard(() => this.run(call, parts).moves) ?? []);
+      .flatMap((call) => guard(() => this.evaluate(call, parts).moves) ?? []);
   }
 
   /** Returns the calls whose message or computed arguments match `pattern`. Takes at most `membersMax` per range. */
@@ -174,7 +174,7 @@ export class Steps {
   }
 
   /** Evaluates a call. A failed assertion disables the step; any other error is a spec error and is thrown. */
-  run(call: Call, from: Parts): CallResult {
+  evaluate(call: Call, from: Parts): CallResult {
     const { instance, argument } = call;
     const { outcomes, error } = runAction(alone(call), argument, this.reader(from));
     if (error instanceof AssertionFailure) return { moves: [], refused: null, assertion: error };

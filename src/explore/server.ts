@@ -23,7 +23,7 @@ export interface LiveModel {
   readonly dispose: () => void;
 }
 
-export interface Workshop {
+export interface Backend {
   /** The HTML of the page. It must not change while the server runs. */
   readonly page: string;
   /** Loads the current version of the spec. Throws an Error with a one-line message for the user. */
@@ -41,12 +41,12 @@ const BODY_BYTES_MAX = 1 << 20;
 
 /** Starts the server for a loaded model. Rejects with the system's error if it cannot listen. */
 export async function serve(
-  workshop: Workshop,
+  backend: Backend,
   first: LiveModel,
   { host, port }: { readonly host: string; readonly port: number },
 ): Promise<Listening> {
   const secret = randomBytes(16).toString("hex");
-  const explorer = new ExploreServer(workshop, first, secret, host);
+  const explorer = new ExploreServer(backend, first, secret, host);
   const server = createServer((request, response) => void explorer.answer(request, response));
   await listen(server, host, port);
   const { port: taken } = server.address() as AddressInfo;
@@ -82,15 +82,15 @@ class RequestError extends Error {
 }
 
 class ExploreServer {
-  readonly #workshop: Workshop;
+  readonly #backend: Backend;
   readonly #secret: Buffer;
   readonly #host: string;
   #model: LiveModel;
   #loading = 1;
   #reloading: Promise<ReloadAnswer> | null = null;
 
-  constructor(workshop: Workshop, model: LiveModel, secret: string, host: string) {
-    this.#workshop = workshop;
+  constructor(backend: Backend, model: LiveModel, secret: string, host: string) {
+    this.#backend = backend;
     this.#model = model;
     this.#secret = Buffer.from(secret);
     this.#host = host;
@@ -105,7 +105,7 @@ class ExploreServer {
         send(response, 308, JSON_TYPE, "{}", request.method === "HEAD");
       } else if (rest.pathname === "") {
         allow(request, "GET");
-        send(response, 200, "text/html; charset=utf-8", this.#workshop.page, request.method === "HEAD");
+        send(response, 200, "text/html; charset=utf-8", this.#backend.page, request.method === "HEAD");
       } else {
         const body = JSON.stringify(await this.#ask(request, rest.pathname, rest.searchParams));
         send(response, 200, JSON_TYPE, body, request.method === "HEAD");
@@ -201,7 +201,7 @@ class ExploreServer {
   async #reload(path: Path): Promise<ReloadAnswer> {
     if (this.#reloading !== null) throw new RequestError(409, "the spec is being loaded already");
     this.#reloading = (async () => {
-      const model = await this.#workshop.load();
+      const model = await this.#backend.load();
       const old = this.#model;
       const carried = old.session.carriedOver(path, model.session);
       this.#model = model;

@@ -177,13 +177,14 @@ export class Session {
         for (const [choice, { parts }] of this.#choicesAt(from).entries()) {
           const key = this.#stepper.keyOf(parts);
           if (seen.has(key)) continue;
-          const told = { path: null, states: seen.size, depth, isCut };
-          if (isStopped()) return { ...told, ended: "stopped" };
-          if (seen.size >= statesMax) return { ...told, ended: "limit" };
+          const progress = { path: null, states: seen.size, depth, isCut };
+          if (isStopped()) return { ...progress, ended: "stopped" };
+          if (seen.size >= statesMax) return { ...progress, ended: "limit" };
           seen.add(key);
           farthest = depth;
           const after = [...before, choice];
-          if (this.#asked(parts, test)) return { ...told, states: seen.size, path: after, ended: "found" };
+          if (this.#asked(parts, test))
+            return { ...progress, states: seen.size, path: after, ended: "found" };
           if (this.#stepper.isInside(parts)) next.push({ path: after, parts });
           else isCut = true;
         }
@@ -314,14 +315,14 @@ export class Session {
 
   #step(at: number, made: Successor | null, parts: Parts): TraceStep {
     if (made === null) return traceStep(this.#stepper, at, null, parts);
-    let told = this.#steps.get(made);
-    if (told === undefined) {
-      told = traceStep(this.#stepper, at, made, parts);
+    let step = this.#steps.get(made);
+    if (step === undefined) {
+      step = traceStep(this.#stepper, at, made, parts);
       const { action } = made.instance;
-      told = { ...told, location: this.#options.placeOf(action.location) };
-      this.#steps.set(made, told);
+      step = { ...step, location: this.#options.placeOf(action.location) };
+      this.#steps.set(made, step);
     }
-    return { ...told, step: at };
+    return { ...step, step: at };
   }
 
   #title(failure: FailureNow | null, { states, made }: Followed): string {
@@ -382,8 +383,8 @@ function expectState(parts: Parts | undefined): Parts {
 
 function detailOf(choice: StepChoice | null): string {
   if (choice === null) return "";
-  const { arguments: told, place } = choice;
-  const { message, ...others } = told ?? {};
+  const { arguments: pattern, place } = choice;
+  const { message, ...others } = pattern ?? {};
   return [
     ...(message === undefined ? [] : [formatMessage(message, null, "")]),
     ...Object.entries(others).map(([name, value]) => `${name}: ${format(value)}`),

@@ -75,7 +75,7 @@ export class LiveSource implements TraceSource {
       source.#notice = `${JSON.stringify(world.fragment())} in the address is not a path`;
     else if (link !== null) source.#notice = noticeOf(link, answer);
     world.setFragment(source.#fragment(), "replace");
-    source.#tell();
+    source.#notify();
     return source;
   }
 
@@ -122,7 +122,7 @@ export class LiveSource implements TraceSource {
     if (fragment === this.#fragment()) return;
     const link = parseLink(fragment);
     if (link !== null) void this.#go(link, "replace");
-    else this.#say(`${JSON.stringify(fragment)} in the address is not a path`);
+    else this.#reportError(`${JSON.stringify(fragment)} in the address is not a path`);
   }
 
   openTrace({ path }: FoundTrace): void {
@@ -138,7 +138,7 @@ export class LiveSource implements TraceSource {
     this.#world.post("api/stop", "").then(
       (status) => {
         this.#setStatus(status as StatusAnswer);
-        this.#tell();
+        this.#notify();
       },
       () => {},
     );
@@ -158,7 +158,7 @@ export class LiveSource implements TraceSource {
 
   dismissNotice(): void {
     this.#notice = null;
-    this.#tell();
+    this.#notify();
   }
 
   /** Fetches the server's status. The page calls this periodically. */
@@ -172,13 +172,13 @@ export class LiveSource implements TraceSource {
       else if (!this.#isThere || JSON.stringify(status) !== JSON.stringify(this.#model.status)) {
         this.#isThere = true;
         this.#setStatus(status);
-        this.#tell();
+        this.#notify();
       }
     } catch (error) {
       if (error instanceof AskError) throw error;
       if (!this.#isThere) return;
       this.#isThere = false;
-      this.#tell();
+      this.#notify();
     }
   }
 
@@ -191,7 +191,7 @@ export class LiveSource implements TraceSource {
     if (this.#isBusy) return;
     this.#isBusy = true;
     this.#error = null;
-    this.#tell();
+    this.#notify();
     try {
       await command();
       this.#isThere = true;
@@ -200,7 +200,7 @@ export class LiveSource implements TraceSource {
       else this.#isThere = false;
     }
     this.#isBusy = false;
-    this.#tell();
+    this.#notify();
     // The user may have moved through the browser's history while the command ran.
     if (this.#error === null && this.#isThere) this.followAddress();
   }
@@ -228,7 +228,7 @@ export class LiveSource implements TraceSource {
     if (this.#model.status.search.state !== "done") {
       this.#setStatus((await this.#world.post("api/search", "")) as StatusAnswer);
       while (this.#model.status.search.state === "running") {
-        this.#tell();
+        this.#notify();
         await new Promise((done) => setTimeout(done, 200));
         this.#setStatus((await this.#world.get("api/status")) as StatusAnswer);
       }
@@ -248,12 +248,12 @@ export class LiveSource implements TraceSource {
     this.#model = { ...this.#model, status };
   }
 
-  #say(error: string): void {
+  #reportError(error: string): void {
     this.#error = error;
-    this.#tell();
+    this.#notify();
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#snapshot = this.#made();
     for (const listener of this.#listeners) listener();
   }
@@ -353,7 +353,7 @@ function detailOf(
   const message = ({ network, from, to, message }: Offer["sent"][number]): string =>
     `${networks.length > 1 ? `${network} ` : ""}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message, from, to)}`;
   // A delivery needs no `detail`, because the received message already distinguishes it.
-  const told = [
+  const phrases = [
     ...(detail === "" || received.length > 0 ? [] : [detail]),
     ...received.map((one) => `receives ${message(one)}`),
     ...(discarded.length === 0 ? [] : [`discards ${discarded.map(message).join(", ")}`]),
@@ -362,7 +362,7 @@ function detailOf(
     ...(sent.length === 0 ? [] : [`sends ${sent.map(message).join(", ")}`]),
     ...changesByOwner(changes),
   ];
-  return told.length === 0 ? "changes nothing" : told.join("; ");
+  return phrases.length === 0 ? "changes nothing" : phrases.join("; ");
 }
 
 /** Formats changes with one text for each owner: `server[n1]: currentTerm → 1, votedFor → n1`. */

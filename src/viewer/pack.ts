@@ -173,11 +173,15 @@ function packTrace(
       ...(set.length === 0 ? {} : { set }),
     };
   });
-  return { ...told(trace), slots: slots.items, steps };
+  return { ...commonFields(trace), slots: slots.items, steps };
 }
 
 /** Returns the fields that packed and unpacked traces have in common. */
-function told({ title, failure, omitsEnabled }: Omit<ShownTrace, "steps">): Omit<ShownTrace, "steps"> {
+function commonFields({
+  title,
+  failure,
+  omitsEnabled,
+}: Omit<ShownTrace, "steps">): Omit<ShownTrace, "steps"> {
   return { title, failure, ...(omitsEnabled === undefined ? {} : { omitsEnabled }) };
 }
 
@@ -228,7 +232,7 @@ function unpackTrace(trace: PackedTrace, values: readonly Itf[], texts: readonly
       state,
     };
   });
-  return { ...told(trace), steps };
+  return { ...commonFields(trace), steps };
 }
 
 /** Builds the next state. Variables that are not in `touched` share their values with `before`. */

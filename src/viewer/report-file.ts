@@ -181,8 +181,8 @@ function withChanges(value: Itf, changes: Changes, messages: ReadonlyMap<string,
 
 function withMembers(value: Itf, added: readonly Itf[], removed: readonly Itf[]): Itf {
   const gone = new Set(removed.map((member) => JSON.stringify(member)));
-  const kept = (setMembers(value) ?? []).filter((member) => !gone.has(JSON.stringify(member)));
-  return { "#set": sorted([...kept, ...added]) };
+  const remaining = (setMembers(value) ?? []).filter((member) => !gone.has(JSON.stringify(member)));
+  return { "#set": sorted([...remaining, ...added]) };
 }
 
 type Inner = (segment: string) => Changes;
@@ -194,7 +194,7 @@ function withEntries(
   messages: ReadonlyMap<string, Itf>,
 ): Itf {
   const isKnown = new Set<string>();
-  const kept = entries.flatMap((entry): (readonly [Itf, Itf])[] => {
+  const remaining = entries.flatMap((entry): (readonly [Itf, Itf])[] => {
     const [key, value] = entry;
     const segment = [`[${ownerText(key)}]`, `[${format(key)}]`].find((one) => inner(one).length > 0);
     if (segment === undefined) return [entry];
@@ -205,7 +205,7 @@ function withEntries(
   const added = changes
     .filter(([path]) => !isKnown.has(path))
     .map(([path, change]) => [keyOf(path.slice(1, -1), messages), afterOf(change)] as const);
-  return { "#map": (added.length === 0 ? kept : sorted([...kept, ...added])) as Itf[] };
+  return { "#map": (added.length === 0 ? remaining : sorted([...remaining, ...added])) as Itf[] };
 }
 
 /** Whether the changes remove the whole value. */

@@ -16,9 +16,9 @@ export type Theme = "light" | "dark" | "system";
 /** A trace with more steps than this opens with only the causes of the failure shown. */
 const LONG = 20;
 
-export type View = ReturnType<typeof createView>;
+export type UiState = ReturnType<typeof createUiState>;
 
-export function createView(source: TraceSource, start: LinkTarget) {
+export function createUiState(source: TraceSource, start: LinkTarget) {
   const current = (): ReturnType<TraceSource["current"]> => {
     const now = source.current();
     useNotation(now.subject.declared.notation);
@@ -182,17 +182,17 @@ export function createView(source: TraceSource, start: LinkTarget) {
 }
 
 /** Keeps the URL fragment and the selected step in sync, in both directions. */
-export function followAddress(view: View): void {
+export function followAddress(ui: UiState): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   effect(() => {
-    const target = { trace: view.traceAt.value, step: Math.max(0, view.position.value) };
+    const target = { trace: ui.traceAt.value, step: Math.max(0, ui.position.value) };
     // Debounce: browsers allow only a few hundred URL changes per minute, and a held key makes more.
     clearTimeout(timer);
     timer = setTimeout(() => {
-      const carried = view.snapshot.peek().opened?.from === LINK ? carriedIn(location.hash) : "";
+      const carried = ui.snapshot.peek().opened?.from === LINK ? carriedIn(location.hash) : "";
       const address = addressOf(target, carried);
       if (location.hash !== address) history.replaceState(null, "", address);
     }, 200);
   });
-  addEventListener("hashchange", () => view.open(targetOf(location.hash)));
+  addEventListener("hashchange", () => ui.open(targetOf(location.hash)));
 }

@@ -5,7 +5,7 @@ import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import type { Subject } from "./source.ts";
-import type { View } from "./ui-state.ts";
+import type { UiState } from "./ui-state.ts";
 
 /** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(
@@ -14,9 +14,9 @@ export function summaryOf(
   { networks, budgets }: Pick<Subject, "networks" | "budgets">,
 ): string {
   if (before === null) return "";
-  const told = [...networks, ...budgets];
+  const excluded = [...networks, ...budgets];
   const changes = changesOf(before.state, step.state, networks).filter(
-    ({ path }) => !told.includes(/^[^.[]*/.exec(path)![0]),
+    ({ path }) => !excluded.includes(/^[^.[]*/.exec(path)![0]),
   );
   if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
   return changes
@@ -47,7 +47,7 @@ export function announcementOf(
   networks: readonly string[],
 ): string {
   if (before === null) return `Step ${step.step} of ${stepCount - 1}: initial state.`;
-  const told = (messages: readonly TraceMessage[]): string =>
+  const listText = (messages: readonly TraceMessage[]): string =>
     messages
       .map(({ from, to, message }) => {
         const { type } = recordFields(message) ?? {};
@@ -61,16 +61,16 @@ export function announcementOf(
     ...(step.fault ? ["A fault."] : []),
     ...(step.relevant ? ["The failed property depends on it."] : []),
     ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
-      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${told(step[word])}.`,
+      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${listText(step[word])}.`,
     ),
     changes === 0 ? "No value changed." : `${changes} ${changes === 1 ? "value" : "values"} changed.`,
   ].join(" ");
 }
 
 /** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
-export function endingText(view: View, at: number): string {
-  const ending = view.trace.value.failure?.ending;
-  const last = view.steps.value.length - 1;
+export function endingText(ui: UiState, at: number): string {
+  const ending = ui.trace.value.failure?.ending;
+  const last = ui.steps.value.length - 1;
   return ending === undefined || at !== last ? "" : ` Then ${afterLast(ending, last)}.`;
 }
 

@@ -107,8 +107,8 @@ class Causes {
     const { question, bound } = this.#failure;
     const isStep = question.kind === "step" && last > 0;
     const before = isStep ? this.#states[last - 1] : after;
-    const asked = (from: Parts, to: Parts, told: Recorder | null = null): boolean =>
-      ask(question, bound, partsOf(at(from)), partsOf(at(to)), told) !== true;
+    const asked = (from: Parts, to: Parts, reader: Recorder | null = null): boolean =>
+      ask(question, bound, partsOf(at(from)), partsOf(at(to)), reader) !== true;
     asked(before, after, recorder);
     const { reads } = recorder;
     if (!isStep) {

@@ -36,7 +36,7 @@ export function stepChoice(
   const of = differentStates(stepper, all).length;
   if (of === 1) return null;
   const key = stepper.keyOf(made.parts);
-  const pattern = tellingPart(
+  const pattern = distinguishingPattern(
     argumentsOf(made.instance, made.argument),
     all
       .filter(({ parts }) => stepper.keyOf(parts) !== key)
@@ -60,7 +60,7 @@ function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): numbe
 type Arguments = Readonly<Record<string, Itf>>;
 
 /** Returns a pattern that tells `given` from the other arguments, a single field if possible. Null if all match. */
-function tellingPart(given: Arguments, all: readonly Arguments[]): Arguments | null {
+function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arguments | null {
   const others = all.filter((one) => !matches(given, one));
   if (others.length === 0) return null;
   const { message } = given;

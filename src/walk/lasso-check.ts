@@ -32,18 +32,18 @@ export function endingOf(
   stepper: Stepper,
   property: PropertyDefinition,
   bound: Record<string, unknown>,
-  run: LassoTrace,
+  lasso: LassoTrace,
 ): Ending {
-  const { states, loopTo } = run;
+  const { states, loopTo } = lasso;
   const refuse = (why: string): never => {
     throw new Error(`the run that should break ${property.name} ${why}`);
   };
   if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not close");
-  if (!isBroken(property, bound, run)) refuse("does not break it");
-  const fair = processesOf(stepper, run);
+  if (!isViolated(property, bound, lasso)) refuse("does not break it");
+  const fair = processesOf(stepper, lasso);
   const unfair = fair.find(({ takenAt, impossibleAt }) => takenAt === null && impossibleAt === null);
   if (unfair !== undefined) refuse(`is not fair to ${unfair.name}`);
-  const due = property.kind === "leadsTo" ? { dueAt: dueIn(property, bound, run) } : {};
+  const due = property.kind === "leadsTo" ? { dueAt: dueIn(property, bound, lasso) } : {};
   return { loopTo, ...due, fair };
 }
 
@@ -63,7 +63,7 @@ function isTrue(
   return ask(question, bound, (slot) => parts[slot]) === true;
 }
 
-function isBroken(
+function isViolated(
   property: PropertyDefinition,
   bound: Record<string, unknown>,
   { states, loopTo }: LassoTrace,
@@ -161,8 +161,8 @@ function neverPossible(stepper: Stepper, able: ReadonlySet<Instance>, loopTo: nu
       if (!own.some((one) => able.has(one))) return [never(name, strength)];
       const isKnown =
         per === "instance" && own[0].action.receive === null && own[0].action.computed.length === 0;
-      const idle = isKnown ? own.filter((one) => !able.has(one)) : [];
-      return idle.map((one) => never(actionText(one, one.bound), strength));
+      const disabled = isKnown ? own.filter((one) => !able.has(one)) : [];
+      return disabled.map((one) => never(actionText(one, one.bound), strength));
     });
   });
 }

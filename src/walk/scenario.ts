@@ -161,9 +161,9 @@ export function findingsAt(
 }
 
 /** Evaluates spec code that belongs to no step, and wraps any error other than a SpecError. */
-function evaluated<T>(what: string, run: () => T): T {
+function evaluated<T>(what: string, evaluate: () => T): T {
   try {
-    return run();
+    return evaluate();
   } catch (error) {
     if (error instanceof SpecError) throw error;
     throw new EvaluationError("property", `${what} threw: ${messageOf(error)}`);

@@ -192,9 +192,9 @@ export class Stepper {
     // contain proxies, so it is discarded.
     if (!this.#isPlain)
       runAction(instance, message, observedParts(partsOf(parts)), new Recorder(), () => null);
-    const run = runAction(instance, message, partsOf(parts));
-    const { outcomes, boundsHit, error, argument: last } = run;
-    const refused = run.bounded.map((argument): Refused => ({ instance, argument }));
+    const evaluation = runAction(instance, message, partsOf(parts));
+    const { outcomes, boundsHit, error, argument: last } = evaluation;
+    const refused = evaluation.bounded.map((argument): Refused => ({ instance, argument }));
     let cut = boundsHit.length > 0;
     for (const outcome of outcomes) {
       const made = this.#apply(parts, outcome.operations, name);
@@ -206,7 +206,7 @@ export class Stepper {
         from: parts,
         instance,
         text: actionText(instance, outcome.argument),
-        operations: this.#isPlain ? outcome.operations : this.#told(outcome.operations),
+        operations: this.#isPlain ? outcome.operations : this.#canonicalSends(outcome.operations),
         parts: made.parts,
         ignored: made.ignored,
       });
@@ -369,7 +369,7 @@ export class Stepper {
   }
 
   /** Canonicalizes sent messages, so that traces show their fields in stored order, not in the action's order. */
-  #told(operations: readonly Operation[]): readonly Operation[] {
+  #canonicalSends(operations: readonly Operation[]): readonly Operation[] {
     return operations.map((operation) =>
       SENDING.has(operation.code) ? { ...operation, operand: this.#canonical(operation.operand) } : operation,
     );

@@ -18,7 +18,7 @@ const lines = (
 /** `Ping received 0@1 -> 1@2`: from lane 0 in row 1 to lane 1 in row 2. */
 const told = (...given: Parameters<typeof lines>): string[] =>
   lines(...given).flatMap(({ label, from, start, branches, waiting }) => [
-    ...branches.map(({ way, to, row }) => `${label.type} ${way} ${from}@${start} -> ${to}@${row}`),
+    ...branches.map(({ fate, to, row }) => `${label.type} ${fate} ${from}@${start} -> ${to}@${row}`),
     ...waiting.map((to) => `${label.type} ${from}@${start} waits for ${to}`),
   ]);
 

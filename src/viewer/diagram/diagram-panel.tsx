@@ -1,7 +1,7 @@
 /** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { TraceStep } from "../../walk/trace.ts";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
 import type { Diagram } from "./diagram.ts";
 import { EndingRow } from "./ending.tsx";
@@ -28,20 +28,20 @@ const DIGIT = 10;
 const HEAD = 32;
 const ROLE_HEAD = 46;
 
-export function DiagramView({ view }: { readonly view: View }) {
+export function DiagramPanel({ ui }: { readonly ui: UiState }) {
   const scroller = useRef<HTMLDivElement>(null);
   const last = useRef<number | null>(null);
   const [size, setSize] = useState({ width: 900, height: 600 });
   const [top, setTop] = useState(0);
-  const shown = view.shown.value;
-  const lanes = view.lanes.value;
-  const lines = view.lines.value;
-  const position = view.position.value;
-  const { roles } = view.diagram.value;
+  const shown = ui.shown.value;
+  const lanes = ui.lanes.value;
+  const lines = ui.lines.value;
+  const position = ui.position.value;
+  const { roles } = ui.diagram.value;
   const head = lanes.length === 0 ? 0 : roles === null ? HEAD : ROLE_HEAD;
   const isNarrow = size.width < Math.max(NARROW, TEXT_MIN + lanes.length * LANE_MIN);
   const look = isNarrow && lanes.length > 0 ? NARROW_ROW : ROW;
-  const isEndless = view.trace.value.failure?.ending !== undefined;
+  const isEndless = ui.trace.value.failure?.ending !== undefined;
   const rowCount = shown.length + (isEndless ? 1 : 0);
 
   useLayoutEffect(() => {
@@ -66,24 +66,21 @@ export function DiagramView({ view }: { readonly view: View }) {
     last.current = position;
   }, [position, shown, rowCount, head, look, size.height]);
 
-  const longest = useMemo(
-    () => widthOf(view.steps.value.map(({ action }) => action ?? "")),
-    [view.steps.value],
-  );
-  const text = isNarrow || lanes.length === 0 ? size.width : textWidth(view, size.width, longest);
+  const longest = useMemo(() => widthOf(ui.steps.value.map(({ action }) => action ?? "")), [ui.steps.value]);
+  const text = isNarrow || lanes.length === 0 ? size.width : textWidth(ui, size.width, longest);
   const left = isNarrow ? 0 : text;
   const room = size.width - left - (isNarrow ? 0 : 16);
   const least = isNarrow ? NARROW_LANE_MIN : LANE_MIN;
   const gap = lanes.length === 0 ? 0 : Math.max(least, Math.min(LANE_MAX, room / lanes.length));
   const places = useMemo(() => placesOf(lines, lanes.length, gap, look), [lines, lanes, gap, look]);
   const width = Math.max(size.width, Math.ceil(left + places.width));
-  const rows = view.printing.value
+  const rows = ui.printing.value
     ? { first: 0, end: shown.length }
     : windowOf(top, size.height, look.height, shown.length);
 
   return (
     <section class={isNarrow ? "diagram narrow" : "diagram"} aria-label="Diagram">
-      <Hidden view={view} />
+      <Hidden ui={ui} />
       <div
         ref={scroller}
         class="diagram-scroll"
@@ -112,18 +109,18 @@ export function DiagramView({ view }: { readonly view: View }) {
           </div>
         )}
         <div
-          class={view.loopStart.value === null ? "rows" : "rows repeating"}
+          class={ui.loopStart.value === null ? "rows" : "rows repeating"}
           style={{ height: `${rowCount * look.height}px`, width: `${width}px` }}
           role="presentation"
         >
           {shown.slice(rows.first, rows.end).map((at, n) => (
-            <Row key={at} view={view} at={at} row={rows.first + n} textWidth={text} height={look.height} />
+            <Row key={at} ui={ui} at={at} row={rows.first + n} textWidth={text} height={look.height} />
           ))}
-          {lanes.length > 0 && <Picture view={view} places={places} rows={rows} left={left} />}
-          <EndingRow view={view} rowHeight={look.height} middle={isNarrow ? 11 : look.middle} />
+          {lanes.length > 0 && <Picture ui={ui} places={places} rows={rows} left={left} />}
+          <EndingRow ui={ui} rowHeight={look.height} middle={isNarrow ? 11 : look.middle} />
         </div>
       </div>
-      <Legend view={view} />
+      <Legend ui={ui} />
     </section>
   );
 }
@@ -135,18 +132,18 @@ function scrollIntoWindow(top: number, height: number): void {
   else if (top + height > innerHeight) scrollBy(0, top + height - innerHeight);
 }
 
-function textWidth(view: View, width: number, longest: number): number {
-  const rest = width - view.lanes.value.length * LANE_MIN - 16;
+function textWidth(ui: UiState, width: number, longest: number): number {
+  const rest = width - ui.lanes.value.length * LANE_MIN - 16;
   const most = Math.min(TEXT_MAX, Math.max(TEXT_MIN, rest));
-  const digits = String(view.steps.value.length).length;
+  const digits = String(ui.steps.value.length).length;
   const needed = Math.ceil(TEXT_START + DIGIT * Math.max(0, digits - 3) + longest);
   return Math.min(most, Math.max(TEXT_MIN, needed, Math.round(width * 0.34)));
 }
 
 /** Says how many steps are hidden, with a button that shows them. */
-function Hidden({ view }: { readonly view: View }) {
-  const steps = view.steps.value;
-  const hidden = steps.length - view.shown.value.length;
+function Hidden({ ui }: { readonly ui: UiState }) {
+  const steps = ui.steps.value;
+  const hidden = steps.length - ui.shown.value.length;
   if (hidden === 0) return null;
   return (
     <p class="hidden-steps">
@@ -154,9 +151,9 @@ function Hidden({ view }: { readonly view: View }) {
         <b>
           {hidden} of {steps.length - 1} steps are hidden.
         </b>{" "}
-        {view.causeOnly.value && `${shownText(view.diagram.value)} `}
+        {ui.causeOnly.value && `${shownText(ui.diagram.value)} `}
       </span>
-      <button type="button" onClick={() => view.showAll()}>
+      <button type="button" onClick={() => ui.showAll()}>
         Show all steps
       </button>
     </p>
@@ -187,19 +184,19 @@ function coarse(scrollTop: number, rowHeight: number): number {
 const COARSE_ROWS = 4;
 
 interface RowProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly at: number;
   readonly row: number;
   readonly textWidth: number;
   readonly height: number;
 }
 
-function Row({ view, at, row, textWidth, height }: RowProps) {
-  const steps = view.steps.value;
+function Row({ ui, at, row, textWidth, height }: RowProps) {
+  const steps = ui.steps.value;
   const step = steps[at];
-  const mark = view.diagram.value.marks[at];
-  const selected = view.position.value === at;
-  const { subject } = view.snapshot.value;
+  const mark = ui.diagram.value.marks[at];
+  const selected = ui.position.value === at;
+  const { subject } = ui.snapshot.value;
   const [head, tail] = nameParts(step.actionName ?? step.action ?? "initial state");
   // Memoized, because comparing states is the main cost here and every selection redraws all visible rows.
   const { announcement, summary } = useMemo(() => {
@@ -213,7 +210,7 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   if (selected) classes.push("selected");
   if (step.relevant && at > 0) classes.push("relevant");
   if (step.fault) classes.push("fault");
-  const skipped = row === 0 ? 0 : at - view.shown.value[row - 1] - 1;
+  const skipped = row === 0 ? 0 : at - ui.shown.value[row - 1] - 1;
   if (skipped > 0) classes.push("after-hidden");
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the list box select rows
@@ -224,14 +221,14 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
       // The list box keeps the focus, and its key handlers select the rows.
       tabIndex={-1}
       aria-selected={selected}
-      aria-setsize={view.shown.value.length}
+      aria-setsize={ui.shown.value.length}
       aria-posinset={row + 1}
       style={{ top: `${row * height}px`, height: `${height}px` }}
-      onClick={() => view.select(at)}
+      onClick={() => ui.select(at)}
     >
       <span class="hidden">
         {announcement}
-        {endingText(view, at)}
+        {endingText(ui, at)}
       </span>
       <span class="row-text" style={{ width: `${textWidth}px` }} aria-hidden="true">
         {skipped > 0 && <span class="row-skipped">{skipped} hidden</span>}

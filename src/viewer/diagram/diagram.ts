@@ -133,14 +133,14 @@ function changedOwners(before: TraceStep, after: TraceStep, networks: readonly s
 }
 
 function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
-  const ways = new Map<string, MessageCopy[]>();
+  const byLink = new Map<string, MessageCopy[]>();
   for (const copy of copies) {
     if (copy.receivedAt === null || copy.duplicateOf !== null) continue;
     const key = JSON.stringify([copy.network, copy.from, copy.to]);
-    ways.set(key, [...(ways.get(key) ?? []), copy]);
+    byLink.set(key, [...(byLink.get(key) ?? []), copy]);
   }
   const found = new Set<number>();
-  for (const sent of ways.values()) {
+  for (const sent of byLink.values()) {
     // Scan backwards from the last send. A message was overtaken if a later send arrived before it.
     let earliest = Number.POSITIVE_INFINITY;
     for (let at = sent.length - 1; at >= 0; ) {

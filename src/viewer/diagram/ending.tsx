@@ -1,11 +1,11 @@
 /** The extra row at the end of a lasso. It draws a line back to the loop's start, or says that the state stutters. */
 import { afterLast, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
-import { WAY_STYLES } from "./shapes.tsx";
+import { FATE_STYLES } from "./shapes.tsx";
 
 interface EndingProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly rowHeight: number;
   /** The vertical centre of a row's text, in pixels from the top of the row. */
   readonly middle: number;
@@ -16,11 +16,11 @@ const UP = 9;
 const TIP = 21;
 const CORNER = 7;
 
-export function EndingRow({ view, rowHeight, middle }: EndingProps) {
-  const ending = view.trace.value.failure?.ending;
+export function EndingRow({ ui, rowHeight, middle }: EndingProps) {
+  const ending = ui.trace.value.failure?.ending;
   if (ending === undefined) return null;
-  const shown = view.shown.value;
-  const first = view.loopStart.value;
+  const shown = ui.shown.value;
+  const first = ui.loopStart.value;
   const top = shown.length * rowHeight;
   return (
     <div aria-hidden="true">
@@ -30,7 +30,7 @@ export function EndingRow({ view, rowHeight, middle }: EndingProps) {
       <p class="ending" style={{ top: `${top}px`, height: `${2 * middle}px` }}>
         <b>{first === null ? "stays so for ever" : "again and again"}</b>{" "}
         <span class="faint">
-          {first === null ? NOTHING_MUST_HAPPEN : afterLast(ending, view.steps.value.length - 1)}
+          {first === null ? NOTHING_MUST_HAPPEN : afterLast(ending, ui.steps.value.length - 1)}
         </span>
       </p>
     </div>
@@ -43,7 +43,7 @@ function Back({ from, to, height }: { readonly from: number; readonly to: number
     <svg class="ending-back" width={TIP + 8} height={height} aria-hidden="true">
       <g class="line">
         <path class="line-path" d={path} />
-        <g transform={`translate(${TIP} ${to})`}>{WAY_STYLES.received.end}</g>
+        <g transform={`translate(${TIP} ${to})`}>{FATE_STYLES.received.end}</g>
       </g>
     </svg>
   );

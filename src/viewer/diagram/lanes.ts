@@ -43,12 +43,12 @@ export function sharedVariables(
   const cells = shared.filter(({ role }) => role === "cell").map(({ name }) => name);
   const hasChanged = (name: string): boolean =>
     steps.some(({ state }, at) => at > 0 && state[name] !== steps[at - 1].state[name]);
-  const told = [...(failure?.reads ?? []), ...(failure?.causes ?? [])].map(({ what }) => what);
+  const paths = [...(failure?.reads ?? []), ...(failure?.causes ?? [])].map(({ what }) => what);
   const mattered = shared
-    .filter(({ name, role }) => role !== "budget" && told.some((what) => isPartOf(what, name)))
+    .filter(({ name, role }) => role !== "budget" && paths.some((what) => isPartOf(what, name)))
     .map(({ name }) => name)
     .sort(
-      (a, b) => told.findIndex((what) => isPartOf(what, a)) - told.findIndex((what) => isPartOf(what, b)),
+      (a, b) => paths.findIndex((what) => isPartOf(what, a)) - paths.findIndex((what) => isPartOf(what, b)),
     );
   const chosen = (failure?.causes === undefined ? cells : mattered)
     .filter(hasChanged)

@@ -1,10 +1,10 @@
 /** The legend of the diagram. It lists only the lines, bands and marks that occur in the trace. */
 
-import type { View } from "../ui-state.ts";
-import type { Way } from "./lines.ts";
-import { Icon, RoleBand, WAY_STYLES } from "./shapes.tsx";
+import type { UiState } from "../ui-state.ts";
+import type { Fate } from "./lines.ts";
+import { FATE_STYLES, Icon, RoleBand } from "./shapes.tsx";
 
-const WAY_NAMES: Readonly<Record<Way, string>> = {
+const FATE_NAMES: Readonly<Record<Fate, string>> = {
   received: "received",
   overtaken: "late: a later one overtook it",
   again: "the same one, received again",
@@ -13,11 +13,11 @@ const WAY_NAMES: Readonly<Record<Way, string>> = {
   discarded: "discarded by its receiver, unread",
 };
 
-export function Legend({ view }: { readonly view: View }) {
-  const { roles } = view.diagram.value;
-  const steps = view.steps.value;
-  const lines = view.lines.value;
-  const ways = new Set(lines.flatMap(({ branches }) => branches.map(({ way }) => way)));
+export function Legend({ ui }: { readonly ui: UiState }) {
+  const { roles } = ui.diagram.value;
+  const steps = ui.steps.value;
+  const lines = ui.lines.value;
+  const fates = new Set(lines.flatMap(({ branches }) => branches.map(({ fate }) => fate)));
   return (
     <ul class="legend" aria-label="Legend">
       {steps.some(({ relevant }, at) => relevant && at > 0) && (
@@ -30,18 +30,18 @@ export function Legend({ view }: { readonly view: View }) {
           <Icon name="bolt" /> fault
         </li>
       )}
-      {(Object.keys(WAY_NAMES) as Way[])
-        .filter((way) => ways.has(way))
-        .map((way) => (
-          <li key={way}>
+      {(Object.keys(FATE_NAMES) as Fate[])
+        .filter((fate) => fates.has(fate))
+        .map((fate) => (
+          <li key={fate}>
             <svg width="42" height="14" viewBox="0 0 42 14" aria-hidden="true">
-              <g class={`line ${way}`}>
-                <path class="line-path" d="M2 7L32 7" stroke-dasharray={WAY_STYLES[way].dash} />
-                {WAY_STYLES[way].double && <path class="line-inner" d="M2 7L32 7" />}
-                <g transform="translate(32 7)">{WAY_STYLES[way].end}</g>
+              <g class={`line ${fate}`}>
+                <path class="line-path" d="M2 7L32 7" stroke-dasharray={FATE_STYLES[fate].dash} />
+                {FATE_STYLES[fate].double && <path class="line-inner" d="M2 7L32 7" />}
+                <g transform="translate(32 7)">{FATE_STYLES[fate].end}</g>
               </g>
             </svg>
-            {WAY_NAMES[way]}
+            {FATE_NAMES[fate]}
           </li>
         ))}
       {lines.some(({ waiting }) => waiting.length > 0) && (

@@ -10,11 +10,11 @@ import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 
 /** What happened to a message. Each fate has its own line style and line end. */
-export type Way = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded";
+export type Fate = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded";
 
 export interface Branch {
   readonly copy: MessageCopy;
-  readonly way: Way;
+  readonly fate: Fate;
   /** The lane and the row in which the branch ends. */
   readonly to: number;
   readonly row: number;
@@ -79,7 +79,7 @@ export function linesOf(
     };
     lines.set(key, line);
     if (ended === null) line.waiting.push(copy.to);
-    else line.branches.push({ copy, way: wayOf(copy, diagram), to, row, place: 0 });
+    else line.branches.push({ copy, fate: fateOf(copy, diagram), to, row, place: 0 });
     line.end = Math.max(line.end, row);
   }
   const all = [...lines.values()].sort((a, b) => a.start - b.start);
@@ -88,7 +88,7 @@ export function linesOf(
   return all;
 }
 
-function wayOf({ id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy, diagram: Diagram): Way {
+function fateOf({ id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy, diagram: Diagram): Fate {
   if (receivedAt === null) return discarded ? "discarded" : "lost";
   // A duplicate is either a redelivery of the same message or a copy that the network made.
   if (duplicateOf !== null) return diagram.copies[duplicateOf].sentAt === sentAt ? "again" : "copy";
@@ -131,7 +131,7 @@ export function trackCount(lines: readonly Line[], lane: number, side: Side): nu
   );
 }
 
-export const WAY_TEXTS: Readonly<Record<Way, string>> = {
+export const FATE_TEXTS: Readonly<Record<Fate, string>> = {
   received: "",
   overtaken: "late",
   again: "again",

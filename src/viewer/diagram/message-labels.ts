@@ -33,7 +33,7 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
     byType.set(key, [...(byType.get(key) ?? []), fields]);
     return { key, type, fields };
   });
-  const told = new Map([...byType].map(([key, messages]) => [key, tellingFields(messages)]));
+  const labelFields = new Map([...byType].map(([key, messages]) => [key, distinguishingFields(messages)]));
   return copies.map(({ network, from, to, message }, at) => {
     const of = networks.length > 1 ? `${network}: ` : "";
     const one = typed[at];
@@ -41,13 +41,13 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
       const text = formatMessage(message, from, to);
       return { type: of + (text.length > TYPE_MAX ? `${text.slice(0, TYPE_MAX - 1)}…` : text), detail: "" };
     }
-    const detail = told.get(one.key)!.map((field) => fieldText(field, one.fields[field]));
+    const detail = labelFields.get(one.key)!.map((field) => fieldText(field, one.fields[field]));
     return { type: of + one.type, detail: detail.filter((text) => text !== "").join(", ") };
   });
 }
 
 /** Greedily picks the fields that distinguish the most messages. The field with the shortest text wins a tie. */
-function tellingFields(messages: readonly ItfFields[]): string[] {
+function distinguishingFields(messages: readonly ItfFields[]): string[] {
   const different = [...new Map(messages.map((fields) => [format(withoutEnds(fields)), fields])).values()];
   const names = [...new Set(different.flatMap(Object.keys))].filter((name) => !ENDS.has(name));
   const chosen: string[] = [];

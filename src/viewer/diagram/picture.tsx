@@ -1,36 +1,36 @@
 /** Renders the SVG beside the rows: lanes, role bands, message lines, marks, values and labels. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
 import type { Branch, Line } from "./lines.ts";
 import type { Places } from "./places.ts";
-import { Across, LaneMark, RoleBand, WAY_STYLES } from "./shapes.tsx";
+import { Across, FATE_STYLES, LaneMark, RoleBand } from "./shapes.tsx";
 import { type PlacedText, textsOf, type Value, valueText, valueWidth } from "./texts.ts";
 import { isDrawn, type RowWindow } from "./window.ts";
 
 interface PictureProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly places: Places;
   readonly rows: RowWindow;
   /** The x offset of the lanes, in pixels. */
   readonly left: number;
 }
 
-export function Picture({ view, places, rows, left }: PictureProps) {
-  const steps = view.steps.value;
-  const shown = view.shown.value;
-  const lanes = view.lanes.value;
-  const lines = view.lines.value;
-  const diagram = view.diagram.value;
+export function Picture({ ui, places, rows, left }: PictureProps) {
+  const steps = ui.steps.value;
+  const shown = ui.shown.value;
+  const lanes = ui.lanes.value;
+  const lines = ui.lines.value;
+  const diagram = ui.diagram.value;
   const height = Math.max(0, rows.end - rows.first) * places.rowHeight;
-  const values = useMemo(() => valuesIn(view, rows), [steps, shown, lanes, rows.first, rows.end]);
+  const values = useMemo(() => valuesIn(ui, rows), [steps, shown, lanes, rows.first, rows.end]);
   const texts = useMemo(
     () => textsOf({ diagram, lines, lanes, shown, values, places, measure: measured }, rows),
     [diagram, lines, lanes, shown, values, places, rows.first, rows.end],
   );
-  const position = view.position.value;
+  const position = ui.position.value;
   const selected = steps[position]?.step ?? -1;
   const drawn = lines
     .filter(({ start, end }) => isDrawn(start, end, rows))
@@ -48,7 +48,7 @@ export function Picture({ view, places, rows, left }: PictureProps) {
       height={height}
       viewBox={`0 ${rows.first * places.rowHeight} ${places.width} ${height}`}
     >
-      <Lanes view={view} places={places} />
+      <Lanes ui={ui} places={places} />
       {[...drawn.filter(({ branch }) => !isSelected(branch)), ...inFront].map(({ line, branch }) => (
         <MessageLine
           key={branch.copy.id}
@@ -64,7 +64,7 @@ export function Picture({ view, places, rows, left }: PictureProps) {
           <Stub key={`${line.start} ${line.side} ${line.track}`} line={line} places={places} />
         ))}
       {shown.slice(rows.first, rows.end).map((at, n) => (
-        <Marks key={at} view={view} at={at} row={rows.first + n} places={places} values={values} />
+        <Marks key={at} ui={ui} at={at} row={rows.first + n} places={places} values={values} />
       ))}
       {texts.map((text) => (
         <Text
@@ -93,10 +93,10 @@ function measured(text: string): number {
   return width;
 }
 
-function valuesIn(view: View, rows: RowWindow): Value[] {
-  const steps = view.steps.value;
-  const lanes = [...view.lanes.value.entries()].filter(([, { kind }]) => kind === "variable");
-  return view.shown.value.slice(rows.first, rows.end).flatMap((at, n) =>
+function valuesIn(ui: UiState, rows: RowWindow): Value[] {
+  const steps = ui.steps.value;
+  const lanes = [...ui.lanes.value.entries()].filter(([, { kind }]) => kind === "variable");
+  return ui.shown.value.slice(rows.first, rows.end).flatMap((at, n) =>
     lanes.flatMap(([lane, { name }]): Value[] => {
       const text = valueChange(name, steps[at - 1] ?? null, steps[at]);
       return text === null ? [] : [{ row: rows.first + n, lane, text }];
@@ -104,13 +104,13 @@ function valuesIn(view: View, rows: RowWindow): Value[] {
   );
 }
 
-function Lanes({ view, places }: { readonly view: View; readonly places: Places }) {
-  const shown = view.shown.value;
-  const { roles } = view.diagram.value;
+function Lanes({ ui, places }: { readonly ui: UiState; readonly places: Places }) {
+  const shown = ui.shown.value;
+  const { roles } = ui.diagram.value;
   const [top, bottom] = [places.yOf(0), places.yOf(0) + (shown.length - 1) * places.rowHeight + 20];
   return (
     <g>
-      {view.lanes.value.map(({ name, kind }, at) => {
+      {ui.lanes.value.map(({ name, kind }, at) => {
         const x = places.xOf(at);
         return (
           <g key={name}>
@@ -118,7 +118,7 @@ function Lanes({ view, places }: { readonly view: View; readonly places: Places 
             {roles !== null && kind === "node" && (
               <RoleBands {...{ roles, shown, places, x, bottom }} node={name} />
             )}
-            {(view.down.value.get(name) ?? []).map(({ start, end }) => (
+            {(ui.down.value.get(name) ?? []).map(({ start, end }) => (
               <line
                 key={start}
                 class="lane-down"
@@ -176,10 +176,10 @@ const SHOULDER = 7;
 function MessageLine({ line, branch, places, selected }: MessageLineProps) {
   const { xOf, yOf, trackOf } = places;
   const { from, side, track, start } = line;
-  const { way, to, row, place, copy } = branch;
-  const style = WAY_STYLES[way];
+  const { fate, to, row, place, copy } = branch;
+  const style = FATE_STYLES[fate];
   const x = trackOf(from, side, track);
-  const isCopy = way === "copy" || (copy.duplicateOf !== null && copy.receivedAt === null);
+  const isCopy = fate === "copy" || (copy.duplicateOf !== null && copy.receivedAt === null);
   const isSent = Number.isInteger(start);
   const y = yOf(start) + (isSent ? SHOULDER : -places.rowHeight / 4);
   // Place 0 is the middle of the row; further places alternate below and above it.
@@ -187,14 +187,14 @@ function MessageLine({ line, branch, places, selected }: MessageLineProps) {
   const target = xOf(to);
   const inwards = to === from ? (-side as -1 | 1) : side;
   const tip = to === from ? target + side * HEAD_ROOM * 0.75 : target - side * HEAD_ROOM;
-  const last = way === "lost" ? (x + tip) / 2 : tip;
+  const last = fate === "lost" ? (x + tip) / 2 : tip;
   const path = [
     isSent ? `M${xOf(from) + side * 4} ${y}Q${x} ${y} ${x} ${y + CORNER}` : `M${x} ${y}`,
     `V${end - CORNER}Q${x} ${end} ${x + inwards * CORNER} ${end}`,
     `H${last}`,
   ].join("");
   return (
-    <g class={`line ${way}${selected ? " selected" : ""}`}>
+    <g class={`line ${fate}${selected ? " selected" : ""}`}>
       <path class="line-path" d={path} stroke-dasharray={style.dash} />
       {style.double && <path class="line-inner" d={path} />}
       {isCopy && <path class="line-fork" d={`M${x} ${y}l6 6l-6 6l-6 -6z`} />}
@@ -215,7 +215,7 @@ function Stub({ line: { from, side, start }, places }: { readonly line: Line; re
 }
 
 interface MarksProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly at: number;
   readonly row: number;
   readonly places: Places;
@@ -223,14 +223,14 @@ interface MarksProps {
 }
 
 /** Draws a step's mark on its lane, and the values that the step wrote to variable lanes. */
-function Marks({ view, at, row, places, values }: MarksProps) {
-  const step = view.steps.value[at];
-  const { look, lane } = view.diagram.value.marks[at];
-  const lanes = view.lanes.value;
+function Marks({ ui, at, row, places, values }: MarksProps) {
+  const step = ui.steps.value[at];
+  const { look, lane } = ui.diagram.value.marks[at];
+  const lanes = ui.lanes.value;
   const y = places.yOf(row);
   const here = lanes.findIndex(({ name }) => name === lane);
   const isRelevant = step.relevant && at > 0;
-  const isSelected = view.position.value === at;
+  const isSelected = ui.position.value === at;
   const made = values.filter((value) => value.row === row);
   const marks: ComponentChildren[] = made.map(({ lane: on, text }) => (
     <ValueBox

@@ -1,9 +1,9 @@
 /** The shapes of the diagram: marks on lanes, ends of lines, and small icons. */
 import type { ComponentChildren } from "preact";
 import type { Look } from "./diagram.ts";
-import type { Way } from "./lines.ts";
+import type { Fate } from "./lines.ts";
 
-interface WayStyle {
+interface FateStyle {
   readonly dash?: string;
   readonly double?: boolean;
   /** The shape at the end of the line, drawn for a line that comes from the left. */
@@ -14,7 +14,7 @@ const HEAD = <path class="line-head" d="M6 0L-5 -5L-3 0L-5 5Z" />;
 const OPEN_HEAD = <path class="line-open" d="M-4 -5L5 0L-4 5" />;
 const CROSS = <path class="line-open" d="M-6 -6L6 6M-6 6L6 -6" />;
 
-export const WAY_STYLES: Readonly<Record<Way, WayStyle>> = {
+export const FATE_STYLES: Readonly<Record<Fate, FateStyle>> = {
   received: { end: HEAD },
   overtaken: { dash: "12 4 3 4", end: OPEN_HEAD },
   again: { end: OPEN_HEAD },

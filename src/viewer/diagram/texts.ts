@@ -5,7 +5,7 @@
  */
 import { type Diagram, rowOf, type StepMark } from "./diagram.ts";
 import type { Lane } from "./lanes.ts";
-import { type Line, type Side, WAY_TEXTS } from "./lines.ts";
+import { FATE_TEXTS, type Line, type Side } from "./lines.ts";
 import type { MessageLabel } from "./message-labels.ts";
 import type { Places } from "./places.ts";
 
@@ -103,9 +103,9 @@ export function textsOf(
       ]);
     }
   for (const { line, branch } of ends) {
-    const { copy, way, to } = branch;
+    const { copy, fate, to } = branch;
     const note =
-      copy.duplicateOf !== null && copy.receivedAt === null ? `copy, ${WAY_TEXTS[way]}` : WAY_TEXTS[way];
+      copy.duplicateOf !== null && copy.receivedAt === null ? `copy, ${FATE_TEXTS[fate]}` : FATE_TEXTS[fate];
     const steps = [copy.sentAt, copy.receivedAt ?? copy.lostAt!];
     rows
       .get(branch.row)
@@ -133,7 +133,7 @@ function sideOf({ from, side }: Line, lane: number): Side {
   return from === lane ? side : (-side as Side);
 }
 
-type Told = Pick<PlacedText, "kind" | "note" | "steps">;
+type TextInfo = Pick<PlacedText, "kind" | "note" | "steps">;
 
 class Row {
   readonly row: number;
@@ -154,11 +154,11 @@ class Row {
   }
 
   /** Places a label at the first `wanted` spot where it fits whole, or else truncated at the first usable spot. */
-  put(told: Told, label: MessageLabel, lane: number, wanted: readonly (readonly [Level, Side])[]): void {
-    const widthOf = (text: string): number => this.#measure(told.note === "" ? text : `${text} ${told.note}`);
+  put(info: TextInfo, label: MessageLabel, lane: number, wanted: readonly (readonly [Level, Side])[]): void {
+    const widthOf = (text: string): number => this.#measure(info.note === "" ? text : `${text} ${info.note}`);
     const spots = wanted
       .map(([level, side]) => ({ level, side, ...this.#roomAt(level, lane, side) }))
-      .filter(({ x }) => Math.abs(x - lane) <= MOVED_MAX[told.kind]);
+      .filter(({ x }) => Math.abs(x - lane) <= MOVED_MAX[info.kind]);
     const whole = widthOf(textOf(label, Number.POSITIVE_INFINITY)!);
     const spot = spots.find(({ room }) => room >= whole) ?? spots[0];
     if (spot === undefined) return;
@@ -169,7 +169,7 @@ class Row {
     const width = widthOf(text);
     const reach = x + side * width;
     this.#taken.push({ level, from: Math.min(x, reach) - BETWEEN, to: Math.max(x, reach) + BETWEEN });
-    this.placed.push({ row: this.row, x, width, anchor: side > 0 ? "start" : "end", level, text, ...told });
+    this.placed.push({ row: this.row, x, width, anchor: side > 0 ? "start" : "end", level, text, ...info });
   }
 
   /** Returns the first free x coordinate beside a lane, and the free width from there to the next obstacle. */

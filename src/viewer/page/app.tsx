@@ -2,10 +2,10 @@
 import { effect } from "@preact/signals";
 import { type ComponentType, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { DiagramView } from "../diagram/diagram-panel.tsx";
+import { DiagramPanel } from "../diagram/diagram-panel.tsx";
 import { targetOf } from "../link.ts";
 import type { TraceSource } from "../source.ts";
-import { createView, followAddress, type View } from "../ui-state.ts";
+import { createUiState, followAddress, type UiState } from "../ui-state.ts";
 import { announcementOf, endingText } from "../words.ts";
 import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";
@@ -15,79 +15,79 @@ import { KEYS, listenToKeys } from "./keys.ts";
 export function start(source: TraceSource, root: HTMLElement, Panel?: Panel): void {
   // A live source manages the URL itself (`LiveCommands.link`), and opens at the last step.
   const isLive = source.commands !== null;
-  const view = createView(
+  const ui = createUiState(
     source,
     isLive ? { trace: 0, step: Number.POSITIVE_INFINITY } : targetOf(location.hash),
   );
   effect(() => {
-    if (view.theme.value === "system") delete document.documentElement.dataset.theme;
-    else document.documentElement.dataset.theme = view.theme.value;
+    if (ui.theme.value === "system") delete document.documentElement.dataset.theme;
+    else document.documentElement.dataset.theme = ui.theme.value;
   });
-  listenToKeys(view);
-  if (!isLive) followAddress(view);
+  listenToKeys(ui);
+  if (!isLive) followAddress(ui);
   addEventListener("beforeprint", () => {
-    view.printing.value = true;
+    ui.printing.value = true;
   });
   addEventListener("afterprint", () => {
-    view.printing.value = false;
+    ui.printing.value = false;
   });
-  render(<App view={view} Panel={Panel} />, root);
+  render(<App ui={ui} Panel={Panel} />, root);
   root.querySelector<HTMLElement>(".diagram-scroll")?.focus({ preventScroll: true });
 }
 
-type Panel = ComponentType<{ readonly view: View }>;
+type Panel = ComponentType<{ readonly ui: UiState }>;
 
-function App({ view, Panel }: { readonly view: View; readonly Panel: Panel | undefined }) {
-  const isEmpty = view.steps.value.length === 0;
+function App({ ui, Panel }: { readonly ui: UiState; readonly Panel: Panel | undefined }) {
+  const isEmpty = ui.steps.value.length === 0;
   return (
     <>
-      <Header view={view} />
-      <Toolbar view={view} />
-      <main class={isEmpty ? "main empty" : "main"} style={{ "--diagram": `${share(view)}fr` }}>
-        {!isEmpty && <DiagramView view={view} />}
-        <Details view={view} first={Panel !== undefined && <Panel view={view} />} />
+      <Header ui={ui} />
+      <Toolbar ui={ui} />
+      <main class={isEmpty ? "main empty" : "main"} style={{ "--diagram": `${share(ui)}fr` }}>
+        {!isEmpty && <DiagramPanel ui={ui} />}
+        <Details ui={ui} first={Panel !== undefined && <Panel ui={ui} />} />
       </main>
-      <Announcer view={view} />
-      <Help view={view} />
+      <Announcer ui={ui} />
+      <Help ui={ui} />
     </>
   );
 }
 
 /** Returns the diagram's width as a multiple of the details' width. It grows with the number of lanes. */
-function share(view: View): number {
-  return Math.min(2.2, 1.35 + 0.15 * view.lanes.value.length);
+function share(ui: UiState): number {
+  return Math.min(2.2, 1.35 + 0.15 * ui.lanes.value.length);
 }
 
-function Announcer({ view }: { readonly view: View }) {
-  const step = view.step.value;
-  const { networks } = view.snapshot.value.subject;
+function Announcer({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
+  const { networks } = ui.snapshot.value.subject;
   return (
     <>
       <div class="hidden" aria-live="polite" aria-atomic="true" id="announcer">
-        {step === null ? "" : announcementOf(step, view.before.value, view.steps.value.length, networks)}
-        {endingText(view, view.position.value)}
+        {step === null ? "" : announcementOf(step, ui.before.value, ui.steps.value.length, networks)}
+        {endingText(ui, ui.position.value)}
       </div>
       <div class="hidden" role="status">
-        {view.notice.value}
+        {ui.notice.value}
       </div>
     </>
   );
 }
 
-function Help({ view }: { readonly view: View }) {
+function Help({ ui }: { readonly ui: UiState }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const isOpen = view.helpOpen.value;
+  const isOpen = ui.helpOpen.value;
   useEffect(() => {
     if (isOpen) dialog.current?.showModal();
   }, [isOpen]);
-  const isLive = view.snapshot.value.live !== null;
+  const isLive = ui.snapshot.value.live !== null;
   return (
     <dialog
       ref={dialog}
       class="help"
       aria-labelledby="help-title"
       onClose={() => {
-        view.helpOpen.value = false;
+        ui.helpOpen.value = false;
       }}
     >
       <h2 id="help-title">How to read this page</h2>

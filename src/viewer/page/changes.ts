@@ -171,11 +171,14 @@ function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): D
     made.push(difference(`[${position(at)}]`, `${path}[${position(at)}]`, old, now));
   };
   let [i, j] = [0, 0];
-  for (const [oldKept, nowKept] of [...commonItems(before, after), [before.length, after.length] as const]) {
-    for (; i < oldKept && j < nowKept; i++, j++) add(j, before[i], after[j]);
-    for (; i < oldKept; i++) add(i, before[i], undefined);
-    for (; j < nowKept; j++) add(j, undefined, after[j]);
-    if (i < before.length && j < after.length) add(j++, before[i++], after[nowKept]);
+  for (const [oldCommon, nowCommon] of [
+    ...commonItems(before, after),
+    [before.length, after.length] as const,
+  ]) {
+    for (; i < oldCommon && j < nowCommon; i++, j++) add(j, before[i], after[j]);
+    for (; i < oldCommon; i++) add(i, before[i], undefined);
+    for (; j < nowCommon; j++) add(j, undefined, after[j]);
+    if (i < before.length && j < after.length) add(j++, before[i++], after[nowCommon]);
   }
   return made;
 }

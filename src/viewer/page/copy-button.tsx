@@ -1,28 +1,28 @@
 /** A button that copies a text to the clipboard and shows whether that worked. */
 import { useState } from "preact/hooks";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 
 interface CopyProps {
   readonly label: string;
   /** Returns the text to copy. If the result is null, the button shows the message `without`. */
   readonly text: () => string | Promise<string | null>;
   readonly without?: string;
-  readonly view: View;
+  readonly ui: UiState;
 }
 
-export function CopyButton({ label, text, without = "", view }: CopyProps) {
-  const [said, say] = useState<string | null>(null);
+export function CopyButton({ label, text, without = "", ui }: CopyProps) {
+  const [status, setStatus] = useState<string | null>(null);
   const copy = async (): Promise<void> => {
     const made = await text();
-    const told =
+    const message =
       made === null ? without : (await copyText(made)) ? "Copied" : "The browser does not allow to copy";
-    say(told);
-    view.notice.value = told;
-    setTimeout(() => say(null), 2000);
+    setStatus(message);
+    ui.notice.value = message;
+    setTimeout(() => setStatus(null), 2000);
   };
   return (
     <button type="button" class="copy" onClick={() => void copy()}>
-      {said ?? label}
+      {status ?? label}
     </button>
   );
 }

@@ -6,35 +6,35 @@ import { capital } from "../../report/layout.ts";
 import { notation } from "../../report/notation.ts";
 import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../../walk/trace.ts";
 import { Icon } from "../diagram/shapes.tsx";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { messageText } from "../words.ts";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
 
 interface DetailsProps {
-  readonly view: View;
+  readonly ui: UiState;
   /** The panel that a live page shows above the other panels. */
   readonly first: ComponentChildren;
 }
 
-export function Details({ view, first }: DetailsProps) {
+export function Details({ ui, first }: DetailsProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and the keyboard must reach what scrolls
     <section class="details" aria-label="Details of the step" tabIndex={0} data-own-keys="">
       {first}
-      <StepPanel view={view} />
-      <WhyPanel view={view} />
-      <StatePanel view={view} />
-      <EnabledPanel view={view} />
+      <StepPanel ui={ui} />
+      <WhyPanel ui={ui} />
+      <StatePanel ui={ui} />
+      <EnabledPanel ui={ui} />
     </section>
   );
 }
 
-function StepPanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
+function StepPanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
   if (step === null) return null;
-  const { networks } = view.snapshot.value.subject;
-  const isFirst = view.position.value === 0;
+  const { networks } = ui.snapshot.value.subject;
+  const isFirst = ui.position.value === 0;
   return (
     <section class="panel step" aria-labelledby="step-title">
       <h2 id="step-title">
@@ -57,7 +57,7 @@ function StepPanel({ view }: { readonly view: View }) {
           </span>
         )}
       </p>
-      <Mattered view={view} step={step.step} />
+      <Mattered ui={ui} step={step.step} />
       <table class="messages">
         <caption class="hidden">Messages of this step</caption>
         <tbody>
@@ -71,8 +71,8 @@ function StepPanel({ view }: { readonly view: View }) {
 }
 
 /** Lists the changes of a step that later steps or the failure depended on. */
-function Mattered({ view, step }: { readonly view: View; readonly step: number }) {
-  const causes = (view.trace.value.failure?.causes ?? []).filter((cause) => cause.step === step);
+function Mattered({ ui, step }: { readonly ui: UiState; readonly step: number }) {
+  const causes = (ui.trace.value.failure?.causes ?? []).filter((cause) => cause.step === step);
   const by = [...new Set(causes.map((cause) => cause.by))].sort((a, b) => (a ?? -1) - (b ?? -1));
   if (by.length === 0) return null;
   return (
@@ -86,8 +86,8 @@ function Mattered({ view, step }: { readonly view: View; readonly step: number }
           {later === null ? (
             "the failure itself"
           ) : (
-            <StepLink view={view} step={later}>
-              {writtenBy(view, later)}
+            <StepLink ui={ui} step={later}>
+              {writtenBy(ui, later)}
             </StepLink>
           )}
         </li>
@@ -115,17 +115,17 @@ function Messages({ what, of, networks }: MessagesProps) {
   );
 }
 
-function WhyPanel({ view }: { readonly view: View }) {
-  const { failure } = view.trace.value;
+function WhyPanel({ ui }: { readonly ui: UiState }) {
+  const { failure } = ui.trace.value;
   if (failure === null) return null;
   const { kind, property, instance, reads, ending } = failure;
-  const isFailing = view.position.value === view.steps.value.length - 1;
+  const isFailing = ui.position.value === ui.steps.value.length - 1;
   return (
     <section class={`panel why${isFailing ? " here" : ""}`} aria-labelledby="why-title">
       <details
-        open={view.whyOpen.value}
+        open={ui.whyOpen.value}
         onToggle={(event) => {
-          view.whyOpen.value = event.currentTarget.open;
+          ui.whyOpen.value = event.currentTarget.open;
         }}
       >
         <summary>
@@ -138,11 +138,11 @@ function WhyPanel({ view }: { readonly view: View }) {
           </h2>
         </summary>
         {ending !== undefined ? (
-          <FairTable view={view} ending={ending} />
+          <FairTable ui={ui} ending={ending} />
         ) : reads.length > 0 ? (
           <>
             <p class="faint">{kind === "step" ? "Before and after the last step:" : "In the last state:"}</p>
-            <ReadTable view={view} reads={reads} isStep={kind === "step"} />
+            <ReadTable ui={ui} reads={reads} isStep={kind === "step"} />
           </>
         ) : (
           <p class="faint">{withoutReads(kind)}</p>
@@ -153,7 +153,7 @@ function WhyPanel({ view }: { readonly view: View }) {
 }
 
 /** Lists each fair action, and how the loop satisfies its fairness condition. */
-function FairTable({ view, ending }: { readonly view: View; readonly ending: Ending }) {
+function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Ending }) {
   const rows = fairRows(ending);
   if (rows.length === 0) return <p class="faint">{capital(NOTHING_MUST_HAPPEN)} after the last step.</p>;
   return (
@@ -168,7 +168,7 @@ function FairTable({ view, ending }: { readonly view: View; readonly ending: End
         {rows.map(({ who, why }) => (
           <tr key={who}>
             <th scope="row">{unbroken(who)}</th>
-            <td>{withLinks(view, why)}</td>
+            <td>{withLinks(ui, why)}</td>
           </tr>
         ))}
       </tbody>
@@ -204,12 +204,12 @@ function readRows(reads: readonly ReadValue[], isStep: boolean): ReadRow[] {
 }
 
 interface ReadTableProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly reads: readonly ReadValue[];
   readonly isStep: boolean;
 }
 
-function ReadTable({ view, reads, isStep }: ReadTableProps) {
+function ReadTable({ ui, reads, isStep }: ReadTableProps) {
   return (
     <table class="reads">
       <thead>
@@ -231,8 +231,8 @@ function ReadTable({ view, reads, isStep }: ReadTableProps) {
               />
             </td>
             <td>
-              <StepLink view={view} step={writtenAt}>
-                {writtenBy(view, writtenAt)}
+              <StepLink ui={ui} step={writtenAt}>
+                {writtenBy(ui, writtenAt)}
               </StepLink>
             </td>
           </tr>
@@ -242,8 +242,8 @@ function ReadTable({ view, reads, isStep }: ReadTableProps) {
   );
 }
 
-function writtenBy(view: View, step: number): string {
-  const action = view.steps.value.find((one) => one.step === step)?.action ?? null;
+function writtenBy(ui: UiState, step: number): string {
+  const action = ui.steps.value.find((one) => one.step === step)?.action ?? null;
   return action === null ? "initial value" : `step ${step}, ${unbroken(action)}`;
 }
 
@@ -258,11 +258,11 @@ function unbroken(action: string): string {
 }
 
 /** Lists the steps that were enabled instead of this step and, at either end of the trace, the steps enabled next. */
-function EnabledPanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
-  const before = view.before.value;
-  if (step === null || view.snapshot.value.live !== null || view.trace.value.omitsEnabled) return null;
-  const isLast = view.position.value === view.steps.value.length - 1;
+function EnabledPanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
+  const before = ui.before.value;
+  if (step === null || ui.snapshot.value.live !== null || ui.trace.value.omitsEnabled) return null;
+  const isLast = ui.position.value === ui.steps.value.length - 1;
   const instead = before === null ? [] : before.enabled.filter((text) => text !== step.action);
   return (
     <section class="panel enabled" aria-labelledby="enabled-title">
@@ -277,7 +277,7 @@ function EnabledPanel({ view }: { readonly view: View }) {
       {(before === null || isLast) && (
         <Actions
           title={isLast ? "Next" : "From here"}
-          texts={next(step, view)}
+          texts={next(step, ui)}
           none="Nothing: no action is enabled."
         />
       )}
@@ -285,8 +285,8 @@ function EnabledPanel({ view }: { readonly view: View }) {
   );
 }
 
-function next(step: TraceStep, view: View): readonly string[] {
-  const taken = view.steps.value[view.position.value + 1]?.action ?? null;
+function next(step: TraceStep, ui: UiState): readonly string[] {
+  const taken = ui.steps.value[ui.position.value + 1]?.action ?? null;
   return step.enabled.filter((text) => text !== taken);
 }
 

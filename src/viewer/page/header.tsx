@@ -3,12 +3,12 @@ import { useEffect, useRef } from "preact/hooks";
 import type { Verdict } from "../../search/result.ts";
 import { addressOf } from "../link.ts";
 import type { ReportCommands } from "../source.ts";
-import type { Theme, View } from "../ui-state.ts";
+import type { Theme, UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 import { Story } from "./story.tsx";
 
-export function Header({ view }: { readonly view: View }) {
-  const { subject, traces, live } = view.snapshot.value;
+export function Header({ ui }: { readonly ui: UiState }) {
+  const { subject, traces, live } = ui.snapshot.value;
   const hit = subject.bounds.filter(({ hit }) => hit);
   return (
     <header class="head">
@@ -21,21 +21,21 @@ export function Header({ view }: { readonly view: View }) {
         )}
         {live !== null && <span class="verdict live">exploring</span>}
         <span class="grow" />
-        {view.source.reports !== null && <OpenReport reports={view.source.reports} />}
-        <ThemeSwitch view={view} />
-        <button type="button" onClick={() => (view.helpOpen.value = true)} aria-keyshortcuts="?">
+        {ui.source.reports !== null && <OpenReport reports={ui.source.reports} />}
+        <ThemeSwitch ui={ui} />
+        <button type="button" onClick={() => (ui.helpOpen.value = true)} aria-keyshortcuts="?">
           Help <kbd>?</kbd>
         </button>
       </div>
-      <OpenedLine view={view} />
-      <Story view={view} />
+      <OpenedLine ui={ui} />
+      <Story ui={ui} />
       <div class="head-line">
         {traces.length > 1 && (
           <label class="trace-choice">
             Counterexample{" "}
             <select
-              value={String(view.traceAt.value)}
-              onChange={(event) => view.selectTrace(Number(event.currentTarget.value))}
+              value={String(ui.traceAt.value)}
+              onChange={(event) => ui.selectTrace(Number(event.currentTarget.value))}
             >
               {traces.map((trace, at) => (
                 <option key={trace.title} value={String(at)}>
@@ -45,7 +45,7 @@ export function Header({ view }: { readonly view: View }) {
             </select>
           </label>
         )}
-        <details class="about" open={view.steps.value.length === 0 && live === null}>
+        <details class="about" open={ui.steps.value.length === 0 && live === null}>
           <summary>The run: command, parameters, bounds, counts</summary>
           <dl>
             {subject.command !== "" && (
@@ -77,14 +77,14 @@ export function Header({ view }: { readonly view: View }) {
           </dl>
         </details>
         {subject.command !== "" && (
-          <CopyButton label="Copy the command" text={() => subject.command} view={view} />
+          <CopyButton label="Copy the command" text={() => subject.command} ui={ui} />
         )}
-        {view.source.reports !== null && view.steps.value.length > 0 && (
+        {ui.source.reports !== null && ui.steps.value.length > 0 && (
           <CopyButton
             label="Copy a link with the trace"
-            text={() => linkWithTrace(view)}
+            text={() => linkWithTrace(ui)}
             without="Too long for a link: send the JSON report"
-            view={view}
+            ui={ui}
           />
         )}
       </div>
@@ -92,10 +92,10 @@ export function Header({ view }: { readonly view: View }) {
   );
 }
 
-async function linkWithTrace(view: View): Promise<string | null> {
-  const carried = await view.source.reports!.link(view.traceAt.value);
+async function linkWithTrace(ui: UiState): Promise<string | null> {
+  const carried = await ui.source.reports!.link(ui.traceAt.value);
   if (carried === null) return null;
-  return location.href.replace(/#.*$/s, "") + addressOf({ trace: 0, step: view.position.value }, carried);
+  return location.href.replace(/#.*$/s, "") + addressOf({ trace: 0, step: ui.position.value }, carried);
 }
 
 /** Opens the JSON report of another run, from a file dialog or from a file dropped anywhere on the page. */
@@ -142,9 +142,9 @@ function OpenReport({ reports }: { readonly reports: ReportCommands }) {
   );
 }
 
-function OpenedLine({ view }: { readonly view: View }) {
-  const { opened } = view.snapshot.value;
-  const { reports } = view.source;
+function OpenedLine({ ui }: { readonly ui: UiState }) {
+  const { opened } = ui.snapshot.value;
+  const { reports } = ui.source;
   if (opened === undefined || reports === null) return null;
   return (
     <p class="opened" role="status">
@@ -169,14 +169,14 @@ function pairs(parameters: Readonly<Record<string, unknown>>): string {
 
 const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
-function ThemeSwitch({ view }: { readonly view: View }) {
+function ThemeSwitch({ ui }: { readonly ui: UiState }) {
   return (
     <label class="theme" title="Colours: as the system, light or dark">
       <span class="hidden">Colours</span>
       <select
-        value={view.theme.value}
+        value={ui.theme.value}
         onChange={(event) => {
-          view.theme.value = THEMES.find((theme) => theme === event.currentTarget.value) ?? "system";
+          ui.theme.value = THEMES.find((theme) => theme === event.currentTarget.value) ?? "system";
         }}
       >
         <option value="system">Auto</option>
@@ -188,25 +188,20 @@ function ThemeSwitch({ view }: { readonly view: View }) {
 }
 
 /** The controls that move through the steps and filter them. */
-export function Toolbar({ view }: { readonly view: View }) {
-  const shown = view.shown.value;
-  const steps = view.steps.value;
+export function Toolbar({ ui }: { readonly ui: UiState }) {
+  const shown = ui.shown.value;
+  const steps = ui.steps.value;
   if (steps.length === 0) return null;
-  const row = Math.max(0, shown.indexOf(view.position.value));
-  const step = view.step.value;
-  const { lanes } = view.diagram.value;
-  const canFilter = view.diagram.value.chain.size > 0 || steps.some(({ relevant }, at) => relevant && at > 0);
+  const row = Math.max(0, shown.indexOf(ui.position.value));
+  const step = ui.step.value;
+  const { lanes } = ui.diagram.value;
+  const canFilter = ui.diagram.value.chain.size > 0 || steps.some(({ relevant }, at) => relevant && at > 0);
   return (
     <nav class="toolbar" aria-label="Steps">
-      <button
-        type="button"
-        disabled={row === 0}
-        aria-label="First step"
-        onClick={() => view.select(shown[0])}
-      >
+      <button type="button" disabled={row === 0} aria-label="First step" onClick={() => ui.select(shown[0])}>
         ⇤
       </button>
-      <button type="button" disabled={row === 0} aria-label="Step before" onClick={() => view.move(-1)}>
+      <button type="button" disabled={row === 0} aria-label="Step before" onClick={() => ui.move(-1)}>
         ↑
       </button>
       <input
@@ -217,13 +212,13 @@ export function Toolbar({ view }: { readonly view: View }) {
         value={row}
         aria-label="Step"
         aria-valuetext={`Step ${step?.step} of ${steps.length - 1}: ${step?.action ?? "initial state"}`}
-        onInput={(event) => view.select(shown[Number(event.currentTarget.value)])}
+        onInput={(event) => ui.select(shown[Number(event.currentTarget.value)])}
       />
       <button
         type="button"
-        disabled={row === shown.length - 1 && view.loopStart.value === null}
+        disabled={row === shown.length - 1 && ui.loopStart.value === null}
         aria-label="Next step"
-        onClick={() => view.move(1)}
+        onClick={() => ui.move(1)}
       >
         ↓
       </button>
@@ -231,7 +226,7 @@ export function Toolbar({ view }: { readonly view: View }) {
         type="button"
         disabled={row === shown.length - 1}
         aria-label="Last step"
-        onClick={() => view.select(shown[shown.length - 1])}
+        onClick={() => ui.select(shown[shown.length - 1])}
       >
         ⇥
       </button>
@@ -242,8 +237,8 @@ export function Toolbar({ view }: { readonly view: View }) {
         <label class="check">
           <input
             type="checkbox"
-            checked={view.causeOnly.value}
-            onChange={(event) => view.showCauseOnly(event.currentTarget.checked)}
+            checked={ui.causeOnly.value}
+            onChange={(event) => ui.showCauseOnly(event.currentTarget.checked)}
           />
           only the cause
         </label>
@@ -256,9 +251,9 @@ export function Toolbar({ view }: { readonly view: View }) {
               key={name}
               type="button"
               class="node"
-              aria-pressed={!view.hiddenLanes.value.has(name)}
+              aria-pressed={!ui.hiddenLanes.value.has(name)}
               title={`show or hide ${name}`}
-              onClick={() => view.toggleLane(name)}
+              onClick={() => ui.toggleLane(name)}
             >
               {name}
             </button>

@@ -1,5 +1,5 @@
 /** The keyboard shortcuts of the page. */
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 
 interface Key {
   /** Values of `KeyboardEvent.key`. */
@@ -7,7 +7,7 @@ interface Key {
   readonly shown: string;
   readonly meaning: string;
   readonly live?: true;
-  readonly act: (view: View, key: string) => void;
+  readonly act: (ui: UiState, key: string) => void;
 }
 
 /** The number of rows that PageUp and PageDown move. */
@@ -89,15 +89,15 @@ export const KEYS: readonly Key[] = [
   },
 ];
 
-export function listenToKeys(view: View): void {
+export function listenToKeys(ui: UiState): void {
   const byKey = new Map(KEYS.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
     const found = byKey.get(event.key);
-    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey || view.helpOpen.value) return;
-    if (found.live === true && view.snapshot.value.live === null) return;
+    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey || ui.helpOpen.value) return;
+    if (found.live === true && ui.snapshot.value.live === null) return;
     if (belongsToFocus(event)) return;
     event.preventDefault();
-    found.act(view, event.key);
+    found.act(ui, event.key);
   });
 }
 

@@ -1,21 +1,21 @@
 /** The panel of a live page, in which the user picks the next step, goes back, or jumps to a violation. */
 import { useState } from "preact/hooks";
 import type { Choice, LiveCommands, LiveSnapshot } from "../source.ts";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 
-export function LivePanel({ view }: { readonly view: View }) {
-  const { live } = view.snapshot.value;
-  const { commands } = view.source;
+export function LivePanel({ ui }: { readonly ui: UiState }) {
+  const { live } = ui.snapshot.value;
+  const { commands } = ui.source;
   if (live === null || commands === null) return null;
-  const atEnd = view.position.value === view.steps.value.length - 1;
+  const atEnd = ui.position.value === ui.steps.value.length - 1;
   return (
     <section class="panel live" aria-labelledby="live-title" aria-busy={live.busy}>
       <div class="panel-head">
         <h2 id="live-title">
-          {view.steps.value.length === 0 ? "Pick an initial state" : "Pick the next step"}
+          {ui.steps.value.length === 0 ? "Pick an initial state" : "Pick the next step"}
         </h2>
-        <Tools view={view} live={live} commands={commands} />
+        <Tools ui={ui} live={live} commands={commands} />
       </div>
       {live.error !== null && (
         <p class="message" role="alert">
@@ -27,17 +27,13 @@ export function LivePanel({ view }: { readonly view: View }) {
           {kind === "deadlock" ? "This is a deadlock." : `${property}${instance} is violated here.`}
         </p>
       ))}
-      {atEnd ? (
-        <Choices view={view} live={live} commands={commands} />
-      ) : (
-        <BackHere view={view} commands={commands} />
-      )}
+      {atEnd ? <Choices ui={ui} live={live} commands={commands} /> : <BackHere ui={ui} commands={commands} />}
     </section>
   );
 }
 
-function BackHere({ view, commands }: { readonly view: View; readonly commands: LiveCommands }) {
-  const step = view.step.value?.step ?? 0;
+function BackHere({ ui, commands }: { readonly ui: UiState; readonly commands: LiveCommands }) {
+  const step = ui.step.value?.step ?? 0;
   return (
     <p>
       You look at step {step}, which is not the last.{" "}
@@ -55,7 +51,7 @@ const END_TEXTS = {
 } as const;
 
 interface ChoicesProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly live: LiveSnapshot;
   readonly commands: LiveCommands;
 }
@@ -119,8 +115,8 @@ function ChoiceButton({ choice, index, busy, pick }: ChoiceButtonProps) {
   );
 }
 
-function Tools({ view, live, commands }: ChoicesProps) {
-  const last = view.steps.value.length - 1;
+function Tools({ ui, live, commands }: ChoicesProps) {
+  const last = ui.steps.value.length - 1;
   return (
     <div class="live-tools">
       <button type="button" disabled={last < 0} onClick={() => commands.backTo(last - 1)}>
@@ -146,7 +142,7 @@ function Tools({ view, live, commands }: ChoicesProps) {
           </select>
         </label>
       )}
-      <CopyButton label="Copy link" text={() => commands.link()} view={view} />
+      <CopyButton label="Copy link" text={() => commands.link()} ui={ui} />
       <button type="button" onClick={() => void download(commands)}>
         Download scenario
       </button>

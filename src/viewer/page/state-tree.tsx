@@ -2,15 +2,15 @@
 import { useState } from "preact/hooks";
 import { format } from "../../report/itf.ts";
 import type { Itf } from "../../walk/trace.ts";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
 
-export function StatePanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
+export function StatePanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
   if (step === null) return null;
-  const text = view.search.value.trim();
-  const changedOnly = view.changedOnly.value;
-  const all = differencesOf(view.before.value?.state ?? null, step.state);
+  const text = ui.search.value.trim();
+  const changedOnly = ui.changedOnly.value;
+  const all = differencesOf(ui.before.value?.state ?? null, step.state);
   const shown = all.filter(
     (one) => (!changedOnly || one.mark !== "same") && (text === "" || matches(one, text)),
   );
@@ -19,10 +19,10 @@ export function StatePanel({ view }: { readonly view: View }) {
     <section class="panel state" aria-labelledby="state-title">
       <div class="panel-head">
         <h2 id="state-title">
-          State {view.before.value === null ? "at the start" : `after step ${step.step}`}
+          State {ui.before.value === null ? "at the start" : `after step ${step.step}`}
         </h2>
         <span class="faint">
-          {view.before.value === null ? "" : changed === 0 ? "nothing changed" : `${changed} changed`}
+          {ui.before.value === null ? "" : changed === 0 ? "nothing changed" : `${changed} changed`}
         </span>
       </div>
       <div class="state-tools">
@@ -32,9 +32,9 @@ export function StatePanel({ view }: { readonly view: View }) {
             id="state-search"
             type="search"
             placeholder="Search names and values  ( / )"
-            value={view.search.value}
+            value={ui.search.value}
             onInput={(event) => {
-              view.search.value = event.currentTarget.value;
+              ui.search.value = event.currentTarget.value;
             }}
           />
         </label>
@@ -43,7 +43,7 @@ export function StatePanel({ view }: { readonly view: View }) {
             type="checkbox"
             checked={changedOnly}
             onChange={(event) => {
-              view.changedOnly.value = event.currentTarget.checked;
+              ui.changedOnly.value = event.currentTarget.checked;
             }}
           />
           changes only

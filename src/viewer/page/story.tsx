@@ -1,12 +1,12 @@
 /** The summary at the top of the page: the failed property, its meaning, and the steps that led to the failure. */
 import type { ComponentChildren } from "preact";
 import { addressOf, carriedIn } from "../link.ts";
-import type { View } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 
-export function Story({ view }: { readonly view: View }) {
-  const { title, failure } = view.trace.value;
+export function Story({ ui }: { readonly ui: UiState }) {
+  const { title, failure } = ui.trace.value;
   const [, what = title, place = ""] = /^(.*?)( \((?:(?! \().)+:\d+\))?$/s.exec(title)!;
-  const meaning = failure === null ? undefined : view.snapshot.value.subject.meanings[failure.property];
+  const meaning = failure === null ? undefined : ui.snapshot.value.subject.meanings[failure.property];
   return (
     <section class={failure === null ? "story" : "story failed"} aria-label="What happened">
       <p class="title">
@@ -18,19 +18,19 @@ export function Story({ view }: { readonly view: View }) {
       )}
       {failure !== null && failure.message !== "" && <p class="message">{failure.message}</p>}
       {failure?.story?.map((sentence) => (
-        <p key={sentence}>{withLinks(view, sentence)}</p>
+        <p key={sentence}>{withLinks(ui, sentence)}</p>
       ))}
     </section>
   );
 }
 
 /** Turns each "step N" in a sentence into a link to that step. */
-export function withLinks(view: View, sentence: string): ComponentChildren[] {
+export function withLinks(ui: UiState, sentence: string): ComponentChildren[] {
   return sentence.split(/\b(step \d+)\b/i).map((part, at) =>
     at % 2 === 0 ? (
       part
     ) : (
-      <StepLink key={at} view={view} step={Number(part.slice("step ".length))}>
+      <StepLink key={at} ui={ui} step={Number(part.slice("step ".length))}>
         {part}
       </StepLink>
     ),
@@ -38,19 +38,19 @@ export function withLinks(view: View, sentence: string): ComponentChildren[] {
 }
 
 interface StepLinkProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly step: number;
   readonly children: ComponentChildren;
 }
 
-export function StepLink({ view, step, children }: StepLinkProps) {
-  const at = view.steps.value.findIndex((one) => one.step === step);
+export function StepLink({ ui, step, children }: StepLinkProps) {
+  const at = ui.steps.value.findIndex((one) => one.step === step);
   return (
     <a
-      href={addressOf({ trace: view.traceAt.value, step: at }, carriedIn(location.hash))}
+      href={addressOf({ trace: ui.traceAt.value, step: at }, carriedIn(location.hash))}
       onClick={(event) => {
         event.preventDefault();
-        view.select(at);
+        ui.select(at);
       }}
     >
       {children}
