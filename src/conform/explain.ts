@@ -1,4 +1,4 @@
-/** Says why a line is no step of the spec, or why a property fails: the guard, the values, and the lines that wrote them. */
+/** Explains a mismatch or a violated property: finds the failed guard, the values and the log lines that wrote them. */
 
 import { runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
@@ -8,24 +8,32 @@ import { isId } from "../spec/values/ids.ts";
 import { actionText } from "../walk/step-text.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 import type { Place } from "../walk/trace.ts";
+import {
+  byPlausibility,
+  type Link,
+  linksOf,
+  type Path,
+  type Replayed,
+  type Run,
+  replayed,
+} from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { isSame } from "./equality.ts";
 import { type Attempt, nearestAttempt } from "./nearest.ts";
 import { valueAtPath } from "./pattern.ts";
 import type { BrokenProperty, Condition, Mismatch, SpecValue, StepAt } from "./result.ts";
-import { byPlausibility, type Link, linksOf, type Path, type Replayed, type Run, replayed } from "./runs.ts";
 import type { Log } from "./search.ts";
 import { alone, type Call, type Steps } from "./steps.ts";
 
-/** What is known of the spec's source text. */
+/** Access to the spec's source text. */
 export interface Source {
   readonly place: (location: SourceLocation | null) => Place | null;
-  /** Returns the conditions that the spec evaluates during a call, in order. */
-  readonly conditionsOf: (run: () => void) => Condition[];
+  /** Calls the function and returns the conditions that the spec evaluated meanwhile, in order. */
+  readonly conditionsOf: (body: () => void) => Condition[];
 }
 
 /** The verdict does not depend on these limits; they keep the explanation quick and short. */
-const RUNS_MAX = 2000;
+const BEHAVIOURS_MAX = 2000;
 const MEMBERS_MAX = 30;
 const CONDITIONS_MAX = 3;
 
@@ -42,16 +50,18 @@ export class Explainer {
     this.#source = source;
   }
 
-  /** Returns a mismatch for the next line of each machine, with the run that it is about. */
+  /** Returns a mismatch for the next line of each machine, with the behaviour that came closest to the line. */
   mismatches(stuck: readonly Run[], log: Log): { readonly mismatch: Mismatch; readonly run: Run }[] {
     const sorted = stuck.toSorted(byPlausibility);
     const { positions } = sorted[0];
-    const runs = sorted.filter((run) => String(run.positions) === String(positions)).slice(0, RUNS_MAX);
+    const behaviours = sorted
+      .filter((behaviour) => String(behaviour.positions) === String(positions))
+      .slice(0, BEHAVIOURS_MAX);
     return log
       .heads(positions)
-      .map(({ line }) => ({ line, attempt: nearestAttempt(this.#steps, runs, line) }))
+      .map(({ line }) => ({ line, attempt: nearestAttempt(this.#steps, behaviours, line) }))
       .sort((one, other) => waits(one.attempt) - waits(other.attempt))
-      .map(({ line, attempt }) => ({ mismatch: this.#mismatch(line, attempt), run: attempt.run }));
+      .map(({ line, attempt }) => ({ mismatch: this.#mismatch(line, attempt), run: attempt.behaviour }));
   }
 
   violation(broken: NonNullable<Run["broken"]>): BrokenProperty {
@@ -76,9 +86,11 @@ export class Explainer {
   }
 
   #mismatch(line: Line, attempt: Attempt): Mismatch {
-    const { run, claim, cause, call, step, assertion } = attempt;
+    const { behaviour, claim, cause, call, step, assertion } = attempt;
     const path =
-      step === undefined ? run : { ...run, last: { previous: run.last, step, line, isUnseen: false } };
+      step === undefined
+        ? behaviour
+        : { ...behaviour, last: { previous: behaviour.last, step, line, isUnseen: false } };
     const slots = attempt.differences.map(({ slot, path }) =>
       slot === null
         ? null
@@ -91,10 +103,10 @@ export class Explainer {
       spec,
       written: writers[at] ? this.#stepAt(writers[at].link) : null,
     }));
-    const { conditions, reads } = this.#observed(call, run.parts);
+    const { conditions, reads } = this.#observed(call, behaviour.parts);
     const guard = cause === "guard" && conditions.at(-1)?.refuses ? conditions.at(-1) : undefined;
     const declared = claim.action?.location ?? (slots[0] ? this.#stepper.kindAt(slots[0].slot).place : null);
-    const links = linksOf(run);
+    const links = linksOf(behaviour);
     return {
       file: line.file,
       line: line.line,
@@ -106,7 +118,7 @@ export class Explainer {
         guard?.location ?? this.#source.place(assertion === undefined ? declared : callSite(assertion)),
       differences,
       conditions: guard === undefined ? conditions.slice(-CONDITIONS_MAX) : [guard],
-      reads: this.#values(run, [...reads, ...slotsBehind(attempt)]),
+      reads: this.#values(behaviour, [...reads, ...slotsBehind(attempt)]),
       assumed: links
         .slice(links.findLastIndex(({ isUnseen }) => !isUnseen) + 1)
         .map((link) => textOf(link.step)),
@@ -114,7 +126,7 @@ export class Explainer {
     };
   }
 
-  /** Runs a call again, and returns the conditions that it evaluates and the values that it reads. */
+  /** Evaluates a call again, and returns the conditions that it tested and the values that it read. */
   #observed(call: Call | undefined, parts: Parts): { conditions: Condition[]; reads: readonly Read[] } {
     if (call === undefined) return { conditions: [], reads: [] };
     const recorder = new Recorder();
@@ -124,7 +136,7 @@ export class Explainer {
     return { conditions, reads: recorder.reads };
   }
 
-  #enabled({ run: { parts }, claim }: Attempt): string[] {
+  #enabled({ behaviour: { parts }, claim }: Attempt): string[] {
     const steps = this.#steps;
     const actor = ({ action, bound }: Call["instance"]): unknown =>
       action.receive === null ? Object.values(bound).find(isId) : bound.to;
@@ -132,10 +144,10 @@ export class Explainer {
       ...claim.instances.map(actor),
       ...claim.before.map(({ kind, slot }) => kind.ownerIds(slot)[0]),
     ]);
-    const isEnabled = (call: Call): boolean => steps.run(call, parts).moves.length > 0;
+    const isEnabled = (call: Call): boolean => steps.evaluate(call, parts).moves.length > 0;
     const texts = this.#stepper.instances
       .toSorted((one, other) => Number(ids.has(actor(other))) - Number(ids.has(actor(one))))
-      // An action that the log does not take may throw here; that says nothing about the log.
+      // An action that is not in the log may throw in this state. Such an error is irrelevant to the log.
       .flatMap(
         (instance) => supposing(() => steps.calls([instance], parts, {}, MEMBERS_MAX).find(isEnabled)) ?? [],
       )
@@ -143,7 +155,7 @@ export class Explainer {
     return [...new Set(texts)];
   }
 
-  /** Returns the values at the end of a path. */
+  /** Returns the values of the given slots and fields at the end of a path, each with the step that last wrote it. */
   #values(path: Path, read: readonly SlotField[]): SpecValue[] {
     const slots = read.filter(({ field }) => field !== SHAPE);
     const { parts, writers } = this.#writers(path, slots);
@@ -180,11 +192,11 @@ export class Explainer {
   }
 }
 
-/** Returns how likely it is that a machine only waits for another one that is stuck; 0 is least. */
+/** Ranks how likely it is that a machine is merely waiting for another stuck machine. 0 is least likely. */
 function waits({ cause, claim, differences }: Attempt): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
-  // No later message changes the head of a queue.
+  // Waiting does not help on a FIFO channel: a later message cannot change its head.
   return claim.action!.receive!.network.role === "channel" ? 0 : 1 + differences.length;
 }
 
@@ -197,7 +209,7 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
-/** Returns the parts that rule out a step although the action does not read them: its link, or what refuses an operation. */
+/** Returns the slots that block a step without being read by it: its link, or the target of a refused operation. */
 function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];

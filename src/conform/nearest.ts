@@ -1,34 +1,34 @@
-/** Finds the step of the spec that comes nearest to a line which no step explains. */
+/** Finds the step of the spec that comes closest to a log line that no step explains. */
 import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import type { Parts } from "../walk/stepper.ts";
+import type { Run } from "./behaviours.ts";
 import type { Claim, Line, ShownPart } from "./claims.ts";
 import { type Difference, differences, fits, patternToItf } from "./pattern.ts";
 import { CAUSES, type Mismatch } from "./result.ts";
-import type { Run } from "./runs.ts";
 import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "./steps.ts";
 
-/** A difference in a part of the state, or (null) in a message or an argument. */
+/** A difference in a slot of the state. `slot` is null for a difference in a message or an argument. */
 export type PartDifference = Difference & { readonly slot: number | null };
 
 export interface Attempt {
-  readonly run: Run;
+  readonly behaviour: Run;
   readonly claim: Claim;
   readonly cause: Mismatch["cause"];
   readonly differences: readonly PartDifference[];
   readonly call?: Call;
-  /** How often the call read the state. A guard that fails late is nearer than one that fails early. */
+  /** How often the call read the state. A guard that fails late counts as closer than a guard that fails early. */
   readonly readCount?: number;
   readonly step?: Step;
   readonly refused?: Operation;
   readonly assertion?: AssertionFailure;
 }
 
-/** Returns the attempt that passes the most tests, with the fewest differences; of equal ones that of the earliest run. */
-export function nearestAttempt(steps: Steps, runs: readonly Run[], line: Line): Attempt {
-  return runs
-    .flatMap((run) => line.claims.flatMap((claim) => attempts(steps, run, claim)))
+/** Returns the attempt that passes the most tests, then has the fewest differences. The first attempt wins a tie. */
+export function nearestAttempt(steps: Steps, behaviours: readonly Run[], line: Line): Attempt {
+  return behaviours
+    .flatMap((behaviour) => line.claims.flatMap((claim) => attempts(steps, behaviour, claim)))
     .reduce((best, one) => {
       const lead = CAUSES.indexOf(one.cause) - CAUSES.indexOf(best.cause) || distance(best) - distance(one);
       return lead > 0 ? one : best;
@@ -37,27 +37,27 @@ export function nearestAttempt(steps: Steps, runs: readonly Run[], line: Line): 
 
 function distance({ cause, differences, readCount = 0 }: Attempt): number {
   if (cause === "guard") return -readCount;
-  // An empty link is farther from the line than any message.
+  // An empty link is a worse match than any wrong message.
   return cause === "message" && differences.length === 0 ? Number.MAX_SAFE_INTEGER : differences.length;
 }
 
-function attempts(steps: Steps, run: Run, claim: Claim): Attempt[] {
-  const base = { run, claim, differences: [] };
-  const before = stateDifferences(claim.before, run.parts);
+function attempts(steps: Steps, behaviour: Run, claim: Claim): Attempt[] {
+  const base = { behaviour, claim, differences: [] };
+  const before = stateDifferences(claim.before, behaviour.parts);
   if (before.length > 0 || claim.action === null) return [{ ...base, cause: "state", differences: before }];
-  const calls = steps.calls(claim.instances, run.parts, claim.argument);
+  const calls = steps.calls(claim.instances, behaviour.parts, claim.argument);
   if (calls.length === 0 && claim.action.receive === null)
-    return [{ ...base, cause: "argument", differences: outOfRange(steps, run.parts, claim) }];
+    return [{ ...base, cause: "argument", differences: outOfRange(steps, behaviour.parts, claim) }];
   if (calls.length === 0) {
     const others = steps
-      .calls(claim.instances, run.parts)
+      .calls(claim.instances, behaviour.parts)
       .map(({ argument }) => outside(claim.argument, argument, "message"));
     return [[], ...others].map((differences) => ({ ...base, cause: "message", differences }));
   }
   return calls.flatMap((call): Attempt[] => {
     let readCount = 0;
     const counter = { reads: () => readCount++, receives: () => {}, operates: () => {} };
-    const { moves, refused, assertion } = steps.watched(counter, () => steps.run(call, run.parts));
+    const { moves, refused, assertion } = steps.watched(counter, () => steps.evaluate(call, behaviour.parts));
     if (assertion !== null) return [{ ...base, call, cause: "assertion", assertion }];
     if (moves.length === 0)
       return [
@@ -88,7 +88,7 @@ function outside(pattern: unknown, value: unknown, name: string): PartDifference
   return differences(pattern, value, [name]).map((one) => ({ ...one, slot: null }));
 }
 
-/** Returns the arguments for which the action's range has no member that fits, each with its range. */
+/** Returns the logged arguments that match no member of their range, each with that range. */
 function outOfRange(steps: Steps, parts: Parts, { action, instances, argument }: Claim): PartDifference[] {
   const [instance] = instances;
   const ranges =

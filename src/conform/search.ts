@@ -1,22 +1,22 @@
 /**
- * Searches for a run of a spec that explains a log, one line at a time.
+ * Searches for a behaviour of a spec that explains a log, one line at a time.
  *
- * The frontier has all states that agree with the lines so far. A line leads from each of them, through up to `unseenMax`
- * unseen steps, to the next frontier. Where machines have no common order, the next line may be that of any machine, and
- * a state also has the number of lines taken from each.
+ * The frontier holds all states that agree with the lines so far. The next frontier is reached by up to `unseenMax`
+ * unseen steps followed by one line. If the machines have no common order, the next line may come from any machine, so
+ * each state also counts the lines taken from each machine.
  *
- * One run that violates nothing proves that the log conforms, so narrow passes look for it first. Every other answer
- * comes from a pass that has left nothing out.
+ * One behaviour without a violation proves that the log conforms, so cheap, incomplete passes look for one first. Every
+ * other verdict comes from an exhaustive pass.
  */
 
 import type { Instance } from "../engine/evaluation/instances.ts";
 import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../walk/stepper.ts";
+import { BehaviourSet, byPlausibility, type Run } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { Independence, UNSEEN_MACHINE } from "./independence.ts";
 import type { Properties } from "./properties.ts";
-import { byPlausibility, type Run, RunSet } from "./runs.ts";
 import type { Move, Steps } from "./steps.ts";
 
 /** The next line of a machine. */
@@ -27,7 +27,7 @@ export interface Head {
 
 export interface Log {
   readonly machineCount: number;
-  /** Returns the lines that may come next, the likeliest first; none at the end. May wait for a line. */
+  /** Returns the lines that may come next, the likeliest first; empty at the end. May block until a line arrives. */
   heads(positions: readonly number[]): readonly Head[];
 }
 
@@ -39,15 +39,15 @@ export interface Problem {
   readonly codec: Codec;
   readonly unseen: readonly Instance[];
   readonly unseenMax: number;
-  /** The most states of one pass; null for a limit that grows with the log. */
+  /** The maximum number of states in one pass. If null, the limit grows with the length of the log. */
   readonly statesMax: number | null;
   /** Called before work on a line. May throw a Stop. */
   readonly onLine: (line: Line) => void;
-  /** Called when it is certain that a property is violated, and after each further line. */
+  /** Called as soon as a violation is certain, and again after each further line. */
   readonly onBroken: (soFar: Ending) => void;
 }
 
-/** Thrown at a limit. */
+/** Thrown when the search reaches a limit. */
 export class Stop extends Error {
   readonly by: "states" | "seconds";
   constructor(by: Stop["by"]) {
@@ -57,27 +57,27 @@ export class Stop extends Error {
 }
 
 export interface Ending {
-  /** Set if a limit ended the search. The other fields are then those of the pass that came farthest, and prove no mismatch. */
+  /** Set if a limit ended the search. The other fields then describe the farthest pass, and prove no mismatch. */
   readonly stoppedBy: Stop["by"] | null;
   readonly lineCount: number;
-  /** The runs that explain these lines, the most plausible first. */
+  /** The behaviours that explain the first `lineCount` lines, the most plausible first. */
   readonly frontier: readonly Run[];
-  /** If no run explains one more line: the runs in which that was tried, also after unseen steps. Else none. */
+  /** If the next line cannot be explained: the behaviours that tried it, also after unseen steps. Otherwise empty. */
   readonly stuck: readonly Run[];
-  /** Whether `unseenMax` may have cut off a run. */
+  /** Whether the limit `unseenMax` may have cut off a behaviour. */
   readonly isCut: boolean;
-  /** A violation in the orders of lines that were tried, which another order may avoid. */
+  /** A violation found in the line orders that were tried. Another order may avoid it. */
   readonly suspected?: Run["broken"];
   readonly widest: { readonly states: number; readonly line: Line | null };
 }
 
 interface Effort {
-  /** The most runs that are kept after a line. */
+  /** The maximum number of behaviours in the frontier. */
   readonly width: number;
-  /** No more unseen steps are tried from this number of states on: if the line is explained, and if it is not. */
+  /** Unseen steps stop at `enough` states if the line is already explained, and at `hopeless` states otherwise. */
   readonly enough: number;
   readonly hopeless: number;
-  /** Orders of the lines of several machines: the first that fits, those that may differ (independence.ts), or all. */
+  /** The interleavings to try: the first that matches, all that may differ (independence.ts), or all. */
   readonly orders: "one" | "different" | "all";
 }
 
@@ -89,7 +89,7 @@ const EFFORTS: readonly Effort[] = [
   { width: ALL, enough: ALL, hopeless: ALL, orders: "all" },
 ];
 
-/** Unless a limit is given, a pass may visit this many states, and more for each line; for one line never more. */
+/** By default a pass may visit STATES_MAX states plus STATES_PER_LINE per line, and at most STATES_MAX for one line. */
 const STATES_MAX = 200_000;
 const STATES_PER_LINE = 100;
 
@@ -106,7 +106,7 @@ export function search(problem: Problem): Ending {
   return farthest!;
 }
 
-/** Repeats a pass until nothing that it assumed has turned out wrong. `isProof`: whether its ending is the answer. */
+/** Repeats a pass until none of its assumptions is refuted. `isProof` says whether the ending is the final result. */
 function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
   const independence = effort.orders === "different" ? new Independence() : null;
   for (;;) {
@@ -124,18 +124,18 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     if (independence === null) return { ending, isProof: true };
     if (pass.hasEnded) return { ending, isProof: false };
     if (independence.hasLearned()) continue;
-    // Another order of the same lines may violate nothing.
-    const frontier = ending.frontier.map((run) => ({ ...run, broken: null }));
+    // Another order of the same lines may avoid the violation, so it is only suspected.
+    const frontier = ending.frontier.map((behaviour) => ({ ...behaviour, broken: null }));
     return { ending: { ...ending, frontier, suspected: ending.frontier[0].broken }, isProof: true };
   }
 }
 
 class Pass {
-  /** Whether nothing was left out so far. */
+  /** Whether the pass has been exhaustive so far. */
   isExact = true;
   /** Whether all lines are explained. */
   hasEnded = false;
-  /** The first error of the spec. It ends the run that met it, and counts unless another run explains the log. */
+  /** The first error that the spec threw. It ends its behaviour, and is reported unless another explains the log. */
   thrown: { readonly error: EvaluationError; readonly line: Line } | null = null;
   readonly #independence: Independence | null;
   readonly #problem: Problem;
@@ -146,8 +146,8 @@ class Pass {
   #lineCount = 0;
   #stateCount = 0;
   #isCut = false;
-  /** Whether an error has ended a run that violated nothing. No violation is certain then. */
-  #hasLostCleanRun = false;
+  /** Whether an error has ended a behaviour that had no violation. In that case no violation is certain. */
+  #hasLostClean = false;
   #widest: Ending["widest"];
 
   constructor(problem: Problem, effort: Effort, independence: Independence | null) {
@@ -173,7 +173,7 @@ class Pass {
     this.#widest = { states: this.#frontier.length, line: null };
   }
 
-  /** Whether it has taken states for one that differ in a budget, which the spec turned out to read. */
+  /** Whether the spec read a budget that this pass ignored when it compared states. */
   get missesBudget(): boolean {
     return this.#problem.steps.budgetsRead.size > this.#budgetCount;
   }
@@ -198,21 +198,21 @@ class Pass {
     };
   }
 
-  /** Follows the log as far as it can. Returns the runs that are stuck. */
+  /** Follows the log as far as possible. Returns the behaviours that are stuck. */
   #follow(): readonly Run[] {
     const { log, onBroken } = this.#problem;
     const { width } = this.#effort;
     for (;;) {
       const best = this.#frontier[0];
       if (best.broken !== null && this.#independence === null) {
-        if (!this.isExact || this.missesBudget || this.#hasLostCleanRun) return [];
+        if (!this.isExact || this.missesBudget || this.#hasLostClean) return [];
         onBroken(this.#ending([], null));
       }
-      // All runs have taken the same number of lines, so all reach the end together.
+      // All behaviours have taken the same number of lines, so they reach the end together.
       this.hasEnded = log.heads(best.positions).length === 0;
       if (this.hasEnded) return [];
       const { tried, next } = this.#advance();
-      // Another order may spread the same unseen steps over more lines.
+      // A skipped order might spread the same unseen steps over more lines, and so stay within `unseenMax`.
       if (this.#isCut && this.#independence !== null) {
         this.isExact = false;
         return [];
@@ -224,12 +224,12 @@ class Pass {
     }
   }
 
-  /** Returns the runs that explain one more line, and those from which that was tried. */
+  /** Returns the behaviours that explain one more line (`next`), and those that attempted the line (`tried`). */
   #advance(): { readonly tried: readonly Run[]; readonly next: Run[] } {
     const { codec, unseen, unseenMax } = this.#problem;
     const { enough, hopeless } = this.#effort;
-    const next = new RunSet(codec, this.#slots);
-    const seen = new RunSet(codec, this.#slots);
+    const next = new BehaviourSet(codec, this.#slots);
+    const seen = new BehaviourSet(codec, this.#slots);
     let layer = this.#frontier;
     for (let depth = 0; layer.length > 0; depth++) {
       this.#takeLines(layer, next);
@@ -238,55 +238,55 @@ class Pass {
         this.#isCut = true;
         break;
       }
-      const countMax = next.runs.length > 0 ? enough : hopeless;
-      if (seen.runs.length >= countMax) {
+      const countMax = next.all.length > 0 ? enough : hopeless;
+      if (seen.all.length >= countMax) {
         this.isExact = false;
         break;
       }
-      if (depth === 0) for (const run of layer) seen.add(run);
+      if (depth === 0) for (const behaviour of layer) seen.add(behaviour);
       layer = this.#takeUnseen(layer, seen, countMax + layer.length);
     }
-    return { tried: seen.runs.length > 0 ? seen.runs : this.#frontier, next: next.runs };
+    return { tried: seen.all.length > 0 ? seen.all : this.#frontier, next: next.all };
   }
 
-  #takeLines(layer: readonly Run[], next: RunSet): void {
+  #takeLines(layer: readonly Run[], next: BehaviourSet): void {
     const { log } = this.#problem;
     if (this.#effort.orders !== "one") {
-      for (const run of layer) this.#takeAny(run, log.heads(run.positions), next);
+      for (const behaviour of layer) this.#takeAny(behaviour, log.heads(behaviour.positions), next);
       return;
     }
     const heads = log.heads(layer[0].positions);
     if (heads.length > 1) this.isExact = false;
     for (const head of heads) {
-      for (const run of layer) this.#takeAny(run, [head], next);
-      if (next.runs.length > 0) return;
+      for (const behaviour of layer) this.#takeAny(behaviour, [head], next);
+      if (next.all.length > 0) return;
     }
   }
 
-  /** Adds the runs that one of these lines makes of a run. */
-  #takeAny(run: Run, heads: readonly Head[], next: RunSet): void {
+  /** Extends a behaviour by each of the lines in `heads`, and adds the results to `next`. */
+  #takeAny(behaviour: Run, heads: readonly Head[], next: BehaviourSet): void {
     const { steps, onLine } = this.#problem;
     let taken: (Head & { readonly moves: readonly Move[] })[] = [];
     for (const { machine, line } of heads) {
       onLine(line);
       const moves = this.#as(machine, () =>
         line.claims.flatMap((claim) =>
-          steps.claimed(claim, run.parts, (call) => this.#guarded(run, line, call)),
+          steps.claimed(claim, behaviour.parts, (call) => this.#guarded(behaviour, line, call)),
         ),
       );
       taken.push({ machine, line, moves });
-      if (moves.length > 0 && this.#independence?.goesFirst(line, run.parts)) {
+      if (moves.length > 0 && this.#independence?.goesFirst(line, behaviour.parts)) {
         taken = taken.slice(-1);
         break;
       }
     }
     for (const { machine, line, moves } of taken) {
-      const positions = run.positions.with(machine, run.positions[machine] + 1);
-      for (const move of moves) this.#add(next, this.#extended(run, move, line, positions), line);
+      const positions = behaviour.positions.with(machine, behaviour.positions[machine] + 1);
+      for (const move of moves) this.#add(next, this.#extended(behaviour, move, line, positions), line);
     }
   }
 
-  /** Returns undefined if the spec throws. */
+  /** Calls spec code. If the spec throws, records the error and returns undefined. */
   #guarded<T>({ unseenCount, broken }: Run, line: Line, call: () => T): T | undefined {
     try {
       return call();
@@ -294,7 +294,7 @@ class Pass {
       if (!(error instanceof EvaluationError)) throw error;
       if (unseenCount > 0) error.message += ", in a run with unseen steps, which no budget limits";
       this.thrown ??= { error, line };
-      this.#hasLostCleanRun ||= broken === null;
+      this.#hasLostClean ||= broken === null;
       return undefined;
     }
   }
@@ -304,44 +304,44 @@ class Pass {
     return this.#problem.steps.watched(this.#independence, trySteps);
   }
 
-  /** Returns the new runs that one unseen step makes of a layer. */
-  #takeUnseen(layer: readonly Run[], seen: RunSet, countMax: number): Run[] {
+  /** Extends each behaviour of a layer by one unseen step, and returns the results that are new. */
+  #takeUnseen(layer: readonly Run[], seen: BehaviourSet, countMax: number): Run[] {
     const { log, steps, unseen, onLine } = this.#problem;
-    const from = seen.runs.length;
-    for (const run of layer) {
-      if (seen.runs.length >= countMax) {
+    const from = seen.all.length;
+    for (const behaviour of layer) {
+      if (seen.all.length >= countMax) {
         this.isExact = false;
         break;
       }
-      const { line } = log.heads(run.positions)[0];
+      const { line } = log.heads(behaviour.positions)[0];
       onLine(line);
       for (const move of this.#as(UNSEEN_MACHINE, () =>
-        steps.moves(unseen, run.parts, (call) => this.#guarded(run, line, call)),
+        steps.moves(unseen, behaviour.parts, (call) => this.#guarded(behaviour, line, call)),
       ))
-        this.#add(seen, this.#extended(run, move, line, run.positions), line);
+        this.#add(seen, this.#extended(behaviour, move, line, behaviour.positions), line);
     }
-    return seen.runs.slice(from);
+    return seen.all.slice(from);
   }
 
-  /** Returns a run after a move, which is unseen if the positions stay. */
-  #extended(run: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
-    if (step === null) return { ...run, positions };
-    const { start } = run;
-    const isUnseen = positions === run.positions;
-    const last = { previous: run.last, step, line, isUnseen };
+  /** Extends a behaviour by a move, which is unseen if `positions` is unchanged. Returns null if a property throws. */
+  #extended(behaviour: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
+    if (step === null) return { ...behaviour, positions };
+    const { start } = behaviour;
+    const isUnseen = positions === behaviour.positions;
+    const last = { previous: behaviour.last, step, line, isUnseen };
     const failure =
-      run.broken === null
-        ? this.#guarded(run, line, () => this.#problem.properties.failure(run.parts, step, parts))
+      behaviour.broken === null
+        ? this.#guarded(behaviour, line, () => this.#problem.properties.failure(behaviour.parts, step, parts))
         : null;
     if (failure === undefined) return null;
-    const broken = failure === null ? run.broken : { ...failure, start, last };
-    return { start, last, parts, positions, unseenCount: run.unseenCount + Number(isUnseen), broken };
+    const broken = failure === null ? behaviour.broken : { ...failure, start, last };
+    return { start, last, parts, positions, unseenCount: behaviour.unseenCount + Number(isUnseen), broken };
   }
 
-  #add(set: RunSet, run: Run | null, line: Line): void {
-    if (run === null || !set.add(run)) return;
+  #add(set: BehaviourSet, behaviour: Run | null, line: Line): void {
+    if (behaviour === null || !set.add(behaviour)) return;
     const { statesMax } = this.#problem;
-    const states = set.runs.length;
+    const states = set.all.length;
     if (states > this.#widest.states) this.#widest = { states, line };
     const allMax = statesMax ?? STATES_MAX + STATES_PER_LINE * this.#lineCount;
     if (++this.#stateCount > allMax || states > (statesMax ?? STATES_MAX)) throw new Stop("states");

@@ -1,22 +1,22 @@
-/** What the viewer says of a step, in words: in a row, to a screen reader, in titles. */
+/** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
-import type { Look } from "./diagram.ts";
+import type { Look } from "./diagram/diagram.ts";
 import type { Subject } from "./source.ts";
-import type { View } from "./view.ts";
+import type { UiState } from "./ui-state.ts";
 
-/** What a step changed besides networks and budgets, as briefly as can be: `currentTerm 0 → 1, role → leader`. */
+/** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(
   step: TraceStep,
   before: TraceStep | null,
   { networks, budgets }: Pick<Subject, "networks" | "budgets">,
 ): string {
   if (before === null) return "";
-  const told = [...networks, ...budgets];
+  const excluded = [...networks, ...budgets];
   const changes = changesOf(before.state, step.state, networks).filter(
-    ({ path }) => !told.includes(/^[^.[]*/.exec(path)![0]),
+    ({ path }) => !excluded.includes(/^[^.[]*/.exec(path)![0]),
   );
   if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
   return changes
@@ -39,7 +39,7 @@ export function messageText(message: TraceMessage, networks: readonly string[]):
   return `${where}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message.message, from, to)}`;
 }
 
-/** A step in one sentence or two. */
+/** Describes a step in a few sentences for a screen reader. */
 export function announcementOf(
   step: TraceStep,
   before: TraceStep | null,
@@ -47,7 +47,7 @@ export function announcementOf(
   networks: readonly string[],
 ): string {
   if (before === null) return `Step ${step.step} of ${stepCount - 1}: initial state.`;
-  const told = (messages: readonly TraceMessage[]): string =>
+  const listText = (messages: readonly TraceMessage[]): string =>
     messages
       .map(({ from, to, message }) => {
         const { type } = recordFields(message) ?? {};
@@ -61,16 +61,16 @@ export function announcementOf(
     ...(step.fault ? ["A fault."] : []),
     ...(step.relevant ? ["The failed property depends on it."] : []),
     ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
-      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${told(step[word])}.`,
+      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${listText(step[word])}.`,
     ),
     changes === 0 ? "No value changed." : `${changes} ${changes === 1 ? "value" : "values"} changed.`,
   ].join(" ");
 }
 
-/** What a screen reader is told after the last step of a run that goes on for ever. */
-export function endingText(view: View, at: number): string {
-  const ending = view.trace.value.failure?.ending;
-  const last = view.steps.value.length - 1;
+/** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
+export function endingText(ui: UiState, at: number): string {
+  const ending = ui.trace.value.failure?.ending;
+  const last = ui.steps.value.length - 1;
   return ending === undefined || at !== last ? "" : ` Then ${afterLast(ending, last)}.`;
 }
 

@@ -1,7 +1,7 @@
 /** The lines of messages: where they run, that none runs through a mark or lies on another, and how they end. */
 import { describe, expect, test } from "vitest";
-import { rowOf } from "../../src/viewer/diagram.ts";
-import { type Line, linesOf } from "../../src/viewer/lines.ts";
+import { rowOf } from "../../src/viewer/diagram/diagram.ts";
+import { type Line, linesOf } from "../../src/viewer/diagram/lines.ts";
 import type { TraceStep } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, NODES, START, SUBJECT, sending } from "./by-hand.ts";
@@ -18,7 +18,7 @@ const lines = (
 /** `Ping received 0@1 -> 1@2`: from lane 0 in row 1 to lane 1 in row 2. */
 const told = (...given: Parameters<typeof lines>): string[] =>
   lines(...given).flatMap(({ label, from, start, branches, waiting }) => [
-    ...branches.map(({ way, to, row }) => `${label.type} ${way} ${from}@${start} -> ${to}@${row}`),
+    ...branches.map(({ fate, to, row }) => `${label.type} ${fate} ${from}@${start} -> ${to}@${row}`),
     ...waiting.map((to) => `${label.type} ${from}@${start} waits for ${to}`),
   ]);
 

@@ -1,16 +1,16 @@
-/** The keys: which there are, what they do, and when they are left to what has the focus. */
-import type { View } from "./view.ts";
+/** The keyboard shortcuts of the page. */
+import type { UiState } from "../ui-state.ts";
 
 interface Key {
-  /** As `KeyboardEvent.key` names them. */
+  /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
   readonly shown: string;
   readonly meaning: string;
   readonly live?: true;
-  readonly act: (view: View, key: string) => void;
+  readonly act: (ui: UiState, key: string) => void;
 }
 
-/** Rows that PageUp and PageDown go by. */
+/** The number of rows that PageUp and PageDown move. */
 const PAGE = 10;
 
 export const KEYS: readonly Key[] = [
@@ -89,20 +89,19 @@ export const KEYS: readonly Key[] = [
   },
 ];
 
-/** Listens to all keys of the page. */
-export function listenToKeys(view: View): void {
+export function listenToKeys(ui: UiState): void {
   const byKey = new Map(KEYS.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
     const found = byKey.get(event.key);
-    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey || view.helpOpen.value) return;
-    if (found.live === true && view.snapshot.value.live === null) return;
+    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey || ui.helpOpen.value) return;
+    if (found.live === true && ui.snapshot.value.live === null) return;
     if (belongsToFocus(event)) return;
     event.preventDefault();
-    found.act(view, event.key);
+    found.act(ui, event.key);
   });
 }
 
-/** Text is typed into fields, and what scrolls or slides does so by the arrows. */
+/** Whether the focused element needs the key. Fields take all keys; sliders and scroll areas take arrows and such. */
 function belongsToFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target instanceof HTMLInputElement && target.type === "checkbox") return false;

@@ -1,21 +1,28 @@
-/** What is written at a message: its type, and by what it differs from the others of its type in the trace. */
-import { format, formatMessage, type ItfFields, listItems, recordFields, setMembers } from "../report/itf.ts";
-import type { MessageCopy } from "../report/messages.ts";
-import type { Itf } from "../walk/trace.ts";
+/** Labels each message with its type and with the fields that distinguish it from other messages of that type. */
+import {
+  format,
+  formatMessage,
+  type ItfFields,
+  listItems,
+  recordFields,
+  setMembers,
+} from "../../report/itf.ts";
+import type { MessageCopy } from "../../report/messages.ts";
+import type { Itf } from "../../walk/trace.ts";
 
 export interface MessageLabel {
-  /** What may be cut where there is little room. */
+  /** The message type. It is truncated first if room is short. */
   readonly type: string;
-  /** `term 2, granted`; may be empty. */
+  /** The distinguishing fields, such as `term 2, granted`; may be empty. */
   readonly detail: string;
 }
 
-/** Fields that are told of a message. */
+/** The maximum number of fields in a label. */
 const FIELDS_MAX = 2;
 const TYPE_MAX = 28;
 const VALUE_MAX = 12;
 
-/** One for each copy. */
+/** Returns one label for each copy. */
 export function messageLabels(copies: readonly MessageCopy[], networks: readonly string[]): MessageLabel[] {
   const byType = new Map<string, ItfFields[]>();
   const typed = copies.map(({ network, message }) => {
@@ -26,7 +33,7 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
     byType.set(key, [...(byType.get(key) ?? []), fields]);
     return { key, type, fields };
   });
-  const told = new Map([...byType].map(([key, messages]) => [key, tellingFields(messages)]));
+  const labelFields = new Map([...byType].map(([key, messages]) => [key, distinguishingFields(messages)]));
   return copies.map(({ network, from, to, message }, at) => {
     const of = networks.length > 1 ? `${network}: ` : "";
     const one = typed[at];
@@ -34,13 +41,13 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
       const text = formatMessage(message, from, to);
       return { type: of + (text.length > TYPE_MAX ? `${text.slice(0, TYPE_MAX - 1)}…` : text), detail: "" };
     }
-    const detail = told.get(one.key)!.map((field) => fieldText(field, one.fields[field]));
+    const detail = labelFields.get(one.key)!.map((field) => fieldText(field, one.fields[field]));
     return { type: of + one.type, detail: detail.filter((text) => text !== "").join(", ") };
   });
 }
 
-/** The fields that tell most messages apart, each adding to those before it; of equally good ones the shortest to tell. */
-function tellingFields(messages: readonly ItfFields[]): string[] {
+/** Greedily picks the fields that distinguish the most messages. The field with the shortest text wins a tie. */
+function distinguishingFields(messages: readonly ItfFields[]): string[] {
   const different = [...new Map(messages.map((fields) => [format(withoutEnds(fields)), fields])).values()];
   const names = [...new Set(different.flatMap(Object.keys))].filter((name) => !ENDS.has(name));
   const chosen: string[] = [];
@@ -66,7 +73,7 @@ function withoutEnds(fields: ItfFields): ItfFields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !ENDS.has(name)));
 }
 
-/** `term 2`, `granted`, `not granted`, `no entries`; empty for what cannot be said briefly. */
+/** Formats a field as `term 2`, `granted`, `not granted` or `no entries`. Returns "" if there is no short form. */
 function fieldText(name: string, value: Itf | undefined): string {
   if (value === undefined) return "";
   if (value === true) return name;

@@ -1,16 +1,16 @@
-/** The state after a step, as a tree in which what the step changed is marked and open, and the rest is folded. */
+/** Shows the state after a step as a tree. Changed values are marked and expanded; the rest is collapsed. */
 import { useState } from "preact/hooks";
-import { format } from "../report/itf.ts";
-import type { Itf } from "../walk/trace.ts";
+import { format } from "../../report/itf.ts";
+import type { Itf } from "../../walk/trace.ts";
+import type { UiState } from "../ui-state.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
-import type { View } from "./view.ts";
 
-export function StatePanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
+export function StatePanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
   if (step === null) return null;
-  const text = view.search.value.trim();
-  const changedOnly = view.changedOnly.value;
-  const all = differencesOf(view.before.value?.state ?? null, step.state);
+  const text = ui.search.value.trim();
+  const changedOnly = ui.changedOnly.value;
+  const all = differencesOf(ui.before.value?.state ?? null, step.state);
   const shown = all.filter(
     (one) => (!changedOnly || one.mark !== "same") && (text === "" || matches(one, text)),
   );
@@ -19,10 +19,10 @@ export function StatePanel({ view }: { readonly view: View }) {
     <section class="panel state" aria-labelledby="state-title">
       <div class="panel-head">
         <h2 id="state-title">
-          State {view.before.value === null ? "at the start" : `after step ${step.step}`}
+          State {ui.before.value === null ? "at the start" : `after step ${step.step}`}
         </h2>
         <span class="faint">
-          {view.before.value === null ? "" : changed === 0 ? "nothing changed" : `${changed} changed`}
+          {ui.before.value === null ? "" : changed === 0 ? "nothing changed" : `${changed} changed`}
         </span>
       </div>
       <div class="state-tools">
@@ -32,9 +32,9 @@ export function StatePanel({ view }: { readonly view: View }) {
             id="state-search"
             type="search"
             placeholder="Search names and values  ( / )"
-            value={view.search.value}
+            value={ui.search.value}
             onInput={(event) => {
-              view.search.value = event.currentTarget.value;
+              ui.search.value = event.currentTarget.value;
             }}
           />
         </label>
@@ -43,7 +43,7 @@ export function StatePanel({ view }: { readonly view: View }) {
             type="checkbox"
             checked={changedOnly}
             onChange={(event) => {
-              view.changedOnly.value = event.currentTarget.checked;
+              ui.changedOnly.value = event.currentTarget.checked;
             }}
           />
           changes only
@@ -70,7 +70,7 @@ interface BranchProps {
   readonly depth: number;
 }
 
-// Values that differ are opened down to this depth; below, one line for each side is clearer.
+// Changed values are expanded automatically down to this depth. Deeper values read better on one line.
 const DEPTH_MAX = 8;
 
 function Branch({ one, text, changedOnly, depth }: BranchProps) {
@@ -83,7 +83,7 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
     return <Leaf one={one} text={text} />;
   const rest = children.filter((child) => !changedOnly || child.mark !== "same");
   const found = inside ? rest.filter((child) => matches(child, text)) : rest;
-  // Many equal owners and items say nothing one by one: they are told in one line each.
+  // A collapsed branch shows its whole value on one line, which keeps unchanged owners and items short.
   return (
     <details
       class={`branch ${one.mark}`}
@@ -114,7 +114,7 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
   );
 }
 
-/** Whether a child is found only because the path of its parent contains the text. */
+/** Whether a child matches the search text only because its parent's path does. */
 function named(child: Difference, text: string, parent: Difference): boolean {
   const wanted = text.toLowerCase();
   const own = [
@@ -140,7 +140,7 @@ interface ChangeProps {
   readonly text?: string;
 }
 
-/** A value, or both of it: struck out and inserted, so that it reads without colour and aloud. */
+/** Shows a value, or its old and new version. Uses <del> and <ins>, which work without colour and in screen readers. */
 export function Change({ before, after, same, text = "" }: ChangeProps) {
   if (same) return <Value value={after} text={text} />;
   return (
@@ -181,7 +181,7 @@ function Value({ value, text }: { readonly value: Itf | undefined; readonly text
   );
 }
 
-/** A text with what is searched for marked in it. */
+/** Renders `of` with each occurrence of the search text highlighted. */
 function Marked({ of, text }: { readonly of: string; readonly text: string }) {
   if (text === "") return <>{of}</>;
   const parts: (string | { readonly hit: string })[] = [];

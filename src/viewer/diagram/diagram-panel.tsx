@@ -1,6 +1,8 @@
-/** The space-time diagram: a row a step, and beside it the lanes. Only the rows in sight are drawn. */
+/** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { TraceStep } from "../walk/trace.ts";
+import type { TraceStep } from "../../walk/trace.ts";
+import type { UiState } from "../ui-state.ts";
+import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
 import type { Diagram } from "./diagram.ts";
 import { EndingRow } from "./ending.tsx";
 import { roleAt } from "./lanes.ts";
@@ -8,40 +10,38 @@ import { Legend } from "./legend.tsx";
 import { Picture } from "./picture.tsx";
 import { NARROW_ROW, placesOf, ROW } from "./places.ts";
 import { Icon } from "./shapes.tsx";
-import type { View } from "./view.ts";
 import { scrollFor, windowOf } from "./window.ts";
-import { announcementOf, endingText, marksText, summaryOf } from "./words.ts";
 
-/** Width of the text before the lanes: as the longest action needs, if the lanes leave that much. */
+/** Width limits of the text column. It grows to fit the longest action, if the lanes leave enough room. */
 const TEXT_MIN = 230;
 const TEXT_MAX = 420;
-/** Distance between lanes. Names of actions go before more than the least, which most names of messages fit. */
+/** Limits of the distance between lanes. The minimum fits most message names; spare room goes to action names first. */
 const LANE_MIN = 92;
 const LANE_MAX = 230;
-/** Width of the diagram below which the text is above the lanes, which may then be closer; as where lanes are many. */
+/** Below this width, or with too many lanes, the text moves above the lanes and the lanes may be closer together. */
 const NARROW = 600;
 const NARROW_LANE_MIN = 62;
-/** What is before the name of an action: the step's number, of which three digits fit, and its marks. */
+/** The width before an action's name: a step number of up to three digits, and the icons. */
 const TEXT_START = 92;
 const DIGIT = 10;
-/** Height of the names of the lanes, and with what nodes are at the selected step. */
+/** The height of the lane headers, without and with the line that shows each node's role. */
 const HEAD = 32;
 const ROLE_HEAD = 46;
 
-export function DiagramView({ view }: { readonly view: View }) {
+export function DiagramPanel({ ui }: { readonly ui: UiState }) {
   const scroller = useRef<HTMLDivElement>(null);
   const last = useRef<number | null>(null);
   const [size, setSize] = useState({ width: 900, height: 600 });
   const [top, setTop] = useState(0);
-  const shown = view.shown.value;
-  const lanes = view.lanes.value;
-  const lines = view.lines.value;
-  const position = view.position.value;
-  const { roles } = view.diagram.value;
+  const shown = ui.shown.value;
+  const lanes = ui.lanes.value;
+  const lines = ui.lines.value;
+  const position = ui.position.value;
+  const { roles } = ui.diagram.value;
   const head = lanes.length === 0 ? 0 : roles === null ? HEAD : ROLE_HEAD;
   const isNarrow = size.width < Math.max(NARROW, TEXT_MIN + lanes.length * LANE_MIN);
   const look = isNarrow && lanes.length > 0 ? NARROW_ROW : ROW;
-  const isEndless = view.trace.value.failure?.ending !== undefined;
+  const isEndless = ui.trace.value.failure?.ending !== undefined;
   const rowCount = shown.length + (isEndless ? 1 : 0);
 
   useLayoutEffect(() => {
@@ -60,30 +60,27 @@ export function DiagramView({ view }: { readonly view: View }) {
     const room = element.clientHeight - head;
     const wanted = scrollFor(row, element.scrollTop, room, look.height, rowCount);
     if (wanted !== element.scrollTop) element.scrollTop = wanted;
-    // Where the page itself scrolls, it follows; but it opens at its beginning.
+    // If the whole page scrolls, keep the selected row visible. On load, stay at the top of the page.
     if (last.current !== null && last.current !== position)
       scrollIntoWindow(element.getBoundingClientRect().top + head + row * look.height - wanted, look.height);
     last.current = position;
   }, [position, shown, rowCount, head, look, size.height]);
 
-  const longest = useMemo(
-    () => widthOf(view.steps.value.map(({ action }) => action ?? "")),
-    [view.steps.value],
-  );
-  const text = isNarrow || lanes.length === 0 ? size.width : textWidth(view, size.width, longest);
+  const longest = useMemo(() => widthOf(ui.steps.value.map(({ action }) => action ?? "")), [ui.steps.value]);
+  const text = isNarrow || lanes.length === 0 ? size.width : textWidth(ui, size.width, longest);
   const left = isNarrow ? 0 : text;
   const room = size.width - left - (isNarrow ? 0 : 16);
   const least = isNarrow ? NARROW_LANE_MIN : LANE_MIN;
   const gap = lanes.length === 0 ? 0 : Math.max(least, Math.min(LANE_MAX, room / lanes.length));
   const places = useMemo(() => placesOf(lines, lanes.length, gap, look), [lines, lanes, gap, look]);
   const width = Math.max(size.width, Math.ceil(left + places.width));
-  const rows = view.printing.value
+  const rows = ui.printing.value
     ? { first: 0, end: shown.length }
     : windowOf(top, size.height, look.height, shown.length);
 
   return (
     <section class={isNarrow ? "diagram narrow" : "diagram"} aria-label="Diagram">
-      <Hidden view={view} />
+      <Hidden ui={ui} />
       <div
         ref={scroller}
         class="diagram-scroll"
@@ -112,41 +109,41 @@ export function DiagramView({ view }: { readonly view: View }) {
           </div>
         )}
         <div
-          class={view.loopStart.value === null ? "rows" : "rows repeating"}
+          class={ui.loopStart.value === null ? "rows" : "rows repeating"}
           style={{ height: `${rowCount * look.height}px`, width: `${width}px` }}
           role="presentation"
         >
           {shown.slice(rows.first, rows.end).map((at, n) => (
-            <Row key={at} view={view} at={at} row={rows.first + n} textWidth={text} height={look.height} />
+            <Row key={at} ui={ui} at={at} row={rows.first + n} textWidth={text} height={look.height} />
           ))}
-          {lanes.length > 0 && <Picture view={view} places={places} rows={rows} left={left} />}
-          <EndingRow view={view} rowHeight={look.height} middle={isNarrow ? 11 : look.middle} />
+          {lanes.length > 0 && <Picture ui={ui} places={places} rows={rows} left={left} />}
+          <EndingRow ui={ui} rowHeight={look.height} middle={isNarrow ? 11 : look.middle} />
         </div>
       </div>
-      <Legend view={view} />
+      <Legend ui={ui} />
     </section>
   );
 }
 
-/** Scrolls the page as little as it takes to see a row whole, below the controls that stay at its top. */
+/** Scrolls the page just enough to show a whole row below the sticky toolbar. */
 function scrollIntoWindow(top: number, height: number): void {
   const upper = document.querySelector<HTMLElement>(".toolbar")?.offsetHeight ?? 0;
   if (top < upper) scrollBy(0, top - upper);
   else if (top + height > innerHeight) scrollBy(0, top + height - innerHeight);
 }
 
-function textWidth(view: View, width: number, longest: number): number {
-  const rest = width - view.lanes.value.length * LANE_MIN - 16;
+function textWidth(ui: UiState, width: number, longest: number): number {
+  const rest = width - ui.lanes.value.length * LANE_MIN - 16;
   const most = Math.min(TEXT_MAX, Math.max(TEXT_MIN, rest));
-  const digits = String(view.steps.value.length).length;
+  const digits = String(ui.steps.value.length).length;
   const needed = Math.ceil(TEXT_START + DIGIT * Math.max(0, digits - 3) + longest);
   return Math.min(most, Math.max(TEXT_MIN, needed, Math.round(width * 0.34)));
 }
 
-/** How much of the trace is not shown, and how to see it. */
-function Hidden({ view }: { readonly view: View }) {
-  const steps = view.steps.value;
-  const hidden = steps.length - view.shown.value.length;
+/** Says how many steps are hidden, with a button that shows them. */
+function Hidden({ ui }: { readonly ui: UiState }) {
+  const steps = ui.steps.value;
+  const hidden = steps.length - ui.shown.value.length;
   if (hidden === 0) return null;
   return (
     <p class="hidden-steps">
@@ -154,9 +151,9 @@ function Hidden({ view }: { readonly view: View }) {
         <b>
           {hidden} of {steps.length - 1} steps are hidden.
         </b>{" "}
-        {view.causeOnly.value && `${shownText(view.diagram.value)} `}
+        {ui.causeOnly.value && `${shownText(ui.diagram.value)} `}
       </span>
-      <button type="button" onClick={() => view.showAll()}>
+      <button type="button" onClick={() => ui.showAll()}>
         Show all steps
       </button>
     </p>
@@ -170,7 +167,7 @@ function shownText({ chain, mostRelevant }: Diagram): string {
     : "Shown are the nearest causes of the failure, and each fault on the way to it.";
 }
 
-/** Width of the longest text as the name of an action is written: by length first, as measuring takes time. */
+/** Returns the rendered width of the text with the most characters. Measuring every text would be slow. */
 function widthOf(texts: readonly string[]): number {
   const longest = texts.reduce((one, other) => (other.length > one.length ? other : one), "");
   const context = document.createElement("canvas").getContext("2d");
@@ -179,7 +176,7 @@ function widthOf(texts: readonly string[]): number {
   return context.measureText(longest).width;
 }
 
-/** Drawn anew every few rows of scrolling, as some more than those in sight are drawn. */
+/** Rounds the scroll position down, to redraw only every few rows. The extra rows of `windowOf` cover the gap. */
 function coarse(scrollTop: number, rowHeight: number): number {
   return Math.floor(scrollTop / (COARSE_ROWS * rowHeight)) * COARSE_ROWS * rowHeight;
 }
@@ -187,21 +184,21 @@ function coarse(scrollTop: number, rowHeight: number): number {
 const COARSE_ROWS = 4;
 
 interface RowProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly at: number;
   readonly row: number;
   readonly textWidth: number;
   readonly height: number;
 }
 
-function Row({ view, at, row, textWidth, height }: RowProps) {
-  const steps = view.steps.value;
+function Row({ ui, at, row, textWidth, height }: RowProps) {
+  const steps = ui.steps.value;
   const step = steps[at];
-  const mark = view.diagram.value.marks[at];
-  const selected = view.position.value === at;
-  const { subject } = view.snapshot.value;
+  const mark = ui.diagram.value.marks[at];
+  const selected = ui.position.value === at;
+  const { subject } = ui.snapshot.value;
   const [head, tail] = nameParts(step.actionName ?? step.action ?? "initial state");
-  // Comparing states costs more than all else here, and each step draws all rows in sight.
+  // Memoized, because comparing states is the main cost here and every selection redraws all visible rows.
   const { announcement, summary } = useMemo(() => {
     const before = steps[at - 1] ?? null;
     return {
@@ -213,7 +210,7 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   if (selected) classes.push("selected");
   if (step.relevant && at > 0) classes.push("relevant");
   if (step.fault) classes.push("fault");
-  const skipped = row === 0 ? 0 : at - view.shown.value[row - 1] - 1;
+  const skipped = row === 0 ? 0 : at - ui.shown.value[row - 1] - 1;
   if (skipped > 0) classes.push("after-hidden");
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the list box select rows
@@ -221,17 +218,17 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
       id={`step-${at}`}
       class={classes.join(" ")}
       role="option"
-      // The list box has the focus; the rows are reached by its keys.
+      // The list box keeps the focus, and its key handlers select the rows.
       tabIndex={-1}
       aria-selected={selected}
-      aria-setsize={view.shown.value.length}
+      aria-setsize={ui.shown.value.length}
       aria-posinset={row + 1}
       style={{ top: `${row * height}px`, height: `${height}px` }}
-      onClick={() => view.select(at)}
+      onClick={() => ui.select(at)}
     >
       <span class="hidden">
         {announcement}
-        {endingText(view, at)}
+        {endingText(ui, at)}
       </span>
       <span class="row-text" style={{ width: `${textWidth}px` }} aria-hidden="true">
         {skipped > 0 && <span class="row-skipped">{skipped} hidden</span>}
@@ -255,13 +252,13 @@ function Row({ view, at, row, textWidth, height }: RowProps) {
   );
 }
 
-/** The name before its last word, which is cut where there is no room, and that word, by which names differ. */
+/** Splits an action's name before its last word. Only the head may be truncated: names often differ in the tail. */
 function nameParts(name: string): readonly [head: string, tail: string] {
   const at = name.search(/(?<=[a-z0-9])[A-Z][a-z0-9]*$/);
   return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at)];
 }
 
-/** What follows the name of the action, which is never cut: `(n1->n2)`. */
+/** Returns the text after the action's name, such as `(n1->n2)`. This text is never truncated. */
 function argumentsText({ action, actionName }: TraceStep): string {
   return action !== null && actionName !== null && action.startsWith(actionName)
     ? action.slice(actionName.length)

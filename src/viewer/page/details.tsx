@@ -1,40 +1,40 @@
-/** The panels beside the diagram: what the step did, why the property failed, what else was possible. */
+/** The panels beside the diagram: the selected step, the reason for the failure, and the other enabled steps. */
 import type { ComponentChildren } from "preact";
-import { format, MESSAGE_WORDS } from "../report/itf.ts";
-import { fairRows, NOTHING_MUST_HAPPEN } from "../report/lasso.ts";
-import { capital } from "../report/layout.ts";
-import { notation } from "../report/notation.ts";
-import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../walk/trace.ts";
-import { Icon } from "./shapes.tsx";
+import { format, MESSAGE_WORDS } from "../../report/itf.ts";
+import { fairRows, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
+import { capital } from "../../report/layout.ts";
+import { notation } from "../../report/notation.ts";
+import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../../walk/trace.ts";
+import { Icon } from "../diagram/shapes.tsx";
+import type { UiState } from "../ui-state.ts";
+import { messageText } from "../words.ts";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
-import type { View } from "./view.ts";
-import { messageText } from "./words.ts";
 
 interface DetailsProps {
-  readonly view: View;
-  /** What a live page has before all else. */
+  readonly ui: UiState;
+  /** The panel that a live page shows above the other panels. */
   readonly first: ComponentChildren;
 }
 
-export function Details({ view, first }: DetailsProps) {
+export function Details({ ui, first }: DetailsProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and the keyboard must reach what scrolls
     <section class="details" aria-label="Details of the step" tabIndex={0} data-own-keys="">
       {first}
-      <StepPanel view={view} />
-      <WhyPanel view={view} />
-      <StatePanel view={view} />
-      <EnabledPanel view={view} />
+      <StepPanel ui={ui} />
+      <WhyPanel ui={ui} />
+      <StatePanel ui={ui} />
+      <EnabledPanel ui={ui} />
     </section>
   );
 }
 
-function StepPanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
+function StepPanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
   if (step === null) return null;
-  const { networks } = view.snapshot.value.subject;
-  const isFirst = view.position.value === 0;
+  const { networks } = ui.snapshot.value.subject;
+  const isFirst = ui.position.value === 0;
   return (
     <section class="panel step" aria-labelledby="step-title">
       <h2 id="step-title">
@@ -57,7 +57,7 @@ function StepPanel({ view }: { readonly view: View }) {
           </span>
         )}
       </p>
-      <Mattered view={view} step={step.step} />
+      <Mattered ui={ui} step={step.step} />
       <table class="messages">
         <caption class="hidden">Messages of this step</caption>
         <tbody>
@@ -70,9 +70,9 @@ function StepPanel({ view }: { readonly view: View }) {
   );
 }
 
-/** What the step changed that later steps, or the failure, depended on. */
-function Mattered({ view, step }: { readonly view: View; readonly step: number }) {
-  const causes = (view.trace.value.failure?.causes ?? []).filter((cause) => cause.step === step);
+/** Lists the changes of a step that later steps or the failure depended on. */
+function Mattered({ ui, step }: { readonly ui: UiState; readonly step: number }) {
+  const causes = (ui.trace.value.failure?.causes ?? []).filter((cause) => cause.step === step);
   const by = [...new Set(causes.map((cause) => cause.by))].sort((a, b) => (a ?? -1) - (b ?? -1));
   if (by.length === 0) return null;
   return (
@@ -86,8 +86,8 @@ function Mattered({ view, step }: { readonly view: View; readonly step: number }
           {later === null ? (
             "the failure itself"
           ) : (
-            <StepLink view={view} step={later}>
-              {writtenBy(view, later)}
+            <StepLink ui={ui} step={later}>
+              {writtenBy(ui, later)}
             </StepLink>
           )}
         </li>
@@ -115,17 +115,17 @@ function Messages({ what, of, networks }: MessagesProps) {
   );
 }
 
-function WhyPanel({ view }: { readonly view: View }) {
-  const { failure } = view.trace.value;
+function WhyPanel({ ui }: { readonly ui: UiState }) {
+  const { failure } = ui.trace.value;
   if (failure === null) return null;
   const { kind, property, instance, reads, ending } = failure;
-  const isFailing = view.position.value === view.steps.value.length - 1;
+  const isFailing = ui.position.value === ui.steps.value.length - 1;
   return (
     <section class={`panel why${isFailing ? " here" : ""}`} aria-labelledby="why-title">
       <details
-        open={view.whyOpen.value}
+        open={ui.whyOpen.value}
         onToggle={(event) => {
-          view.whyOpen.value = event.currentTarget.open;
+          ui.whyOpen.value = event.currentTarget.open;
         }}
       >
         <summary>
@@ -138,11 +138,11 @@ function WhyPanel({ view }: { readonly view: View }) {
           </h2>
         </summary>
         {ending !== undefined ? (
-          <FairTable view={view} ending={ending} />
+          <FairTable ui={ui} ending={ending} />
         ) : reads.length > 0 ? (
           <>
             <p class="faint">{kind === "step" ? "Before and after the last step:" : "In the last state:"}</p>
-            <ReadTable view={view} reads={reads} isStep={kind === "step"} />
+            <ReadTable ui={ui} reads={reads} isStep={kind === "step"} />
           </>
         ) : (
           <p class="faint">{withoutReads(kind)}</p>
@@ -152,8 +152,8 @@ function WhyPanel({ view }: { readonly view: View }) {
   );
 }
 
-/** Who must go on where it can, and why the run is fair to each. */
-function FairTable({ view, ending }: { readonly view: View; readonly ending: Ending }) {
+/** Lists each fair action, and how the loop satisfies its fairness condition. */
+function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Ending }) {
   const rows = fairRows(ending);
   if (rows.length === 0) return <p class="faint">{capital(NOTHING_MUST_HAPPEN)} after the last step.</p>;
   return (
@@ -168,7 +168,7 @@ function FairTable({ view, ending }: { readonly view: View; readonly ending: End
         {rows.map(({ who, why }) => (
           <tr key={who}>
             <th scope="row">{unbroken(who)}</th>
-            <td>{withLinks(view, why)}</td>
+            <td>{withLinks(ui, why)}</td>
           </tr>
         ))}
       </tbody>
@@ -190,7 +190,7 @@ interface ReadRow {
   readonly writtenAt: number;
 }
 
-/** One row for each place; the two sides of a step property share it. */
+/** Returns one row for each path that was read. A step property's reads before and after the step share a row. */
 function readRows(reads: readonly ReadValue[], isStep: boolean): ReadRow[] {
   return [...new Set(reads.map(({ what }) => what))].map((what) => {
     const [before, after] = (["before", "after"] as const).map((side) =>
@@ -198,18 +198,18 @@ function readRows(reads: readonly ReadValue[], isStep: boolean): ReadRow[] {
     );
     const writtenAt = (after ?? before)?.writtenAt ?? 0;
     const [was, is] = [before?.value, (after ?? before)?.value];
-    // What only one side was asked for is a value, not a change.
+    // A value that was read on only one side of the step is shown as unchanged.
     return { what, before: isStep && was !== undefined ? was : is, after: is, writtenAt };
   });
 }
 
 interface ReadTableProps {
-  readonly view: View;
+  readonly ui: UiState;
   readonly reads: readonly ReadValue[];
   readonly isStep: boolean;
 }
 
-function ReadTable({ view, reads, isStep }: ReadTableProps) {
+function ReadTable({ ui, reads, isStep }: ReadTableProps) {
   return (
     <table class="reads">
       <thead>
@@ -231,8 +231,8 @@ function ReadTable({ view, reads, isStep }: ReadTableProps) {
               />
             </td>
             <td>
-              <StepLink view={view} step={writtenAt}>
-                {writtenBy(view, writtenAt)}
+              <StepLink ui={ui} step={writtenAt}>
+                {writtenBy(ui, writtenAt)}
               </StepLink>
             </td>
           </tr>
@@ -242,27 +242,27 @@ function ReadTable({ view, reads, isStep }: ReadTableProps) {
   );
 }
 
-function writtenBy(view: View, step: number): string {
-  const action = view.steps.value.find((one) => one.step === step)?.action ?? null;
+function writtenBy(ui: UiState, step: number): string {
+  const action = ui.steps.value.find((one) => one.step === step)?.action ?? null;
   return action === null ? "initial value" : `step ${step}, ${unbroken(action)}`;
 }
 
-/** With a place to break a line after the owner of a field. */
+/** Inserts a zero-width space after `].`, so that a line can break between the owner and the field. */
 function breakable(path: string): string {
   return path.replaceAll("].", "].\u200b");
 }
 
-/** With a word joiner, so that no line ends within an arrow. */
+/** Inserts a word joiner, so that no line breaks inside `->`. */
 function unbroken(action: string): string {
   return action.replaceAll("->", "-\u2060>");
 }
 
-/** What could have happened instead of this step, and after the last one what can happen next. */
-function EnabledPanel({ view }: { readonly view: View }) {
-  const step = view.step.value;
-  const before = view.before.value;
-  if (step === null || view.snapshot.value.live !== null || view.trace.value.omitsEnabled) return null;
-  const isLast = view.position.value === view.steps.value.length - 1;
+/** Lists the steps that were enabled instead of this step and, at either end of the trace, the steps enabled next. */
+function EnabledPanel({ ui }: { readonly ui: UiState }) {
+  const step = ui.step.value;
+  const before = ui.before.value;
+  if (step === null || ui.snapshot.value.live !== null || ui.trace.value.omitsEnabled) return null;
+  const isLast = ui.position.value === ui.steps.value.length - 1;
   const instead = before === null ? [] : before.enabled.filter((text) => text !== step.action);
   return (
     <section class="panel enabled" aria-labelledby="enabled-title">
@@ -277,7 +277,7 @@ function EnabledPanel({ view }: { readonly view: View }) {
       {(before === null || isLast) && (
         <Actions
           title={isLast ? "Next" : "From here"}
-          texts={next(step, view)}
+          texts={next(step, ui)}
           none="Nothing: no action is enabled."
         />
       )}
@@ -285,8 +285,8 @@ function EnabledPanel({ view }: { readonly view: View }) {
   );
 }
 
-function next(step: TraceStep, view: View): readonly string[] {
-  const taken = view.steps.value[view.position.value + 1]?.action ?? null;
+function next(step: TraceStep, ui: UiState): readonly string[] {
+  const taken = ui.steps.value[ui.position.value + 1]?.action ?? null;
   return step.enabled.filter((text) => text !== taken);
 }
 

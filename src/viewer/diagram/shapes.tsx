@@ -1,12 +1,12 @@
 /** The shapes of the diagram: marks on lanes, ends of lines, and small icons. */
 import type { ComponentChildren } from "preact";
 import type { Look } from "./diagram.ts";
-import type { Way } from "./lines.ts";
+import type { Fate } from "./lines.ts";
 
-interface WayStyle {
+interface FateStyle {
   readonly dash?: string;
   readonly double?: boolean;
-  /** Drawn at the end of the line, which comes from the left. */
+  /** The shape at the end of the line, drawn for a line that comes from the left. */
   readonly end: ComponentChildren;
 }
 
@@ -14,7 +14,7 @@ const HEAD = <path class="line-head" d="M6 0L-5 -5L-3 0L-5 5Z" />;
 const OPEN_HEAD = <path class="line-open" d="M-4 -5L5 0L-4 5" />;
 const CROSS = <path class="line-open" d="M-6 -6L6 6M-6 6L6 -6" />;
 
-export const WAY_STYLES: Readonly<Record<Way, WayStyle>> = {
+export const FATE_STYLES: Readonly<Record<Fate, FateStyle>> = {
   received: { end: HEAD },
   overtaken: { dash: "12 4 3 4", end: OPEN_HEAD },
   again: { end: OPEN_HEAD },
@@ -31,7 +31,7 @@ interface LaneMarkProps {
   readonly relevant: boolean;
 }
 
-/** A step at its lane. Faults have shapes of their own, so that they are seen without colour. */
+/** Draws the mark of a step. Faults have their own shapes, so that they can be recognized without colour. */
 export function LaneMark({ look, x, y, selected, relevant }: LaneMarkProps) {
   const isFault = look !== "local" && look !== "delivery";
   return (
@@ -59,7 +59,7 @@ export function LaneMark({ look, x, y, selected, relevant }: LaneMarkProps) {
   );
 }
 
-/** A line over all lanes: jagged for a partition, dotted for its end. */
+/** Draws a line across all lanes: jagged when a partition begins, dotted when it heals. */
 export function Across({
   look,
   y,
