@@ -11,6 +11,8 @@ import type { AuditedShare } from "../guard/audit/audit-plan.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
+import { AUDIT } from "./audit/control.ts";
+import { BFS } from "./bfs/control.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
@@ -164,7 +166,7 @@ export class ResultData {
       isSampled: this.isSampled,
       hasFindings: findings.violations().length > 0,
       unshown:
-        control[CONTROL.unshown] === 0 ? [] : [...new Set(model.ignores.map(({ network }) => network.name))],
+        control[AUDIT.unshown] === 0 ? [] : [...new Set(model.ignores.map(({ network }) => network.name))],
     };
   }
 
@@ -293,7 +295,7 @@ export class ResultData {
   }
 
   #bounds(): BoundResult[] {
-    const hit = this.#engine.memory.control[CONTROL.boundsHit];
+    const hit = this.#engine.memory.control[BFS.boundsHit];
     const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
     const view = appliedView(this.#engine.model.frontEnd, this.#options.trustsView);
     return [

@@ -23,10 +23,10 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "./result.ts";
+import type { Outcomes } from "./result-data.ts";
 import { callMemory } from "./spec-calls.ts";
 import { resultOf, withCauses } from "./summary.ts";
 import { Watch } from "./watch.ts";
-import type { Outcomes } from "./worker.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 
 /** How long threads may take to end that were told to. */

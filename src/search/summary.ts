@@ -4,9 +4,9 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../engine/store/memory.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
+import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 import { total } from "./watch.ts";
-import type { Outcomes } from "./worker.ts";
 
 export interface Ended {
   readonly control: Int32Array;

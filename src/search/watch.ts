@@ -9,6 +9,7 @@
 
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../engine/store/memory.ts";
+import { DISK } from "./disk/control.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
 import { CallReader } from "./spec-calls.ts";
@@ -154,7 +155,7 @@ export class Watch {
     const expanded = total(memory, STATS.expanded);
     if (memory.control[CONTROL.explored] !== 0 || expanded === 0) return 0;
     // Memory was full of states, and there is more to do with those on disk than to expand them.
-    if (memory.control[CONTROL.onDisk] !== 0) return Number.POSITIVE_INFINITY;
+    if (memory.control[DISK.onDisk] !== 0) return Number.POSITIVE_INFINITY;
     const { user, system } = process.cpuUsage(this.#usageBefore);
     const seconds = (user + system) / 1e6;
     const queued = total(memory, STATS.distinct) - expanded;
@@ -164,7 +165,7 @@ export class Watch {
   }
 
   get #isAuditing(): boolean {
-    return this.#watched.control[CONTROL.phase] === PHASE.repeat;
+    return this.#watched.control[CONTROL.phase] === PHASE.audit;
   }
 
   /** How long the audit at the end has gone on since the search was asked to end. */

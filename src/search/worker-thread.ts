@@ -28,8 +28,9 @@ import { failureOf } from "./failure-of.ts";
 import { orderOf } from "./ordered/ordered-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
+import type { Outcomes } from "./result-data.ts";
 import { whileTold } from "./spec-calls.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker.ts";
+import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }
@@ -156,12 +157,12 @@ try {
     const { options, worker } = setup;
     const { checkpoint } = options;
     const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
-    const kept = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
+    const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
     const program = new WorkerProgram(
       model!,
-      { memory, options, worker, storage, kept, copy },
+      { memory, options, worker, storage, openCheckpoint: open, copy },
       {
-        anew: (why) => tell({ type: "anew", why }),
+        restart: (why) => tell({ type: "anew", why }),
         growing: (growing) => tell({ type: "growing", growing }),
         outcomes: (outcomes) => tell({ type: "outcomes", outcomes }),
         violation: (place, violation) => tell({ type: "violation", place, violation }),
@@ -173,7 +174,7 @@ try {
     if (options.plans !== undefined) refuseEqualDefaults(() => true);
     program.run();
     tell({ type: "told", worker, changes: outerChanges() });
-    program.tellCauses();
+    program.reportCauses();
     // A promise that the spec left rejected, or a timer that is due, ends the thread now, so that this does not depend
     // on who is first.
     await new Promise((resume) => setTimeout(resume));

@@ -484,7 +484,7 @@ test("a limit ends the trial of what is ignored, too, and then there is no verdi
     const net = m.network<Ask>("net", nodes, { kind: "bag" });
     m.ignore(net, term, (mine, ask) => {
       // As the thread does that watches the limits.
-      if (memory!.control[CONTROL.phase] === PHASE.repeat) memory!.control[CONTROL.interrupt] = STOP.seconds;
+      if (memory!.control[CONTROL.phase] === PHASE.audit) memory!.control[CONTROL.interrupt] = STOP.seconds;
       return ask.term < mine;
     });
     m.action("Ask", { i: nodes }, (s, { i }) => {

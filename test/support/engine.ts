@@ -122,7 +122,7 @@ function exploreOnce(
       worker: 0,
       options: { ...DEFAULTS, ...options, workers: 1 },
       storage,
-      kept,
+      openCheckpoint: kept,
       copy: splittingOf(model).declared,
     },
     {

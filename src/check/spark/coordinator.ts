@@ -7,6 +7,7 @@ import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { Findings } from "../../engine/properties/findings.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { BFS } from "../../search/bfs/control.ts";
 import { initialStates, refuseAllOutside } from "../../search/bfs/initial-states.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { type Outcomes, ResultData } from "../../search/result-data.ts";
@@ -55,7 +56,7 @@ export class Coordinator {
       blocks: [...tables.stored(0, partitions)],
       progressed: {
         stats: [...stats],
-        boundsHit: control[CONTROL.boundsHit],
+        boundsHit: control[BFS.boundsHit],
         returnedSame: false,
         notes: [...this.#notes],
         failure: null,
@@ -84,7 +85,7 @@ export class Coordinator {
     memory.stats[STATS.distinct] = levels.reduce((sum, width) => sum + width, 0);
     for (const [depth, width] of levels.entries()) memory.levels[2 * depth + 1] = width;
     control[CONTROL.levelCount] = levels.length;
-    control[CONTROL.boundsHit] = boundsHit;
+    control[BFS.boundsHit] = boundsHit;
     control[CONTROL.returnedSame] = returnedSame ? 1 : 0;
     this.#notes.set(notes);
   }

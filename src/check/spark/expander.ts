@@ -12,8 +12,11 @@ import { type Finding, Findings } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { BreadthFirst } from "../../search/bfs/breadth-first.ts";
+import { BFS } from "../../search/bfs/control.ts";
 import { takeRange } from "../../search/bfs/levels.ts";
+import { DISK } from "../../search/disk/control.ts";
 import type { SearchOptions } from "../../search/result.ts";
+import { TRACE } from "../../search/trace/control.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -70,7 +73,7 @@ export class Expander {
     const { control, stats } = engine.memory;
     this.#begin(level);
     stats.fill(0);
-    control[CONTROL.boundsHit] = 0;
+    control[BFS.boundsHit] = 0;
     for (const block of blocks)
       for (let left = this.#tables.read(block); left.length > 0; ) {
         left = this.#expandSome(left);
@@ -80,7 +83,7 @@ export class Expander {
     if (specErrors.first !== null) throw specErrors.first.error;
     return {
       stats: [...stats],
-      boundsHit: control[CONTROL.boundsHit],
+      boundsHit: control[BFS.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
       notes: [...this.#notes],
       failure: null,
@@ -95,7 +98,7 @@ export class Expander {
   #begin({ depth, notes }: Level): void {
     const { memory, checks, findings } = this.#tables.engine;
     memory.control[CONTROL.depth] = depth;
-    memory.control[CONTROL.onDisk] = 0;
+    memory.control[DISK.onDisk] = 0;
     this.#notes.fill(0);
     this.#notes.set(notes);
     for (const check of checks.all) check.active = check.kind !== "reachable" || check.property!.expected;
@@ -190,9 +193,9 @@ export class Expander {
     this.#begin(level);
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
-    control[CONTROL.targetDepth] = finding.levelDepth;
+    control[TRACE.targetDepth] = finding.levelDepth;
     // In the tables the states of the level come after those of the next level, as if they were read from disk.
-    control[CONTROL.onDisk] = 1;
+    control[DISK.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
     for (const block of blocks) {

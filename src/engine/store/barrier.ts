@@ -11,12 +11,15 @@ export class Barrier {
   readonly #control: Int32Array;
   readonly #together: number;
   #rank: number;
+  /** Whether the search begins without this worker, which must then call `join`. */
+  readonly isLate: boolean;
 
   /** `together`: the number of workers that begin; `worker`: the number of this one among them. */
   constructor(control: Int32Array, together: number, worker: number) {
     this.#control = control;
     this.#together = together;
     this.#rank = worker;
+    this.isLate = worker >= together;
   }
 
   /** The number of workers that take part. */

@@ -28,21 +28,13 @@ export const CONTROL = {
   readsGrew: 28,
   layoutOverflow: 29,
   chunk: 34,
-  targetDepth: 36,
-  boundsHit: 38,
   /** States put off until after the barrier, over all workers. */
   postponed: 41,
-  statesMax: 42,
   levelCount: 43,
-  targetIndex: 45,
   /** Number of reads of properties that were noted. */
   readsNoted: 46,
-  /** 1 if a batch was stored in part, for lack of room: no search may go on from here, whichever reason ends this one. */
-  isTorn: 35,
   /** The indexes that all workers rebuild, each its share, as bits: 1 for roots, 2 for inner pairs. */
   reindex: 47,
-  /** Number of states in all levels up to the last that was begun. */
-  storedBefore: 49,
   /** The spec was seen to break a rule; see engine/evaluation/spec-errors.ts. */
   refused: 66,
   /** 1 if an action, and no delivery, was seen to return the state that it was given. */
@@ -64,21 +56,24 @@ export const CONTROL = {
   joining: 63,
   joined: 64,
   joinedAt: 65,
-  /** 1 if a temporal pass found a shorter way from some state to an end that breaks a property. */
-  gotNearer: 67,
-  /** 1 if a thread waits for a savepoint, to write a checkpoint. */
-  savepointWanted: 68,
-  /** 1 if the states are on disk, and memory has a part of a level (search/disk). */
-  onDisk: 69,
-  /** The next partition of states on disk for a worker to take. */
-  partition: 70,
-  /** 1 if the audit of ignored messages had to end before it had shown all claims. */
-  unshown: 72,
-  /** Number of states that the second opinion tested. */
-  crossChecked: 73,
 } as const;
 
-export const CONTROL_WORDS = 96;
+const RANGES_AT = 80;
+const RANGE_WORDS = 8;
+export const CONTROL_WORDS = RANGES_AT + 8 * RANGE_WORDS;
+
+/**
+ * Hands out range number `range` of the control region: turns offsets within the range into indexes of the region.
+ * Each folder of src/search claims its own range in its control.ts; a test checks that no two words overlap.
+ */
+export function controlRange<Words extends Record<string, number>>(
+  range: number,
+  offsets: Words,
+): Record<keyof Words, number> {
+  const first = RANGES_AT + range * RANGE_WORDS;
+  const words = Object.entries(offsets).map(([name, offset]) => [name, first + offset]);
+  return Object.fromEntries(words);
+}
 
 /**
  * Tables that keep words about themselves, each in a cache line of its own. Only the table knows what its words mean.
@@ -105,6 +100,10 @@ export const STATS = {
   idle: 5,
   first: 6,
 } as const;
+
+export function statsOf({ stats, statsStride }: SharedMemory, worker: number): Float64Array {
+  return stats.subarray(worker * statsStride, (worker + 1) * statsStride);
+}
 
 export interface SharedMemory {
   readonly control: Int32Array;

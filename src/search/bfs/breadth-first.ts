@@ -5,15 +5,18 @@
  * matter who finds it.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
 import type { Check, Checks } from "../../engine/properties/checks.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
-import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { CONTROL, type SharedMemory, STATS, statsOf } from "../../engine/store/memory.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
+import { DISK } from "../disk/control.ts";
 import type { Sample } from "../result.ts";
 import { BatchChecks } from "./batch-checks.ts";
+import { BFS } from "./control.ts";
 
 /** One more than a random number can be. */
 const ALL_KEPT = 2 ** 32;
@@ -51,19 +54,7 @@ export class BreadthFirst implements Pass {
 
   constructor(
     space: StateSpace,
-    {
-      memory,
-      parts,
-      transitions,
-      checks,
-      findings,
-    }: {
-      readonly memory: SharedMemory;
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly checks: Checks;
-      readonly findings: Findings;
-    },
+    { memory, parts, transitions, checks, findings }: Engine,
     options: {
       readonly deadlock: boolean;
       readonly worker: number;
@@ -85,8 +76,7 @@ export class BreadthFirst implements Pass {
     this.#findings = findings;
     this.#deadlock = options.deadlock;
     this.#sample = options.sample;
-    const start = options.worker * memory.statsStride;
-    this.#stats = memory.stats.subarray(start, start + memory.statsStride);
+    this.#stats = statsOf(memory, options.worker);
     this.#batchChecks = new BatchChecks(space, checks, findings);
     this.#ids = new Int32Array(checks.slotCount);
   }
@@ -145,7 +135,7 @@ export class BreadthFirst implements Pass {
 
   mustPause(): boolean {
     const { control } = this.#memory;
-    const statesMax = control[CONTROL.statesMax];
+    const statesMax = control[BFS.statesMax];
     if (statesMax > 0 && this.#space.table.roots.idCount >= statesMax && !this.isOver())
       control[CONTROL.interrupt] = STOP.states;
     return this.isOver() || this.#isFull();
@@ -163,10 +153,10 @@ export class BreadthFirst implements Pass {
     const space = this.#space;
     const stored = space.store();
     // The files on disk may have some of them.
-    if (this.#memory.control[CONTROL.onDisk] === 0) this.#stats[STATS.distinct] += stored;
+    if (this.#memory.control[DISK.onDisk] === 0) this.#stats[STATS.distinct] += stored;
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {
-      this.#memory.control[CONTROL.isTorn] = 1;
+      this.#memory.control[BFS.isTorn] = 1;
       this.#findings.noteCapacity("states");
     }
     this.#batchChecks.run();
@@ -193,7 +183,7 @@ export class BreadthFirst implements Pass {
       stats[STATS.first + 2 * action] += enabled[action];
       stats[STATS.first + 2 * action + 1] += generated[action];
     }
-    if (boundsHit !== 0) Atomics.or(this.#memory.control, CONTROL.boundsHit, boundsHit);
+    if (boundsHit !== 0) Atomics.or(this.#memory.control, BFS.boundsHit, boundsHit);
     for (const note of this.#staged) note();
   }
 }

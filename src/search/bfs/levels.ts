@@ -1,19 +1,16 @@
-/** Which stored states are expanded next: all of a level, or all there are. Serial. */
+/** The levels of stored states, and the range of state ids that the workers expand next. Used in the serial section. */
+import type { Engine } from "../../engine/engine.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
-/** The states of a level that was stored, of `stateCount` in all: from the first to the second, which is not one of them. */
-export function rangeOf(
-  { control, levels }: SharedMemory,
-  depth: number,
-  stateCount: number,
-): [number, number] {
+/** Returns the ids of a level as [start, end). The last level ends at `lastEnd`. */
+export function rangeOf({ control, levels }: SharedMemory, depth: number, lastEnd: number): [number, number] {
   const isLast = depth + 1 >= control[CONTROL.levelCount];
-  return [levels[2 * depth], isLast ? stateCount : levels[2 * depth + 2]];
+  return [levels[2 * depth], isLast ? lastEnd : levels[2 * depth + 2]];
 }
 
-/** The next states to expand are those of a level. */
-export function takeLevel(memory: SharedMemory, depth: number, stateCount: number): void {
-  const [start, end] = rangeOf(memory, depth, stateCount);
+/** Makes a stored level the range to expand. */
+export function takeLevel({ memory, space }: Engine, depth: number): void {
+  const [start, end] = rangeOf(memory, depth, space.table.roots.idCount);
   memory.control[CONTROL.depth] = depth;
   takeRange(memory, start, end);
 }
@@ -22,4 +19,20 @@ export function takeRange({ control }: SharedMemory, start: number, end: number)
   control[CONTROL.levelStart] = start;
   control[CONTROL.levelNext] = start;
   control[CONTROL.levelEnd] = end;
+}
+
+/** Yields up to `count` evenly spaced states of a level in memory. The array is reused for each state. */
+export function* statesAt(
+  { model, memory, space }: Engine,
+  depth: number,
+  count: number,
+): Iterable<Int32Array> {
+  const [first, end] = rangeOf(memory, depth, memory.control[CONTROL.levelEnd]);
+  const stride = Math.max(1, Math.ceil((end - first) / count));
+  const ids = new Int32Array(model.slotCount);
+  for (let state = first; state < end; state += stride) {
+    if (!space.table.has(state)) continue;
+    space.table.load(state, ids);
+    yield ids;
+  }
 }

@@ -55,7 +55,7 @@ const NAMED_MAX = 3;
 export function growing(
   states: StoredStates,
   isExact: boolean,
-  tla: { readonly hasIdleView: boolean } | null = null,
+  tla: { readonly hasUnusedView: boolean } | null = null,
 ): string {
   if (states.depth < STEPS_MIN) return "";
   const depths = LOOKS.map((share) => Math.round(states.depth * share));
@@ -76,7 +76,7 @@ export function growing(
   if (named.length === 0) return "";
   if (tla !== null) {
     const variables = new Set(named.map((text) => /^\w+/.exec(text)?.[0] ?? "the domain of a function"));
-    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasIdleView ? ", or apply the VIEW with --trust-view" : ""}`;
+    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasUnusedView ? ", or apply the VIEW with --trust-view" : ""}`;
   }
   return `still growing: ${named.join(", ")}; if nothing bounds that, the search never ends: use a budget, bound or constraint`;
 }

@@ -19,6 +19,7 @@ import {
   readManifest,
   type StoredFile,
 } from "./checkpoint-file.ts";
+import { CHECKPOINT } from "./control.ts";
 import { replaceFile } from "./replace-file.ts";
 
 /** How long workers may take to meet; until then a savepoint from before will not do. */
@@ -135,13 +136,13 @@ export class CheckpointWriter {
     if (this.#asked === null) {
       // The workers meet, and one makes a savepoint. Where they do not explore any more, the last one is as good.
       this.#asked = { at: now, version };
-      control[CONTROL.savepointWanted] = 1;
+      control[CHECKPOINT.savepointWanted] = 1;
       Atomics.store(control, CONTROL.pause, 1);
     }
     const isAnswered = version !== this.#asked.version || now > this.#asked.at + MEETING_MS;
     if (!isAnswered || !this.#isNew) return;
     this.#asked = null;
-    control[CONTROL.savepointWanted] = 0;
+    control[CHECKPOINT.savepointWanted] = 0;
     this.#writing = this.#write().finally(() => {
       this.#writing = null;
     });

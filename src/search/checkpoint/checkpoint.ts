@@ -18,6 +18,8 @@ import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
+import { BFS } from "../bfs/control.ts";
+import { DISK } from "../disk/control.ts";
 import { type CheckpointFiles, StateFiles } from "../disk/state-files.ts";
 import type { SearchResult } from "../result.ts";
 
@@ -27,9 +29,9 @@ const PERSISTED = {
   levelEnd: CONTROL.levelEnd,
   levelNext: CONTROL.levelNext,
   levelCount: CONTROL.levelCount,
-  storedBefore: CONTROL.storedBefore,
-  boundsHit: CONTROL.boundsHit,
-  onDisk: CONTROL.onDisk,
+  storedBefore: BFS.storedBefore,
+  boundsHit: BFS.boundsHit,
+  onDisk: DISK.onDisk,
   returnedSame: CONTROL.returnedSame,
 } as const;
 
@@ -131,7 +133,7 @@ export function storedSearch(schema: CheckpointSchema, saved: Saved): StoredSear
     },
     innerPairs: PairTable.countIn(headerOf(saved, "inner")),
     rootPairs: PairTable.countIn(headerOf(saved, "roots")),
-    files: control[CONTROL.onDisk] === 0 ? null : StateFiles.keptIn(files, slotCount),
+    files: control[DISK.onDisk] === 0 ? null : StateFiles.keptIn(files, slotCount),
   };
 }
 

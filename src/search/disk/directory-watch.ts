@@ -8,6 +8,7 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, headerOf, type SharedMemory } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import type { Savepoint } from "../../engine/store/savepoint.ts";
+import { DISK } from "./control.ts";
 import { SPARE_BYTES } from "./disk-states.ts";
 import { HOLDS, numberInName, StateFiles } from "./state-files.ts";
 
@@ -30,7 +31,7 @@ export class DirectoryWatch {
 
   /** `kept`: numbers of the files that the last checkpoint names. */
   look(now: number, kept: ReadonlySet<number>): void {
-    if (this.#memory.control[CONTROL.onDisk] === 0 || this.#looking !== null) return;
+    if (this.#memory.control[DISK.onDisk] === 0 || this.#looking !== null) return;
     if (now < this.#lookedAt + LOOK_MS) return;
     this.#lookedAt = now;
     this.#looking = this.#look(kept)

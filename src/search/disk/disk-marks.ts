@@ -5,10 +5,9 @@
  * part is expanded with each base. What becomes marked is written with its marks, and is the base for the level before.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
-import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
 import { SOURCE_SHARE } from "./disk-search.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";
@@ -25,13 +24,11 @@ export class DiskMarks {
   readonly #disk: DiskStates;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
-  readonly #barrier: Barrier;
 
-  constructor(disk: DiskStates, space: StateSpace, memory: SharedMemory, barrier: Barrier) {
+  constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = space;
-    this.#memory = memory;
-    this.#barrier = barrier;
+    this.#space = disk.space;
+    this.#memory = disk.memory;
   }
 
   /** The marked states of a level that is done, or the parts of one that is not. */
@@ -48,14 +45,14 @@ export class DiskMarks {
   // --- serial: each gives the phase that follows -------------------------------------------------------
 
   /** Begins with the level that shows the finding, and with no marks. */
-  begin(depth: number): number {
+  begin(depth: number): PhaseId {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.marks)) files.forget(file);
     this.#memory.control[CONTROL.depth] = depth;
     return this.#nextBase();
   }
 
-  #nextBase(): number {
+  #nextBase(): PhaseId {
     const { files } = this.#disk;
     this.#disk.empty();
     for (const file of files.sources) file.noSource();
@@ -67,7 +64,7 @@ export class DiskMarks {
   }
 
   /** Memory has the base: the first states of the level come behind it. */
-  #firstPart(): number {
+  #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
     const { roots, inner } = this.#space.table;
@@ -79,10 +76,7 @@ export class DiskMarks {
     return PHASE.take;
   }
 
-  after(phase: number): number | null {
-    if (phase === PHASE.take) return this.#afterTake();
-    if (phase === PHASE.mark) return PHASE.write;
-    if (phase === PHASE.write) return this.#afterWrite();
+  afterJoin(): PhaseId | null {
     this.#disk.files.endJoin();
     return this.#goOn();
   }
@@ -91,7 +85,7 @@ export class DiskMarks {
     return this.#disk.files.sources.some(({ isMarked }) => isMarked);
   }
 
-  #afterTake(): number {
+  afterTake(): PhaseId {
     const isBase = this.#takesBase;
     if (this.#disk.mustTakeMore(isBase ? BASE_SHARE : SOURCE_SHARE)) return PHASE.take;
     if (isBase) return this.#firstPart();
@@ -99,11 +93,11 @@ export class DiskMarks {
     return PHASE.mark;
   }
 
-  #afterWrite(): number | null {
+  afterWrite(): PhaseId | null {
     return this.#markedAt(this.#depth).length >= FILES_JOINED ? PHASE.join : this.#goOn();
   }
 
-  #goOn(): number | null {
+  #goOn(): PhaseId | null {
     const { roots, inner } = this.#space.table;
     const [rootCount, innerCount] = this.#disk.files.base;
     if (this.#disk.hasSource) {
@@ -116,8 +110,8 @@ export class DiskMarks {
     return this.#nextLevel();
   }
 
-  #nextLevel(): number | null {
-    if (this.#toJoin().length > 0) return PHASE.join;
+  #nextLevel(): PhaseId | null {
+    if (this.filesToJoin().length > 0) return PHASE.join;
     const depth = this.#depth;
     if (depth === 0) return null;
     this.#memory.control[CONTROL.depth] = depth - 1;
@@ -125,7 +119,7 @@ export class DiskMarks {
   }
 
   /** The parts of a level, or those of all before it. */
-  #toJoin(): StateFile[] {
+  filesToJoin(): StateFile[] {
     const parts = this.#markedAt(this.#depth);
     if (parts.length > 1) return parts;
     const others = this.#disk.files.all(HOLDS.marks).filter(({ number }) => number !== parts[0]?.number);
@@ -134,26 +128,18 @@ export class DiskMarks {
 
   // --- for the workers ---------------------------------------------------------------------------------
 
-  work(phase: number): void {
-    const { files } = this.#disk;
-    if (phase === PHASE.take) {
-      const depth = this.#depth;
-      if (this.#takesBase) this.#disk.take(BASE_SHARE, (_, label) => Math.floor(label / MARK));
-      else
-        this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
-    } else if (phase === PHASE.write) this.#write();
-    else {
-      this.#barrier.meet(() => files.beginJoin(this.#toJoin()));
-      this.#disk.join(files.joined, files.all().at(-1)!);
-    }
+  take(): void {
+    const depth = this.#depth;
+    if (this.#takesBase) this.#disk.take(BASE_SHARE, (_, label) => Math.floor(label / MARK));
+    else this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
   }
 
   /** Writes what became marked. */
-  #write(): void {
+  write(): void {
     const { control, marks } = this.#memory;
     const { files } = this.#disk;
     const depth = this.#depth;
-    this.#barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
+    this.#disk.barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
     this.#disk.write(
       files.all().at(-1)!,
       control[CONTROL.levelStart],

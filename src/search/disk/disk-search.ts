@@ -9,10 +9,12 @@
  * Values of variables, and what is remembered of transitions, stay in memory: there are far fewer of them.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
-import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { CHECKPOINT } from "../checkpoint/control.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
+import { DISK } from "./control.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";
 
@@ -29,34 +31,30 @@ export class DiskSearch {
   readonly #disk: DiskStates;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
-  readonly #barrier: Barrier;
 
-  constructor(disk: DiskStates, space: StateSpace, memory: SharedMemory, barrier: Barrier) {
+  constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = space;
-    this.#memory = memory;
-    this.#barrier = barrier;
+    this.#space = disk.space;
+    this.#memory = disk.memory;
   }
 
   /** Serial: whether what is in memory must be written before the search goes on. */
   mustWrite(isLevelDone: boolean): boolean {
     const { control } = this.#memory;
     if (!this.#disk.isOn) return this.#disk.isFull();
-    return isLevelDone || this.#disk.isFull() || control[CONTROL.savepointWanted] !== 0;
+    return isLevelDone || this.#disk.isFull() || control[CHECKPOINT.savepointWanted] !== 0;
   }
 
-  work(phase: number): void {
-    const disk = this.#disk;
-    if (phase === PHASE.write) this.#write();
-    else if (phase === PHASE.merge) this.#merge();
-    else if (phase === PHASE.join) this.#join();
-    else disk.take(SOURCE_SHARE, this.#isOfLevel);
+  /** Chooses the next phase when memory holds no states. Runs in the serial section. */
+  nextPhase(): PhaseId {
+    if (this.filesToJoin().length > 0) return PHASE.join;
+    if (!this.#disk.hasSource) return PHASE.merge;
+    this.#disk.beginTaking();
+    return PHASE.take;
   }
-
-  // --- writing ---------------------------------------------------------------------------------------
 
   /** Writes all that files do not have yet: known states the first time, states that were not expanded, successors. */
-  #write(): void {
+  write(): void {
     const { control, levels, marks } = this.#memory;
     const { postponed, table } = this.#space;
     const disk = this.#disk;
@@ -65,13 +63,13 @@ export class DiskSearch {
     const next = control[CONTROL.levelNext];
     const end = control[CONTROL.levelEnd];
     const depth = control[CONTROL.depth];
-    const { rank, size } = this.#barrier;
+    const { rank, size } = this.#disk.barrier;
     const before = files.next;
     const count = end - start;
     marks.fill(0, start + Math.floor((count * rank) / size), start + Math.floor((count * (rank + 1)) / size));
-    this.#barrier.meet(() => {});
+    this.#disk.barrier.meet(() => {});
     for (const given of postponed.splice(0)) marks[given < 0 ? ~given : given] = DEFERRED;
-    this.#barrier.meet(() => {
+    this.#disk.barrier.meet(() => {
       const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {
         files.order = disk.partsInOrder();
@@ -104,24 +102,24 @@ export class DiskSearch {
     const { control, stats, statsStride } = this.#memory;
     const { files } = this.#disk;
     if (!this.#disk.isOn) {
-      control[CONTROL.onDisk] = 1;
-      control[CONTROL.statesMax] = 0;
+      control[DISK.onDisk] = 1;
+      control[BFS.statesMax] = 0;
       // From now on a state is counted when it is known to be new.
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
-      stats[STATS.distinct] = control[CONTROL.storedBefore];
+      stats[STATS.distinct] = control[BFS.storedBefore];
     }
     for (const file of files.all(HOLDS.rest)) if (file.left === 0) files.forget(file);
-    control[CONTROL.savepointWanted] = 0;
+    control[CHECKPOINT.savepointWanted] = 0;
     this.#disk.empty();
   }
 
   // --- merging ---------------------------------------------------------------------------------------
 
   /** Makes the next level of what is in no file. */
-  #merge(): void {
+  merge(): void {
     const { files } = this.#disk;
     const depth = this.#memory.control[CONTROL.depth] + 1;
-    this.#barrier.meet(() => void files.add(HOLDS.states, depth, depth));
+    this.#disk.barrier.meet(() => void files.add(HOLDS.states, depth, depth));
     const known = files.all(HOLDS.states);
     const level = known.pop()!;
     this.#disk.merge(files.all(HOLDS.candidates), known, level);
@@ -138,7 +136,7 @@ export class DiskSearch {
   }
 
   /** Files that should be one. */
-  #toJoin(): StateFile[] {
+  filesToJoin(): StateFile[] {
     const candidates = this.#disk.files.all(HOLDS.candidates);
     if (candidates.length >= FILES_JOINED) return candidates;
     const known = this.#disk.files.all(HOLDS.states).filter(({ isSource }) => !isSource);
@@ -152,25 +150,13 @@ export class DiskSearch {
     return files.slice(0, end);
   }
 
-  get mustJoin(): boolean {
-    return this.#toJoin().length > 0;
+  /** Loads states of the current level into memory. */
+  take(): void {
+    const { control } = this.#memory;
+    this.#disk.take(SOURCE_SHARE, (file, label) =>
+      file.depthFirst + label === control[CONTROL.depth] ? 0 : NOT_WANTED,
+    );
   }
-
-  #join(): void {
-    const { files } = this.#disk;
-    this.#barrier.meet(() => files.beginJoin(this.#toJoin()));
-    this.#disk.join(files.joined, files.all().at(-1)!);
-  }
-
-  /** Serial. */
-  afterJoin(): void {
-    this.#disk.files.endJoin();
-  }
-
-  // --- taking states into memory -----------------------------------------------------------------------
-
-  readonly #isOfLevel = (file: StateFile, label: number): number =>
-    file.depthFirst + label === this.#memory.control[CONTROL.depth] ? 0 : NOT_WANTED;
 
   /** Serial: whether more is to be taken. If not, what was taken is the range to be expanded. */
   mustTakeMore(): boolean {

@@ -8,6 +8,7 @@ import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
 import { ByteStrings } from "./byte-strings.ts";
+import { DISK } from "./control.ts";
 import { MergedStates } from "./merged-states.ts";
 import { decodeState, encodeState, PARTITIONS, partitionOf, stateBytesMax } from "./state-bytes.ts";
 import { LABEL_BYTES_MAX, type StateFile, StateFiles } from "./state-files.ts";
@@ -35,9 +36,9 @@ export const NOT_WANTED = -1;
 
 export class DiskStates {
   readonly files: StateFiles;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #barrier: Barrier;
+  readonly memory: SharedMemory;
+  readonly space: StateSpace;
+  readonly barrier: Barrier;
   readonly #worker: number;
   readonly #storage: Storage;
   readonly #strings = new ByteStrings();
@@ -57,9 +58,9 @@ export class DiskStates {
     storage: Storage,
     options: { readonly worker: number; readonly statesMax: number },
   ) {
-    this.#space = space;
-    this.#memory = memory;
-    this.#barrier = barrier;
+    this.space = space;
+    this.memory = memory;
+    this.barrier = barrier;
     this.#storage = storage;
     this.#worker = options.worker;
     this.#statesMax = options.statesMax;
@@ -70,12 +71,12 @@ export class DiskStates {
 
   /** Whether states are on disk. */
   get isOn(): boolean {
-    return this.#memory.control[CONTROL.onDisk] === 1;
+    return this.memory.control[DISK.onDisk] === 1;
   }
 
   /** Whether the tables hold as much as they should, or a share of it. */
   isFull(share = 1): boolean {
-    const { roots, inner } = this.#space.table;
+    const { roots, inner } = this.space.table;
     return (
       roots.idCount >= share * Math.min(this.#statesMax, roots.room) || inner.idCount >= share * inner.room
     );
@@ -83,7 +84,7 @@ export class DiskStates {
 
   /** Whether there is room on disk for all states in memory. Of how many bytes one takes only the most is known. */
   get hasRoom(): boolean {
-    return this.#storage.free() > SPARE_BYTES + STATE_BYTES * this.#space.table.roots.idCount;
+    return this.#storage.free() > SPARE_BYTES + STATE_BYTES * this.space.table.roots.idCount;
   }
 
   /** Before files are read or written. */
@@ -98,10 +99,10 @@ export class DiskStates {
 
   /** Serial: memory has no states any more. */
   empty(): void {
-    const { roots, inner } = this.#space.table;
+    const { roots, inner } = this.space.table;
     roots.clear();
     inner.clear();
-    takeRange(this.#memory, 0, 0);
+    takeRange(this.memory, 0, 0);
   }
 
   // --- writing ---------------------------------------------------------------------------------------
@@ -111,7 +112,7 @@ export class DiskStates {
    * take less room.
    */
   partsInOrder(): Int32Array {
-    const { table } = this.#space;
+    const { table } = this.space;
     const ids = this.#ids;
     const seen = Array.from(ids, () => new Set<number>());
     const step = Math.ceil(table.roots.idCount / STATES_LOOKED_AT);
@@ -134,10 +135,10 @@ export class DiskStates {
     isWanted: (state: number) => boolean,
     labelOf: (state: number) => number,
   ): void {
-    const { rootIndex: groups, groupStarts } = this.#memory;
-    const { table } = this.#space;
+    const { rootIndex: groups, groupStarts } = this.memory;
+    const { table } = this.space;
     const ids = this.#ids;
-    const { size } = this.#barrier;
+    const { size } = this.barrier;
     const { labelBytes } = file;
     this.#group(from, to, isWanted);
     this.#byPartition((partition, writer) => {
@@ -159,9 +160,9 @@ export class DiskStates {
 
   /** Groups a worker's share of a range by partition. */
   #group(from: number, to: number, isWanted: (state: number) => boolean): void {
-    const { rootIndex: groups, groupStarts } = this.#memory;
-    const { table } = this.#space;
-    const { rank, size } = this.#barrier;
+    const { rootIndex: groups, groupStarts } = this.memory;
+    const { table } = this.space;
+    const { rank, size } = this.barrier;
     const ids = this.#ids;
     const first = from + Math.floor(((to - from) * rank) / size);
     const end = from + Math.floor(((to - from) * (rank + 1)) / size);
@@ -192,13 +193,13 @@ export class DiskStates {
 
   /** Has each partition of a file written by one of the workers, which all do this together. */
   #byPartition(write: (partition: number, writer: StateWriter) => void, file: StateFile): void {
-    const { control } = this.#memory;
-    this.#barrier.meet(() => {
-      control[CONTROL.partition] = 0;
+    const { control } = this.memory;
+    this.barrier.meet(() => {
+      control[DISK.partition] = 0;
     });
     const writer = new StateWriter(this.#storage, file.nameOf(this.#worker), this.#bytesMax);
     for (;;) {
-      const partition = Atomics.add(control, CONTROL.partition, 1);
+      const partition = Atomics.add(control, DISK.partition, 1);
       if (partition >= PARTITIONS) break;
       const { position } = writer;
       writer.beginSegment();
@@ -206,7 +207,7 @@ export class DiskStates {
       file.put(partition, this.#worker, position, writer.position - position, writer.count);
     }
     writer.flush();
-    this.#barrier.meet(() => {});
+    this.barrier.meet(() => {});
   }
 
   // --- merging ---------------------------------------------------------------------------------------
@@ -227,7 +228,10 @@ export class DiskStates {
   }
 
   /** Makes one file of several. Of a state that has several labels the least is kept. */
-  join(files: readonly StateFile[], into: StateFile): void {
+  join(choose: () => readonly StateFile[]): void {
+    this.barrier.meet(() => this.files.beginJoin(choose()));
+    const files = this.files.joined;
+    const into = this.files.all().at(-1)!;
     const { labelBytes, depthFirst } = into;
     this.#byPartition((partition, writer) => {
       const fileOf = new Map(
@@ -264,9 +268,9 @@ export class DiskStates {
 
   /** Serial: what is taken comes behind what memory has. */
   beginTaking(): void {
-    const { control } = this.#memory;
-    control[CONTROL.partition] = 0;
-    control[CONTROL.levelStart] = this.#space.table.roots.idCount;
+    const { control } = this.memory;
+    control[DISK.partition] = 0;
+    control[CONTROL.levelStart] = this.space.table.roots.idCount;
   }
 
   /**
@@ -274,12 +278,12 @@ export class DiskStates {
    * is marked with, by its label, or NOT_WANTED.
    */
   take(share: number, markOf: (file: StateFile, label: number) => number): void {
-    const { control, marks } = this.#memory;
-    const { table } = this.#space;
+    const { control, marks } = this.memory;
+    const { table } = this.space;
     const ids = this.#ids;
     const { sources } = this.files;
     for (;;) {
-      const at = Atomics.add(control, CONTROL.partition, 1);
+      const at = Atomics.add(control, DISK.partition, 1);
       const file = sources[Math.floor(at / PARTITIONS)];
       if (file === undefined) return;
       const partition = at % PARTITIONS;
@@ -304,8 +308,8 @@ export class DiskStates {
   }
 
   #mustPause(share: number): boolean {
-    const { control } = this.#memory;
-    const { roots, inner } = this.#space.table;
+    const { control } = this.memory;
+    const { roots, inner } = this.space.table;
     if (roots.wantsGrowth || inner.wantsGrowth || this.isFull(share))
       Atomics.store(control, CONTROL.pause, 1);
     return Atomics.load(control, CONTROL.pause) !== 0;
@@ -313,7 +317,7 @@ export class DiskStates {
 
   /** Serial: whether `take` is to go on. */
   mustTakeMore(share: number): boolean {
-    this.#memory.control[CONTROL.partition] = 0;
+    this.memory.control[DISK.partition] = 0;
     return this.hasSource && !this.isFull(share);
   }
 

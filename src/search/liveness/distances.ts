@@ -4,7 +4,8 @@
  * nearer; mostly that is twice.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
+import type { SharedMemory } from "../../engine/store/memory.ts";
+import { LIVENESS } from "./control.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
@@ -70,7 +71,7 @@ export class Distances extends TemporalPass {
         const at = nodes.distanceAt(space.parents[slot], value);
         if (there === 0 || (words[at] !== 0 && words[at] <= there + cost)) continue;
         words[at] = there + cost;
-        this.memory.control[CONTROL.gotNearer] = 1;
+        this.memory.control[LIVENESS.gotNearer] = 1;
       }
     }
   }

@@ -13,8 +13,10 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import type { GraphLasso, View } from "../../spec/model/front-end.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
+import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
+import type { SearchOptions } from "../result.ts";
 import { type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 
@@ -45,9 +47,19 @@ export class FormulaSearch {
     return this.#lastWidth > 0;
   }
 
-  /** Whether the last level has taken the search past a count at which the first levels are judged. */
-  get isDue(): boolean {
-    const stored = this.#engine.memory.control[CONTROL.storedBefore];
+  /** Returns whether the first levels are to be checked now, before the last level is expanded. */
+  isDueEarly({ keepGoing, depthMax, sample }: SearchOptions): boolean {
+    if (!this.isNeeded || !this.isEarly) return false;
+    if (sample != null || (!keepGoing && this.#engine.findings.violations().length > 0)) return false;
+    return (
+      this.#engine.memory.control[CONTROL.levelCount] - 1 === depthMax ||
+      (!keepGoing && this.#hasPassedThreshold)
+    );
+  }
+
+  /** Whether the last level has taken the number of states past EARLY_FROM times a power of 4. */
+  get #hasPassedThreshold(): boolean {
+    const stored = this.#engine.memory.control[BFS.storedBefore];
     let due = EARLY_FROM;
     while (due <= stored - this.#lastWidth) due *= 4;
     return due <= stored;
@@ -60,34 +72,24 @@ export class FormulaSearch {
 
   get #firstLevels(): FirstLevels {
     const { control } = this.#engine.memory;
-    const statesMax = Math.max(EARLY_FROM, control[CONTROL.storedBefore]) / STORED_PER_JUDGED;
+    const statesMax = Math.max(EARLY_FROM, control[BFS.storedBefore]) / STORED_PER_JUDGED;
     return { levelsMax: control[CONTROL.levelCount] - 1, statesMax };
   }
 
-  start(): void {
-    const { memory } = this.#engine;
-    memory.control[CONTROL.phase] = PHASE.fairScc;
-    takeRange(memory, 0, 0);
+  start(): PhaseId {
+    takeRange(this.#engine.memory, 0, 0);
+    return PHASE.fairScc;
   }
 
-  /** Returns the phase after one; null when all is decided, or shown. */
-  next(phase: number): number | null {
-    return phase === PHASE.target ? PHASE.lasso : null;
-  }
-
-  /** Does a worker's share of a phase. Returns the violation, if the phase shows one. */
-  work(phase: number, rank: number, target: Finding | null, context: () => TraceContext): Violation | null {
-    if (rank !== 0) return null;
-    if (phase === PHASE.lasso) return this.#show(target!, context());
+  decide(): void {
     try {
-      if (phase === PHASE.fairScc) this.#judge();
+      this.#decide();
     } catch (error) {
       if (!(error instanceof Ended)) throw error;
     }
-    return null;
   }
 
-  #judge(): void {
+  #decide(): void {
     const { findings } = this.#engine;
     // With --continue the search goes on after an action has failed, and the steps of that action are missing.
     if (findings.violations().some(({ kind }) => kind === "action-error")) return;
@@ -101,7 +103,7 @@ export class FormulaSearch {
     }
   }
 
-  #show({ name }: Finding, context: TraceContext): Violation {
+  violationOf({ name }: Finding, context: TraceContext): Violation {
     const { path, states, steps } = this.#found.get(name)!;
     const { loopTo, fair, message } = path;
     const closes = states[loopTo].join() === states.at(-1)!.join();

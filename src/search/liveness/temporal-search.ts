@@ -1,32 +1,16 @@
-/**
- * Decides temporal properties after all states are stored, and finds the runs that break them.
- *
- *   count, trim   which states lie on cycles: mostly none, as each step of a protocol uses something up
- *   follow        where something was promised that has not happened yet
- *   judge         whether a fair run can stay there for ever
- *
- * and for each property that is broken, if its trace is wanted:
- *
- *   aim, near     how far it is from everywhere to where it stays broken
- *   begin         where the shortest way there begins to break it; the way to that state is marked as for any other finding
- *   show          the run, in real names
- *
- * Passes over states are made by all workers. What is left is small and is done by one, always the same, which remembers it.
- */
+/** Decides the temporal properties of a TypeScript spec and builds their lassos. phases.ts gives the order of the steps. */
 
-import type { PartStore } from "../../engine/parts/part-store.ts";
-import type { Checks } from "../../engine/properties/checks.ts";
+import type { Engine } from "../../engine/engine.ts";
 import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { Pass, StateSpace } from "../../engine/state-space.ts";
+import type { StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
-import type { Model } from "../../spec/model/model.ts";
 import { endingOf, type LassoTrace } from "../../walk/fair-run.ts";
 import { boundText } from "../../walk/step-text.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { rangeOf, takeRange } from "../bfs/levels.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
+import { TRACE } from "../trace/control.ts";
 import { markedPath, type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { AT_END, Distances, STEP_COST } from "./distances.ts";
 import { type Decision, FairSccCheck } from "./fair-scc-check.ts";
@@ -37,137 +21,87 @@ import { Nodes, type TemporalProperty } from "./nodes.ts";
 import { Obligations } from "./obligations.ts";
 import { Trimming } from "./trimming.ts";
 
-/** The worker that does what is not done by all. */
-const JUDGE_RANK = 0;
-
 export class TemporalSearch {
-  readonly #model: Model;
+  readonly inDegrees: InDegrees;
+  readonly trimming: Trimming;
+  readonly obligations: Obligations;
+  readonly #distances: Distances;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
   readonly #findings: Findings;
   readonly #nodes: Nodes;
   readonly #steps: FairSteps;
-  readonly #judge: FairSccCheck;
-  readonly #distances: Distances;
-  readonly #passes: ReadonlyMap<number, Pass>;
+  readonly #fairScc: FairSccCheck;
+  /** Filled only in the worker of rank 0. */
   readonly #decisions = new Map<TemporalProperty, Decision>();
 
-  constructor(
-    model: Model,
-    memory: SharedMemory,
-    space: StateSpace,
-    {
-      parts,
-      transitions,
-      checks,
-      findings,
-    }: {
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly checks: Checks;
-      readonly findings: Findings;
-    },
-  ) {
-    this.#model = model;
+  constructor({ model, memory, space, parts, transitions, checks, findings }: Engine) {
     this.#memory = memory;
     this.#space = space;
     this.#findings = findings;
     this.#nodes = new Nodes(model, checks, parts.names, memory);
     this.#steps = new FairSteps(model, parts, transitions, checks);
-    this.#judge = new FairSccCheck(space, memory, this.#nodes, this.#steps, parts.names);
+    this.#fairScc = new FairSccCheck(space, memory, this.#nodes, this.#steps, parts.names);
     this.#distances = new Distances(space, memory, this.#nodes);
-    this.#passes = new Map<number, Pass>([
-      [PHASE.count, new InDegrees(space, memory, this.#nodes, model)],
-      [PHASE.trim, new Trimming(space, memory, this.#nodes)],
-      [PHASE.follow, new Obligations(space, memory, this.#nodes)],
-      [PHASE.distances, this.#distances],
-    ]);
+    this.inDegrees = new InDegrees(space, memory, this.#nodes, model);
+    this.trimming = new Trimming(space, memory, this.#nodes);
+    this.obligations = new Obligations(space, memory, this.#nodes);
   }
 
-  /** Whether there is anything to decide. */
   get isNeeded(): boolean {
     return this.#nodes.properties.length > 0;
   }
 
-  /** The property that a finding is about. */
-  #propertyOf({ name }: Finding): TemporalProperty {
+  /** Whether some property is an `eventually` or a `leadsTo`. */
+  get hasObligations(): boolean {
+    return this.#nodes.bitWords > 0;
+  }
+
+  /** Only FormulaSearch decides properties before all states are stored. */
+  isDueEarly(): boolean {
+    return false;
+  }
+
+  propertyOf({ name }: Finding): TemporalProperty {
     return this.#nodes.properties.find(({ check }) => check.name === name)!;
   }
 
-  // --- serial ----------------------------------------------------------------------------------------
-
-  /** After all states are stored. */
-  start(): void {
-    const { marks, control } = this.#memory;
+  /** Prepares the first pass and returns its phase. Runs in the serial section, after all states are stored. */
+  start(): PhaseId {
     const { words, stride } = this.#nodes;
     const count = this.#space.table.roots.idCount;
-    if (count * stride > words.length) return this.#findings.noteCapacity("states");
-    marks.fill(0, 0, count);
+    if (count * stride > words.length) {
+      // The explore phase sees this stop at the next barrier, and ends the exploration.
+      this.#findings.noteCapacity("states");
+      return PHASE.explore;
+    }
+    this.#memory.marks.fill(0, 0, count);
     words.fill(0, 0, count * stride);
     const [first, end] = rangeOf(this.#memory, 0, count);
     for (const property of this.#nodes.properties)
       if (property.kind === "eventually")
         for (let state = first; state < end; state++)
           for (const { ordinal } of property.check.instances) this.#nodes.promise(property, state, ordinal);
-    control[CONTROL.phase] = PHASE.count;
     takeRange(this.#memory, 0, count);
+    return PHASE.count;
   }
 
-  /** What follows a phase that is over: another one; null when all is decided, or shown. */
-  next(phase: number, target: Finding | null): number | null {
-    const count = this.#space.table.roots.idCount;
-    const { control } = this.#memory;
-    switch (phase) {
-      case PHASE.count:
-        takeRange(this.#memory, 0, count);
-        return PHASE.trim;
-      case PHASE.trim:
-        if (this.#nodes.bitWords === 0) return PHASE.fairScc;
-        takeRange(this.#memory, 0, count);
-        return PHASE.follow;
-      case PHASE.follow:
-        return PHASE.fairScc;
-      case PHASE.target:
-        if (this.#propertyOf(target!).firstBit < 0) return PHASE.begin;
-        control[CONTROL.gotNearer] = 0;
-        takeLevel(this.#memory, control[CONTROL.levelCount] - 1, count);
-        return PHASE.distances;
-      case PHASE.distances: {
-        const depth = control[CONTROL.depth];
-        if (depth === 0 && control[CONTROL.gotNearer] === 0) return PHASE.begin;
-        if (depth === 0) control[CONTROL.gotNearer] = 0;
-        takeLevel(this.#memory, depth === 0 ? control[CONTROL.levelCount] - 1 : depth - 1, count);
-        return PHASE.distances;
-      }
-      default:
-        return null;
-    }
+  distancesTo(target: Finding): Distances {
+    this.#distances.property = this.propertyOf(target);
+    return this.#distances;
   }
 
-  // --- by all workers --------------------------------------------------------------------------------
-
-  /** The pass over states of a phase; null for what one worker does. */
-  passOf(phase: number, target: Finding | null): Pass | null {
-    if (phase === PHASE.distances) this.#distances.property = this.#propertyOf(target!);
-    return this.#passes.get(phase) ?? null;
-  }
-
-  // --- by one worker ---------------------------------------------------------------------------------
-
-  /** Decides all properties. */
-  judge(rank: number): void {
-    if (rank !== JUDGE_RANK) return;
+  decide(): void {
     for (const property of this.#nodes.properties) {
-      const decision = this.#judge.decide(property);
+      const decision = this.#fairScc.decide(property);
       this.#decisions.set(property, decision);
       this.#findings.noteDecision(property.check, decision.verdict, decision.refusedBy);
     }
   }
 
   /** Notes where a broken property stays broken. */
-  aim(rank: number, target: Finding): void {
-    if (rank !== JUDGE_RANK) return;
-    const property = this.#propertyOf(target);
+  resetDistances(target: Finding): void {
+    const property = this.propertyOf(target);
     const { ends, componentOf } = this.#decisions.get(property)!;
     const valueCount = property.check.instances.length;
     const { words } = this.#nodes;
@@ -185,13 +119,12 @@ export class TemporalSearch {
    * Marks the states in which the shortest run that breaks a property begins to: the first of those from which it is not far.
    * Gives their depth.
    */
-  begin(rank: number, target: Finding): void {
-    if (rank !== JUDGE_RANK) return;
-    const property = this.#propertyOf(target);
+  markBeginnings(target: Finding): void {
+    const property = this.propertyOf(target);
     const { marks, control } = this.#memory;
     const count = this.#space.table.roots.idCount;
     marks.fill(0, 0, count);
-    const ids = new Int32Array(this.#model.slotCount);
+    const ids = new Int32Array(this.#space.from.length);
     let least = Number.POSITIVE_INFINITY;
     let chosen: number[] = [];
     let chosenDepth = 0;
@@ -210,7 +143,7 @@ export class TemporalSearch {
       }
     }
     for (const state of chosen) marks[state] = 1;
-    control[CONTROL.targetDepth] = chosenDepth;
+    control[TRACE.targetDepth] = chosenDepth;
   }
 
   /** How far a state is from where the property stays broken, if it can begin to be broken there. */
@@ -231,10 +164,9 @@ export class TemporalSearch {
   }
 
   /** The run that breaks a property, as it is told; null in the other workers. */
-  show(rank: number, target: Finding, context: TraceContext): Violation | null {
-    if (rank !== JUDGE_RANK) return null;
-    const property = this.#propertyOf(target);
-    const length = this.#memory.control[CONTROL.targetDepth];
+  violationOf(target: Finding, context: TraceContext): Violation {
+    const property = this.propertyOf(target);
+    const length = this.#memory.control[TRACE.targetDepth];
     const path = markedPath({ ...target, levelDepth: length, length }, context);
     const search = new LassoSearch(
       context,

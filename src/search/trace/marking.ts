@@ -8,6 +8,8 @@ import type { Finding, Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
+import { DISK } from "../disk/control.ts";
+import { TRACE } from "./control.ts";
 
 /** Largest cost that a mark can hold: one less than a byte, as 0 is "unmarked". */
 const COST_MAX = 254;
@@ -85,7 +87,7 @@ export class Marking implements Pass {
     const { marks, control } = this.#memory;
     const first = control[CONTROL.levelStart];
     const end = control[CONTROL.levelEnd];
-    const isOnDisk = control[CONTROL.onDisk] === 1;
+    const isOnDisk = control[DISK.onDisk] === 1;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
       const found = space.targets[k];
@@ -98,7 +100,7 @@ export class Marking implements Pass {
   /** Whether the level being expanded is the one that shows the finding. */
   #isLast(): boolean {
     const { control } = this.#memory;
-    return control[CONTROL.depth] === control[CONTROL.targetDepth];
+    return control[CONTROL.depth] === control[TRACE.targetDepth];
   }
 
   #mark(slot: number, cost: number): void {

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
-import { CONTROL } from "../../../src/engine/store/memory.ts";
 import { Savepoint } from "../../../src/engine/store/savepoint.ts";
 import { BreadthFirst } from "../../../src/search/bfs/breadth-first.ts";
+import { DISK } from "../../../src/search/disk/control.ts";
 import { explore, modelOf, reusedMemory } from "../../support/engine.ts";
 import { keeping } from "../../support/resumption.ts";
 import { MemoryStorage } from "../../support/storage.ts";
@@ -21,7 +21,7 @@ test("a savepoint that is being written when states first go to disk is given up
     if (words !== null) read.push(words);
   });
   expect(explore(model, { checkpoint: keeping(100) }, memory, new MemoryStorage()).distinct).toBe(400);
-  const isOnDisk = read.map((words) => savepoint.of(words).control[CONTROL.onDisk] === 1);
+  const isOnDisk = read.map((words) => savepoint.of(words).control[DISK.onDisk] === 1);
   expect(new Set(isOnDisk).size).toBe(2);
   expect(read.map((words) => savepoint.isValid(words))).toEqual(isOnDisk);
 });

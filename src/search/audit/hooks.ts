@@ -1,0 +1,152 @@
+/** Connects one worker to the audit and the cross-check (src/guard/audit). With the audit off, its hooks do nothing. */
+import type { Engine } from "../../engine/engine.ts";
+import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
+import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import { Audit, auditRenamings } from "../../guard/audit/audit.ts";
+import { AuditPlan } from "../../guard/audit/audit-plan.ts";
+import { type AuditContext, RenamedStates, sortedText } from "../../guard/audit/audited-evaluation.ts";
+import { CrossCheck } from "../../guard/audit/cross-check.ts";
+import { settle } from "../../guard/audit/disagreement.ts";
+import { IgnoredAudit } from "../../guard/audit/ignored-audit.ts";
+import { mute } from "../../guard/patches/spec-console.ts";
+import { RuleError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { runningCopy } from "../../spec/values/record-types.ts";
+import { initialStates } from "../bfs/initial-states.ts";
+import type { SearchOptions } from "../result.ts";
+import type { Outcomes } from "../result-data.ts";
+import { AUDIT } from "./control.ts";
+
+interface CrossCheckSetup {
+  /** A second instance of the model. Only the first worker has one, and only that worker runs the cross-check. */
+  readonly copy: Model | null;
+  /** Whether memory has every state of every level, which the cross-check needs. */
+  readonly hasWholeLevels: () => boolean;
+}
+
+export class AuditHooks {
+  /** Null if the audit is off. */
+  readonly audit: Audit | null = null;
+  readonly #plan: AuditPlan | null = null;
+  readonly #ignored: IgnoredAudit | null = null;
+  readonly #engine: Engine;
+  readonly #options: SearchOptions;
+  readonly #specErrors: SpecErrors;
+  readonly #setup: CrossCheckSetup;
+
+  static tableWords(model: Model): number {
+    return AuditPlan.tableWords(Audit.functionCount(model));
+  }
+
+  constructor(engine: Engine, options: SearchOptions, specErrors: SpecErrors, setup: CrossCheckSetup) {
+    this.#engine = engine;
+    this.#options = options;
+    this.#specErrors = specErrors;
+    this.#setup = setup;
+    if (options.audit === false) return;
+    const { model, memory, transitions, checks } = engine;
+    for (const { plain } of [transitions, checks]) if (plain !== null) plain.isOn = options.audit !== "full";
+    const renamings = auditRenamings(model, engine.parts.names);
+    this.#plan = new AuditPlan({ tree: engine.tree, root: engine.spareRoot }, memory, engine.spareTables, {
+      functionCount: Audit.functionCount(model),
+      isSample: options.audit === "sample",
+      isCounted: (of) => of < model.actions.length,
+      isFull:
+        options.audit === "full" || model.picksByOrder || memoizesCalls(model, options.plans !== undefined),
+    });
+    const audit = new Audit(this.#context(), renamings, this.#plan, specErrors);
+    this.audit = audit;
+    transitions.onEvaluation = (instance, message, ids, evaluation) =>
+      audit.afterRun(instance, message, ids, evaluation);
+    transitions.onAppend = (...append) => audit.afterAppend(...append);
+    checks.onEvaluation = (evaluation) => audit.afterAnswer(evaluation);
+    engine.ignored.onAsked = (asked) => audit.afterIgnoring(asked);
+    if (model.ignores.length === 0) return;
+    const ignored = new IgnoredAudit(
+      engine,
+      (error) => specErrors.note(Number.MAX_SAFE_INTEGER, error),
+      () => memory.control[CONTROL.interrupt] !== STOP.none,
+      options.checkpoint !== undefined,
+    );
+    this.#ignored = ignored;
+    transitions.onChange = (...change) => ignored.note(...change);
+    transitions.onEvaluation = (instance, message, ids, evaluation) => {
+      if (audit.isActive) ignored.noteRun(instance, message, ids, evaluation);
+      return audit.afterRun(instance, message, ids, evaluation);
+    };
+  }
+
+  /** Builds the initial states a second time, and records a spec error if they differ. */
+  checkInitialStates(states: Int32Array[]): void {
+    if (this.audit === null || this.#engine.transitions.plain?.isOn === true) return;
+    if (sortedText(states) === sortedText(initialStates(this.#engine, true))) return;
+    const message =
+      "initial state: there were others when they were made again; what makes them must not read time, Math.random, module variables or the order of unordered collections";
+    this.#specErrors.note(-1, new RuleError(message));
+  }
+
+  noteInitialState(ids: Int32Array): void {
+    if (this.#ignored === null) return;
+    for (const [slot, part] of ids.entries()) this.#ignored.note(slot, part, part, ids, null);
+  }
+
+  beginLevel(): void {
+    this.#plan?.beginLevel();
+  }
+
+  /** Called after a checkpoint has been restored. */
+  restore(): void {
+    this.#plan?.restart();
+    this.#ignored?.restore();
+  }
+
+  /** Whether `finish` has anything to do. */
+  get hasFinalChecks(): boolean {
+    return this.audit !== null || this.#hasCrossCheck;
+  }
+
+  /** Runs the checks that are possible only after the last level. */
+  finish(): void {
+    this.audit?.repeat();
+    this.#engine.transitions.onChange = null;
+    if (this.#ignored?.finish() === false) this.#engine.memory.control[AUDIT.unshown] = 1;
+    const { copy } = this.#setup;
+    if (this.#specErrors.first === null && this.#hasCrossCheck && copy !== null) this.#crossCheck(copy);
+  }
+
+  get outcomes(): Pick<Outcomes, "audit" | "crossChecked"> {
+    const crossChecked = this.#hasCrossCheck ? this.#engine.memory.control[AUDIT.crossChecked] : null;
+    return { audit: this.#plan?.share ?? null, crossChecked };
+  }
+
+  get #hasCrossCheck(): boolean {
+    if (this.#engine.model.frontEnd?.hasBehaviour === false) return false;
+    return this.#options.secondOpinion !== false && this.#setup.hasWholeLevels();
+  }
+
+  #crossCheck(copy: Model): void {
+    const { control } = this.#engine.memory;
+    const crossCheck = new CrossCheck(this.#engine, copy, {
+      deadlock: this.#options.deadlock,
+      isComplete:
+        control[CONTROL.stoppedBy] === STOP.none &&
+        (this.#options.keepGoing || this.#engine.findings.violations().length === 0),
+      mustEnd: () => control[CONTROL.interrupt] !== STOP.none,
+    });
+    // The spec's functions have already printed their output during the search.
+    mute(true);
+    const { states, disagreement } = runningCopy(() => crossCheck.look());
+    mute(false);
+    control[AUDIT.crossChecked] = states;
+    if (disagreement !== null) settle(disagreement, this.#context(), this.#specErrors);
+  }
+
+  #context(): AuditContext {
+    const { model, parts, transitions, checks, ignored } = this.#engine;
+    const { canonicalizer } = this.#engine.space;
+    const renamedStates = new RenamedStates(canonicalizer);
+    return { model, parts, transitions, checks, ignored, canonicalizer, renamedStates };
+  }
+}

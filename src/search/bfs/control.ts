@@ -1,0 +1,12 @@
+import { controlRange } from "../../engine/store/memory.ts";
+
+export const BFS = controlRange(0, {
+  /** The workers stop the search when the table has this many states; 0 for no limit. */
+  statesMax: 0,
+  /** The number of states in all levels, including the last level that was begun. */
+  storedBefore: 1,
+  /** The bounds and budgets that have blocked a step, as bits. */
+  boundsHit: 2,
+  /** 1 if a full table took only part of a batch. The search must then not be saved, whichever reason ends it. */
+  isTorn: 3,
+});

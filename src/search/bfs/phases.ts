@@ -1,0 +1,216 @@
+/**
+ * The phases of the breadth-first search: `explore` expands a level, and `view` applies a VIEW of TLA+ to the new level.
+ * All functions except the `work` of a phase run in the serial section.
+ */
+import { SplitWanted } from "../../engine/split/split-wanted.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import { SpecError } from "../../spec/errors.ts";
+import { endExploration } from "../audit/phases.ts";
+import { CHECKPOINT } from "../checkpoint/control.ts";
+import type { WorkerContext, WorkerSetup } from "../context.ts";
+import { growingVariables } from "../finish.ts";
+import { PHASE, type PhaseId, type Phases } from "../phase.ts";
+import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
+import { BreadthFirst } from "./breadth-first.ts";
+import { BFS } from "./control.ts";
+import { initialStates, refuseAllOutside } from "./initial-states.ts";
+import { takeRange } from "./levels.ts";
+import { finerPlans, STORED_MAX } from "./slow-collections.ts";
+
+export function bfsPhases(context: WorkerContext, { worker, onSteps }: WorkerSetup): Phases {
+  const { engine, control, options, disk } = context;
+  const breadthFirst = new BreadthFirst(engine.space, engine, {
+    deadlock: options.deadlock,
+    worker,
+    sample: options.sample ?? null,
+    isFull: () => disk?.states.isFull() ?? false,
+    ...(onSteps && { onSteps: () => onSteps(engine.space, engine.parts) }),
+  });
+  return {
+    [PHASE.explore]: {
+      refresh: () => breadthFirst.refresh(),
+      work: () => engine.space.run(breadthFirst),
+      next: (isLevelDone) => afterExplore(context, isLevelDone),
+    },
+    [PHASE.view]: {
+      work() {
+        if (context.barrier.rank === 0) applyView(context, control[CONTROL.levelEnd]);
+      },
+      next() {
+        context.enter(PHASE.explore);
+        return nextLevel(context);
+      },
+    },
+  };
+}
+
+/** Starts a new search: stores the initial states as level 0. `filesBefore`: see CheckpointOptions. */
+export function start(
+  context: WorkerContext,
+  filesBefore = context.options.checkpoint?.filesBefore ?? 0,
+): void {
+  const { engine, control, stats, audit } = context;
+  const { model, space } = engine;
+  context.disk?.states.files.beginAfter(filesBefore);
+  engine.begin(SLOTS_FIRST);
+  limitStates(context);
+  control[CONTROL.depth] = -1;
+  context.refresh();
+  const states = initialStates(engine);
+  audit.checkInitialStates(states);
+  if (states.length === 0)
+    throw new SpecError("the spec has no initial state; what m.initial() is given must return at least one");
+  const hasBehaviour = model.frontEnd?.hasBehaviour ?? true;
+  let insideCount = 0;
+  for (const ids of hasBehaviour ? states : []) {
+    stats[STATS.generated]++;
+    audit.noteInitialState(ids);
+    // A TLA+ spec may have hundreds of thousands of initial states.
+    if (model.frontEnd !== null) engine.tree.makeRoom();
+    if (!engine.findings.checkInitial(ids)) continue;
+    insideCount++;
+    insertGrowing(context, space.canonicalizer.representative(ids, engine.memory.arena));
+    if (space.table.roots.inserted) stats[STATS.distinct]++;
+  }
+  if (hasBehaviour) refuseAllOutside(engine, insideCount);
+  space.release();
+  applyView(context, 0);
+  control[CONTROL.depth] = 0;
+  beginLevel(context, 0, 0);
+  if (context.specErrors.any) context.enter(PHASE.end);
+  else {
+    context.savepoint?.takeAtStart();
+    if (mustEndLevels(context)) context.enter(endLevels(context));
+  }
+  engine.forgetOutdated();
+}
+
+export function limitStates({ control, options }: WorkerContext): void {
+  control[BFS.statesMax] = Math.min(options.statesMax ?? 0, 2 ** 31 - 1);
+}
+
+/** `first`: the first state of the level that has just been completed. */
+function applyView({ stats, viewFilter }: WorkerContext, first: number): void {
+  stats[STATS.distinct] -= viewFilter?.thin(first) ?? 0;
+}
+
+function afterExplore(context: WorkerContext, isLevelDone: boolean): PhaseId {
+  if (isLevelDone) context.engine.checkIgnoredSteps();
+  saveWithinLevel(context);
+  if (context.specErrors.any && (isLevelDone || context.mustStop)) return PHASE.end;
+  if (mustWrite(context, isLevelDone)) return PHASE.write;
+  if (context.mustStop) return endExploration(context);
+  if (!isLevelDone) return PHASE.explore;
+  return context.viewFilter === null ? nextLevel(context) : PHASE.view;
+}
+
+/** Takes a savepoint in the middle of a level, if the checkpoint writer wants one or the search stops here. */
+function saveWithinLevel(context: WorkerContext): void {
+  const { control } = context;
+  const reason = control[CONTROL.interrupt];
+  // A VIEW removes states when their level is complete, but the states of a savepoint must never change.
+  if (context.viewFilter !== null) return;
+  // A search on disk takes its savepoints after it has written all states to files.
+  if (context.isOnDisk || control[BFS.isTorn] === 1) return;
+  if (reason === STOP.none && control[CHECKPOINT.savepointWanted] === 0) return;
+  // A full table may hold only part of a batch, and a checkpoint does not record spec errors.
+  if (reason !== STOP.capacity && !context.specErrors.any) context.savepoint?.takeWithin();
+}
+
+/**
+ * Returns whether the states in memory go to disk now, to make room or to save them before the search stops.
+ * Stops the search if the disk has no room for the first write.
+ */
+function mustWrite(context: WorkerContext, isLevelDone: boolean): boolean {
+  const { disk, control } = context;
+  const reason = control[CONTROL.interrupt];
+  if (disk === null || reason === STOP.capacity || control[BFS.isTorn] === 1) return false;
+  if (!disk.search.mustWrite(isLevelDone || reason !== STOP.none)) return false;
+  if (context.isOnDisk || disk.states.hasRoom) return true;
+  control[CONTROL.interrupt] = STOP.disk;
+  context.savepoint?.takeWithin();
+  return false;
+}
+
+export function nextLevel(context: WorkerContext): PhaseId {
+  const { control } = context;
+  beginLevel(context, control[CONTROL.depth] + 1, control[CONTROL.levelEnd]);
+  context.savepoint?.takeAtStart();
+  return context.temporal.isDueEarly(context.options) ? PHASE.fairScc : expandLevel(context);
+}
+
+function beginLevel(context: WorkerContext, depth: number, first: number): void {
+  const { memory, space } = context.engine;
+  const { control, levels } = memory;
+  context.audit.beginLevel();
+  takeRange(memory, first, space.table.roots.idCount);
+  setChunk(context);
+  levels[2 * depth] = first;
+  const stored = context.resultData.total(STATS.distinct);
+  levels[2 * depth + 1] = stored - control[BFS.storedBefore];
+  control[BFS.storedBefore] = stored;
+  control[CONTROL.levelCount] = depth + 1;
+}
+
+/** Sets how many ids for new states a worker claims at once. The wider the level, the larger the chunk. */
+export function setChunk({ control, options }: WorkerContext): void {
+  const width = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
+  control[CONTROL.chunk] = Math.max(1, Math.min(512, Math.floor(width / (options.workers * 16))));
+}
+
+/** Starts to expand the last level, unless the search ends before it. */
+export function expandLevel(context: WorkerContext): PhaseId {
+  if (mustEndLevels(context)) return endLevels(context);
+  const depth = context.control[CONTROL.levelCount] - 1;
+  context.enter(PHASE.explore);
+  context.control[CONTROL.depth] = depth;
+  endIfSlow(context, depth);
+  reportGrowth(context, depth);
+  return PHASE.explore;
+}
+
+/** Throws a SplitWanted if the states at `depth` show that variables should be split. */
+export function endIfSlow(context: WorkerContext, depth: number): void {
+  const { splitFrom } = context.options;
+  if (splitFrom === undefined || context.isOnDisk || context.resultData.total(STATS.distinct) > STORED_MAX)
+    return;
+  const width = context.engine.memory.levels[2 * depth + 1];
+  const states = () => context.statesAt(depth, Number.POSITIVE_INFINITY);
+  const plans = finerPlans(context.engine, { width, states }, splitFrom);
+  if (plans !== null) throw new SplitWanted(plans);
+}
+
+/** Reports the variables that keep growing, since an unbounded search never ends. The interval doubles each time. */
+function reportGrowth(context: WorkerContext, depth: number): void {
+  const now = performance.now();
+  if (now < context.growthAt) return;
+  const { levels } = context.engine.memory;
+  // The levels of an endless search do not shrink, so the worker skips a level that is smaller than the one before.
+  if (levels[2 * depth + 1] < levels[2 * depth - 1]) return context.reporter.growing("");
+  context.growthAt = 2 * now;
+  context.reporter.growing(growingVariables(context, false));
+}
+
+/** Returns whether the search ends before it expands the last level. If a limit is the reason, records that limit. */
+export function mustEndLevels({ engine, control, options, resultData }: WorkerContext): boolean {
+  const { levels } = engine.memory;
+  const next = control[CONTROL.levelCount] - 1;
+  if (levels[2 * next + 1] === 0) return true;
+  if (engine.findings.violations().length > 0 && !options.keepGoing) return true;
+  if (options.statesMax !== null && resultData.total(STATS.distinct) >= options.statesMax)
+    control[CONTROL.interrupt] = STOP.states;
+  else if (next === options.depthMax) control[CONTROL.interrupt] = STOP.depth;
+  else if (next >= levels.length / 2 - 2) engine.findings.noteCapacity("levels");
+  else return false;
+  return true;
+}
+
+/** Continues after the last level: with the temporal properties if the state graph is complete, else with the audit. */
+export function endLevels(context: WorkerContext): PhaseId {
+  const isOpen = context.options.keepGoing || context.engine.findings.violations().length === 0;
+  const isComplete = !context.mustStop && !context.resultData.isSampled;
+  return context.temporal.isNeeded && isOpen && isComplete
+    ? context.temporal.start()
+    : endExploration(context);
+}

@@ -1,0 +1,89 @@
+/** Continues a search from a checkpoint. Runs in the first serial section, instead of `start`. */
+import { CapacityError } from "../../engine/parts/part-store.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import { BFS } from "../bfs/control.ts";
+import { endIfSlow, endLevels, limitStates, mustEndLevels, setChunk, start } from "../bfs/phases.ts";
+import type { WorkerContext } from "../context.ts";
+import { PHASE } from "../phase.ts";
+import { SLOTS_FIRST } from "../table-growth.ts";
+import {
+  type Checkpoint,
+  CheckpointError,
+  type CheckpointSchema,
+  isUnderstood,
+  restore,
+  restoreStates,
+} from "./checkpoint.ts";
+
+/** The number of restored states that `expectRepresentatives` tests. */
+const TESTED_STATES = 1000;
+
+export function resume(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
+  const { control, options } = context;
+  const { isAtStart, putOff, files } = checkpoint.search;
+  if (!isUnderstood(checkpoint, schema)) {
+    context.reporter.restart?.("is of a model that this version of dscheck declares in another way");
+    return start(context, files?.last);
+  }
+  try {
+    restoreEngine(context, schema, checkpoint);
+    expectRepresentatives(context);
+  } catch (error) {
+    throw asCheckpointError(options.checkpoint!.directory, error as Error);
+  }
+  if (context.isOnDisk) {
+    control[BFS.statesMax] = 0;
+    context.enter(
+      isAtStart && mustEndLevels(context) ? endLevels(context) : context.disk!.search.nextPhase(),
+    );
+  } else if (isAtStart) {
+    context.savepoint!.takeAtStart();
+    if (context.temporal.isDueEarly(options)) context.enter(PHASE.fairScc);
+    else if (mustEndLevels(context)) context.enter(endLevels(context));
+    else endIfSlow(context, control[CONTROL.depth]);
+  } else for (const state of putOff) context.engine.space.postponed.push(state);
+}
+
+/**
+ * Loads the checkpoint and rebuilds the derived data. The checkpoint records the slots that properties and actions have
+ * read; without that record, the search would skip checks in states that affect them.
+ */
+function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
+  const { engine, control } = context;
+  restore(engine, schema, checkpoint);
+  engine.forgetRuns();
+  limitStates(context);
+  context.audit.restore();
+  // From now on the cache keys include every slot that was ever read.
+  control[CONTROL.groupsGrew] = 1;
+  engine.transitions.regroup();
+  control[CONTROL.depth] = control[CONTROL.levelCount] - 1;
+  setChunk(context);
+  engine.transitions.refresh();
+  engine.space.table.refresh();
+  if (!restoreStates(engine, checkpoint, SLOTS_FIRST)) throw new CapacityError("states");
+  context.refresh();
+}
+
+/**
+ * Throws if a sampled state of the last level is not its own representative: the search would not find it again.
+ * An engine that chooses other representatives must have another ENGINE number (src/formats.ts).
+ */
+function expectRepresentatives(context: WorkerContext): void {
+  const { space, memory } = context.engine;
+  for (const ids of context.statesAt(context.control[CONTROL.depth], TESTED_STATES)) {
+    const representative = space.canonicalizer.representative(ids, memory.arena);
+    if (ids.some((part, at) => part !== representative[at]))
+      throw new Error("a state is stored in another way now");
+  }
+}
+
+function asCheckpointError(directory: string, error: Error): CheckpointError {
+  if (error instanceof CheckpointError) return error;
+  const what = `the checkpoint in ${directory}`;
+  return error instanceof CapacityError
+    ? new CheckpointError(`${what} needs more memory; raise --max-memory`, { hasRemedy: true })
+    : new CheckpointError(
+        `${what} does not fit this version of dscheck: ${error.message}; remove the directory and begin anew`,
+      );
+}

@@ -1,0 +1,142 @@
+/** The objects that the phases of one worker share. */
+import { Engine } from "../engine/engine.ts";
+import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
+import type { PartStore } from "../engine/parts/part-store.ts";
+import type { StateSpace } from "../engine/state-space.ts";
+import { STOP } from "../engine/stop.ts";
+import { Barrier } from "../engine/store/barrier.ts";
+import { CONTROL, type SharedMemory, statsOf } from "../engine/store/memory.ts";
+import { Savepoint } from "../engine/store/savepoint.ts";
+import { searchedView } from "../spec/model/front-end.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { FailedPath } from "../walk/causes.ts";
+import type { Cause, Violation } from "../walk/trace.ts";
+import { AuditHooks } from "./audit/hooks.ts";
+import { statesAt } from "./bfs/levels.ts";
+import { ViewFilter } from "./bfs/view-filter.ts";
+import type { Checkpoint } from "./checkpoint/checkpoint.ts";
+import { DISK } from "./disk/control.ts";
+import { DiskMarks } from "./disk/disk-marks.ts";
+import { DiskSearch } from "./disk/disk-search.ts";
+import { DiskStates } from "./disk/disk-states.ts";
+import type { Storage } from "./disk/storage.ts";
+import { FormulaSearch } from "./liveness/formula-search.ts";
+import { TemporalSearch } from "./liveness/temporal-search.ts";
+import type { Phase, PhaseId, Phases } from "./phase.ts";
+import type { SearchOptions } from "./result.ts";
+import { type Outcomes, ResultData } from "./result-data.ts";
+
+/** Timing decides which worker reports a violation, so `place` gives its index in the order of all violations. */
+export interface Reporter {
+  /** Reports the variables that keep growing in a long search; "" for none. */
+  readonly growing: (growing: string) => void;
+  readonly outcomes: (outcomes: Outcomes) => void;
+  readonly violation: (place: number, violation: Violation) => void;
+  /** Reports the causes of a violation that was reported earlier. */
+  readonly causes: (place: number, causes: readonly Cause[]) => void;
+  /** Reports the first spec error that this worker found. */
+  readonly refusal: (refusal: PendingSpecError) => void;
+  /** Reports why the search starts from the beginning instead of resuming the checkpoint. */
+  readonly restart?: (why: string) => void;
+}
+
+export interface WorkerSetup {
+  readonly memory: SharedMemory;
+  readonly worker: number;
+  readonly options: SearchOptions;
+  /** Takes the states that do not fit in memory; null to keep all states in memory. */
+  readonly storage?: Storage | null;
+  /** Opens the checkpoint to resume; null for a new search. Only one worker calls it. */
+  readonly openCheckpoint?: (() => Checkpoint) | null;
+  /** A second instance of the model, from a copy of its module, for the cross-check. Only one worker has it. */
+  readonly copy?: Model | null;
+  /** Called after each batch of steps that this worker has generated. */
+  readonly onSteps?: (space: StateSpace, parts: PartStore) => void;
+}
+
+export class WorkerContext {
+  readonly engine: Engine;
+  readonly control: Int32Array;
+  readonly options: SearchOptions;
+  readonly reporter: Reporter;
+  /** This worker's counters; see STATS. */
+  readonly stats: Float64Array;
+  readonly resultData: ResultData;
+  readonly barrier: Barrier;
+  readonly specErrors: SpecErrors;
+  readonly audit: AuditHooks;
+  readonly temporal: TemporalSearch | FormulaSearch;
+  /** Null unless the VIEW of a TLA+ spec applies. */
+  readonly viewFilter: ViewFilter | null;
+  /** Null if the search writes no checkpoints. */
+  readonly savepoint: Savepoint | null;
+  /** Null if all states stay in memory. */
+  readonly disk: { states: DiskStates; search: DiskSearch; marks: DiskMarks } | null = null;
+  readonly phases: Phases = {};
+  /** The violations that this worker has reported. It looks for their causes after the search. */
+  readonly failed: { readonly place: number; readonly path: FailedPath }[] = [];
+  /** The time, by `performance.now()`, at which this worker next looks for growing variables. */
+  growthAt = 10_000;
+  #retiredAt = -2;
+
+  constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
+    const { memory, options, worker, storage = null, copy = null } = setup;
+    const engine = new Engine(model, memory, options, worker);
+    const view = searchedView(model.frontEnd, options.trustsView);
+    this.engine = engine;
+    this.control = memory.control;
+    this.options = options;
+    this.reporter = reporter;
+    this.stats = statsOf(memory, worker);
+    this.resultData = new ResultData(engine, options);
+    this.viewFilter = view && new ViewFilter(engine, view);
+    this.temporal = model.frontEnd === null ? new TemporalSearch(engine) : new FormulaSearch(engine, view);
+    this.barrier = new Barrier(memory.control, options.others === "together" ? options.workers : 1, worker);
+    // Temporal properties need all states in memory at once.
+    if (storage !== null && !this.temporal.isNeeded) {
+      const statesMax = options.checkpoint?.statesInMemory ?? Number.POSITIVE_INFINITY;
+      const states = new DiskStates(engine.space, memory, this.barrier, storage, { worker, statesMax });
+      this.disk = { states, search: new DiskSearch(states), marks: new DiskMarks(states) };
+    }
+    this.specErrors = new SpecErrors(memory.control);
+    this.savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
+    engine.noteSpecErrors(this.specErrors);
+    const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
+    this.audit = new AuditHooks(engine, options, this.specErrors, { copy, hasWholeLevels });
+  }
+
+  /** The current phase; undefined at PHASE.end. */
+  get phase(): Phase | undefined {
+    return this.phases[this.control[CONTROL.phase] as PhaseId];
+  }
+
+  get isOnDisk(): boolean {
+    return this.control[DISK.onDisk] === 1;
+  }
+
+  /** Whether a limit or an interrupt has asked the workers to stop. */
+  get mustStop(): boolean {
+    return this.control[CONTROL.interrupt] !== STOP.none;
+  }
+
+  /** Sets the phase. The worker does this after `Phase.next`; a phase calls it to publish the change earlier. */
+  enter(phase: PhaseId): void {
+    this.control[CONTROL.phase] = phase;
+  }
+
+  /** Updates this worker's own data after a serial section has changed shared memory. */
+  refresh(): void {
+    this.engine.refresh();
+    // Checks are retired only between levels, so that the findings do not depend on timing.
+    if (this.#retiredAt !== this.control[CONTROL.depth]) {
+      this.#retiredAt = this.control[CONTROL.depth];
+      this.engine.findings.retire();
+    }
+    this.phase?.refresh?.();
+  }
+
+  /** Yields up to about `count` states of a level. The array is reused for each state. */
+  statesAt(depth: number, count: number): Iterable<Int32Array> {
+    return this.isOnDisk ? this.disk!.search.statesAt(depth, count) : statesAt(this.engine, depth, count);
+  }
+}

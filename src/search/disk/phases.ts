@@ -1,0 +1,77 @@
+/**
+ * The phases that move states between memory and files. They serve the search (disk-search.ts) until the exploration
+ * ends, and the marking of traces (disk-marks.ts) afterwards.
+ */
+import { CONTROL } from "../../engine/store/memory.ts";
+import { endExploration } from "../audit/phases.ts";
+import { nextLevel, setChunk } from "../bfs/phases.ts";
+import type { WorkerContext } from "../context.ts";
+import { PHASE, type Phase, type PhaseId, type Phases } from "../phase.ts";
+import { afterMarking } from "../trace/phases.ts";
+
+/** One use of a phase. `next` returns null when all levels are marked. */
+interface Use {
+  readonly work: () => void;
+  readonly next: () => PhaseId | null;
+}
+
+export function diskPhases(context: WorkerContext): Phases {
+  const { control, disk, savepoint } = context;
+  if (disk === null) return {};
+  const { states, search, marks } = disk;
+  const phase = (searching: Use, marking = searching): Phase => {
+    const current = () => (control[CONTROL.explored] === 0 ? searching : marking);
+    return {
+      work() {
+        // This makes the watch wait longer, so that it does not terminate workers that are writing files.
+        control[CONTROL.makingRoom] = 1;
+        states.refresh();
+        current().work();
+        states.close();
+      },
+      next: () => current().next() ?? afterMarking(context),
+      keepsCache: true,
+    };
+  };
+  // The search can stop after any of these phases: no state has been expanded since the last savepoint.
+  const stopOrContinue = () => (context.mustStop ? endExploration(context) : search.nextPhase());
+  const afterWrite = (): PhaseId => {
+    // The first write empties the tables that hold the savepoint's states. Later savepoints refer to files.
+    if (!context.isOnDisk) savepoint?.drop();
+    search.afterWrite();
+    if (!context.specErrors.any) savepoint?.takeWithin();
+    return stopOrContinue();
+  };
+  const afterMerge = (): PhaseId => {
+    search.afterMerge();
+    const next = nextLevel(context);
+    context.enter(next);
+    context.engine.forgetOutdated();
+    return control[CONTROL.explored] === 1 ? next : stopOrContinue();
+  };
+  const afterJoin = (): PhaseId => {
+    states.files.endJoin();
+    return stopOrContinue();
+  };
+  const afterTake = (): PhaseId => {
+    if (search.mustTakeMore()) return PHASE.take;
+    if (context.mustStop) return endExploration(context);
+    setChunk(context);
+    return PHASE.explore;
+  };
+  return {
+    [PHASE.write]: phase(
+      { work: () => search.write(), next: afterWrite },
+      { work: () => marks.write(), next: () => marks.afterWrite() },
+    ),
+    [PHASE.merge]: phase({ work: () => search.merge(), next: afterMerge }),
+    [PHASE.join]: phase(
+      { work: () => states.join(() => search.filesToJoin()), next: afterJoin },
+      { work: () => states.join(() => marks.filesToJoin()), next: () => marks.afterJoin() },
+    ),
+    [PHASE.take]: phase(
+      { work: () => search.take(), next: afterTake },
+      { work: () => marks.take(), next: () => marks.afterTake() },
+    ),
+  };
+}

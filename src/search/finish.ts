@@ -1,0 +1,46 @@
+/** Ends the search and reports its outcomes. Runs in the serial section. */
+import { STOP } from "../engine/stop.ts";
+import { CONTROL } from "../engine/store/memory.ts";
+import { appliedView } from "../spec/model/front-end.ts";
+import { growing } from "./bfs/unbounded.ts";
+import type { WorkerContext } from "./context.ts";
+import { concluded } from "./ordered/conclusion.ts";
+import { PHASE, type PhaseId } from "./phase.ts";
+
+export function finish(context: WorkerContext): PhaseId {
+  const { engine, options, resultData, isOnDisk } = context;
+  const { roots, inner } = engine.space.table;
+  // The outcomes may take long, and the watch must not take that time for a stuck audit.
+  context.enter(PHASE.end);
+  const { stop } = resultData;
+  const isAtLimit = stop !== STOP.none && stop !== STOP.sample && engine.findings.violations().length === 0;
+  const outcomes = resultData.outcomes({
+    growing: isAtLimit ? growingVariables(context, stop === STOP.depth) : "",
+    storedBytes: isOnDisk
+      ? context.disk!.search.byteCount
+      : 8 * (roots.idCount + inner.idCount) + 4 * (roots.slotCount + inner.slotCount),
+    isOnDisk,
+    ...context.audit.outcomes,
+  });
+  context.reporter.outcomes(concluded(engine, options, outcomes));
+  return PHASE.end;
+}
+
+/** Returns a sentence that names the variables that keep growing, or ""; see bfs/unbounded.ts. */
+export function growingVariables(context: WorkerContext, isExact: boolean): string {
+  const { model, memory, parts } = context.engine;
+  const { frontEnd } = model;
+  return growing(
+    {
+      variables: model.variables,
+      depth: context.control[CONTROL.levelCount] - 1,
+      width: (at) => memory.levels[2 * at + 1],
+      statesAt: (at, count) => context.statesAt(at, count),
+      value: (kind, part) => parts.value(kind, part),
+    },
+    isExact,
+    frontEnd && {
+      hasUnusedView: frontEnd.view !== null && appliedView(frontEnd, context.options.trustsView) === null,
+    },
+  );
+}

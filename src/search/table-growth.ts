@@ -1,0 +1,96 @@
+/** Grows the shared tables and widens the layout of states. Everything except `reindex` runs in the serial section. */
+import { growBits } from "../engine/layout.ts";
+import { CapacityError } from "../engine/parts/part-store.ts";
+import { CONTROL, headerOf } from "../engine/store/memory.ts";
+import type { PairTable } from "../engine/store/pair-table.ts";
+import type { WorkerContext } from "./context.ts";
+
+/** The initial number of slots in each index of states. */
+export const SLOTS_FIRST = 2 ** 18;
+
+export function makeRoom(context: WorkerContext): void {
+  const { control } = context;
+  const { parts, tree, transitions, findings, space } = context.engine;
+  control[CONTROL.makingRoom] = 1;
+  parts.makeRoom();
+  tree.makeRoom();
+  transitions.makeRoom();
+  transitions.regroup();
+  if (control[CONTROL.layoutOverflow] === 1) relayout(context);
+  // No index grows ahead of need. If one fills up in the middle of a level, the workers pause there.
+  const plans = [space.table.roots, space.table.inner].map((table) => table.planGrowth());
+  plans.forEach(({ mustReindex }, n) => {
+    if (mustReindex) control[CONTROL.reindex] |= 1 << n;
+  });
+  if (plans.some(({ fits }) => !fits)) findings.noteCapacity("states");
+  if (parts.full) findings.noteCapacity("values");
+  control[CONTROL.makingRoom] = 0;
+}
+
+/** Rebuilds the indexes that `makeRoom` has grown. Every worker does a share; `then` runs in the serial section. */
+export function reindex(context: WorkerContext, then: () => void): void {
+  const { control, barrier } = context;
+  const { roots, inner } = context.engine.space.table;
+  const { rank, size } = barrier;
+  const tables = [roots, inner].filter((_, n) => (control[CONTROL.reindex] & (1 << n)) !== 0);
+  for (const table of tables) table.clearShare(rank, size);
+  barrier.meet(() => {});
+  for (const table of tables) table.indexShare(rank, size);
+  barrier.meet(() => {
+    control[CONTROL.reindex] = 0;
+    context.refresh();
+    then();
+  });
+}
+
+/** Inserts a state, and widens the layout and grows the indexes as needed. */
+export function insertGrowing(context: WorkerContext, ids: Int32Array): void {
+  const { table } = context.engine.space;
+  while (table.insert(ids) < 0) {
+    if (table.roots.full || table.inner.full) throw new CapacityError("states");
+    relayout(context);
+    context.refresh();
+  }
+  growIfWanted(table.roots);
+  growIfWanted(table.inner);
+}
+
+function growIfWanted(table: PairTable): void {
+  if (!table.wantsGrowth) return;
+  table.release();
+  table.grow(table.idCount);
+  table.refresh();
+}
+
+/** Gives more bits to the state variables whose part ids no longer fit, and re-encodes all stored states. */
+function relayout(context: WorkerContext): void {
+  const { control, savepoint } = context;
+  const { model, memory, parts, transitions, space } = context.engine;
+  control[CONTROL.layoutOverflow] = 0;
+  const { roots, inner } = space.table;
+  const count = roots.idCount;
+  const states: Int32Array = roots.pairs.slice(0, 2 * count);
+  const reader = space.table.reader(states, inner.pairs.slice(0, 2 * inner.idCount));
+  const { bits, bitsUsed, places } = transitions;
+  if (!growBits(model, bits, bitsUsed, (kind) => parts.countOf(kind))) return;
+  control[CONTROL.layoutVersion]++;
+  transitions.reset();
+  const rewrite = (): void => {
+    inner.clear();
+    context.refresh();
+    const ids = new Int32Array(model.slotCount);
+    for (let state = 0; state < count; state++) {
+      if (states[2 * state] === -1) continue;
+      reader(state, ids);
+      space.table.rewrite(state, ids);
+      if (inner.full) throw new CapacityError("states");
+      growIfWanted(inner);
+    }
+    inner.release();
+  };
+  // The savepoint of a search on disk has no states in the tables, so the rewrite does not affect it.
+  if (savepoint === null || context.isOnDisk) rewrite();
+  else savepoint.rewriting([bits, bitsUsed, places, headerOf(memory, "inner")], rewrite);
+  roots.rebuild(roots.slotCount);
+  context.refresh();
+}
