@@ -6,7 +6,7 @@ import type { Check } from "../engine/properties/checks.ts";
 import { storedValuesOf } from "../engine/split/stored-values.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";
-import { CONTROL, STATS } from "../engine/store/memory.ts";
+import { CONTROL, STATS, total } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../guard/audit/audit-plan.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
@@ -96,6 +96,10 @@ function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
   return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
 }
 
+export function constraintBound(name: string, hit = true): BoundResult {
+  return { name, kind: "constraint", limit: null, hit };
+}
+
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
@@ -110,10 +114,7 @@ export class ResultData {
 
   /** Returns what all workers together have counted. */
   total(at: number): number {
-    const { stats, statsStride } = this.#engine.memory;
-    let sum = 0;
-    for (let worker = 0; worker < this.#options.workers; worker++) sum += stats[worker * statsStride + at];
-    return sum;
+    return total(this.#engine.memory, at);
   }
 
   outcomes(
@@ -201,19 +202,14 @@ export class ResultData {
 
   /** Returns the temporal properties that hold only because of bounds. */
   #undecided(): Undecided[] {
-    return this.#engine.checks.all.flatMap((check) => {
-      const decision = this.#engine.findings.decisionOf(check);
+    const { model, checks, findings, transitions } = this.#engine;
+    return checks.all.flatMap((check) => {
+      const decision = findings.decisionOf(check);
       if (decision?.verdict !== "undecided") return [];
-      const bounds = this.#engine.transitions.boundNames.filter(
-        (name) => (decision.refusedBy & this.#engine.transitions.boundBit(name)) !== 0,
-      );
-      const constraints = this.#engine.model.constraints.map(({ name }) => name);
-      return [
-        {
-          property: check.name,
-          bounds: (decision.refusedBy & CONSTRAINT_BIT) === 0 ? bounds : [...bounds, ...constraints],
-        },
-      ];
+      const { refusedBy } = decision;
+      const bounds = transitions.boundNames.filter((name) => (refusedBy & transitions.boundBit(name)) !== 0);
+      if ((refusedBy & CONSTRAINT_BIT) !== 0) bounds.push(...model.constraints.map(({ name }) => name));
+      return [{ property: check.name, bounds }];
     });
   }
 
@@ -227,26 +223,24 @@ export class ResultData {
   }
 
   #properties(): PropertyResult[] {
-    const violations = this.#engine.findings.violations();
+    const { model, memory, checks, findings } = this.#engine;
+    const violations = findings.violations();
     const violated = new Set(violations.map((finding) => finding.name));
-    const { control, levels } = this.#engine.memory;
+    const { control, levels } = memory;
     // Most violations of temporal properties are found after the last level, but some of TLA+ end the search early.
     const wasAllExpanded =
       violations.every(({ kind }) => kind === "temporal") &&
       levels[2 * control[CONTROL.levelCount] - 1] === 0;
     // A reduction may rest on a property that fails. Then a property that holds in the states of the reduction may fail
     // in those that it leaves out.
-    const isGrounded = !this.#engine.model.reductions.some(({ restsOn }) =>
-      restsOn.some((name) => violated.has(name)),
-    );
+    const isGrounded = !model.reductions.some(({ restsOn }) => restsOn.some((name) => violated.has(name)));
     const complete =
       isGrounded &&
       (this.stop === STOP.none || this.stop === STOP.bounds) &&
       (this.#options.keepGoing || violations.length === 0 || wasAllExpanded);
     const premises = new Map<string, Check>();
-    for (const check of this.#engine.checks.all)
-      if (check.kind === "premise") premises.set(check.name, check);
-    return this.#engine.checks.all
+    for (const check of checks.all) if (check.kind === "premise") premises.set(check.name, check);
+    return checks.all
       .filter((check) => check.property !== null && check.kind !== "premise")
       .map((check) => {
         const kind = check.kind as PropertyResult["kind"];
@@ -255,18 +249,16 @@ export class ResultData {
         if (violated.has(check.name)) verdict = "violated";
         else if (kind === "reachable") {
           if (!check.property!.expected) verdict = "not-checked";
-          else if (this.#engine.findings.seenAt(check) !== null) verdict = "reached";
+          else if (findings.seenAt(check) !== null) verdict = "reached";
           else if (complete) verdict = "unreached";
         } else if (isTemporal(kind))
-          verdict = (isGrounded && this.#engine.findings.decisionOf(check)?.verdict) || "undecided";
+          verdict = (isGrounded && findings.decisionOf(check)?.verdict) || "undecided";
         else if (complete) {
-          const isAsked = premise === undefined || this.#engine.findings.seenAt(premise) !== null;
+          const isAsked = premise === undefined || findings.seenAt(premise) !== null;
           if (!isAsked || this.#neverAsked(check) !== null) verdict = "vacuous";
         }
         const why = verdict === "vacuous" ? this.#neverAsked(check) : null;
-        const isInitial = this.#engine.model.properties.every(
-          (one) => one.name !== check.name || one.isInitial,
-        );
+        const isInitial = model.properties.every((one) => one.name !== check.name || one.isInitial);
         return {
           name: check.name,
           kind,
@@ -295,40 +287,24 @@ export class ResultData {
   }
 
   #bounds(): BoundResult[] {
-    const hit = this.#engine.memory.control[BFS.boundsHit];
-    const isHit = (name: string): boolean => (hit & this.#engine.transitions.boundBit(name)) !== 0;
-    const view = appliedView(this.#engine.model.frontEnd, this.#options.trustsView);
+    const { model, memory, checks, findings, transitions } = this.#engine;
+    const bound = (name: string, kind: BoundResult["kind"], limit: number | null): BoundResult => {
+      const hit = (memory.control[BFS.boundsHit] & transitions.boundBit(name)) !== 0;
+      return { name, kind, limit, hit };
+    };
+    const view = appliedView(model.frontEnd, this.#options.trustsView);
     return [
-      // A view that is applied on trust may leave out states that matter.
-      ...(view?.doubt == null
-        ? []
-        : [{ name: `VIEW ${view.name}`, kind: "constraint" as const, limit: null, hit: true }]),
-      ...this.#engine.model.bounds.map(({ name, limit }) => ({
-        name,
-        kind: "bound" as const,
-        limit,
-        hit: isHit(name),
-      })),
-      ...this.#engine.model.variables
+      // A VIEW that is applied on trust may leave out states that matter.
+      ...(view?.doubt == null ? [] : [constraintBound(`VIEW ${view.name}`)]),
+      ...model.bounds.map(({ name, limit }) => bound(name, "bound", limit)),
+      ...model.variables
         .filter((variable) => variable.role === "budget")
-        .map(({ name, limit, fault }) => ({
-          name,
-          kind: fault ? ("fault" as const) : ("budget" as const),
-          limit,
-          hit: isHit(name),
-        })),
-      // The steps before `startAfter` are given, so states that can be reached without them were not explored.
-      ...(this.#engine.model.givenSteps.length === 0
-        ? []
-        : [{ name: "startAfter", kind: "constraint" as const, limit: null, hit: true }]),
-      ...this.#engine.checks.all
+        .map(({ name, limit, fault }) => bound(name, fault ? "fault" : "budget", limit)),
+      // `startAfter` fixes the first steps, so the search omits the states that only other first steps reach.
+      ...(model.givenSteps.length === 0 ? [] : [constraintBound("startAfter")]),
+      ...checks.all
         .filter((check) => check.kind === "constraint")
-        .map((check) => ({
-          name: check.name,
-          kind: "constraint" as const,
-          limit: null,
-          hit: this.#engine.findings.excluded(check),
-        })),
+        .map((check) => constraintBound(check.name, findings.excluded(check))),
     ];
   }
 

@@ -123,17 +123,9 @@ class Search {
       this.#end();
     };
     const useWorkers = (count: number): void => this.#startUntil(count);
-    this.#watch = new Watch(
-      {
-        control: this.#control,
-        calls: this.#calls,
-        giveUp,
-        useWorkers,
-        conclude: (atLimit) => this.#conclude(atLimit),
-      },
-      options,
-      hooks,
-    );
+    const conclude = (atLimit: boolean): void => this.#conclude(atLimit);
+    const watched = { control: this.#control, calls: this.#calls, giveUp, useWorkers, conclude };
+    this.#watch = new Watch(watched, options, hooks);
   }
 
   run(): Promise<SearchResult> {

@@ -1,12 +1,11 @@
 /** The result of a search, from what its workers told or, where they could not, from what they had counted. */
 
 import { FULL, STOP } from "../engine/stop.ts";
-import { CONTROL, type SharedMemory, STATS } from "../engine/store/memory.ts";
+import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
-import { total } from "./watch.ts";
 
 export interface Ended {
   readonly control: Int32Array;
@@ -105,10 +104,7 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   };
 }
 
-type Counted = Pick<
-  Outcomes,
-  "generated" | "distinct" | "queued" | "boundTerminal" | "depth" | "levels" | "actions"
->;
+type Counted = Pick<Outcomes, keyof SearchResult["states"] | "levels" | "actions">;
 
 function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
   if (memory === null)

@@ -8,7 +8,7 @@
  */
 
 import { STOP } from "../engine/stop.ts";
-import { CONTROL, type SharedMemory, STATS } from "../engine/store/memory.ts";
+import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import { DISK } from "./disk/control.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
@@ -244,11 +244,4 @@ export class Watch {
       growing: this.growing,
     });
   }
-}
-
-/** What all workers have counted together. */
-export function total({ stats, statsStride }: SharedMemory, at: number): number {
-  let sum = 0;
-  for (let row = at; row < stats.length; row += statsStride) sum += stats[row];
-  return sum;
 }

@@ -49,14 +49,13 @@ export class Expander {
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
     this.#tables = new LevelTables(model, options, memory);
     const { engine } = this.#tables;
-    const { space, transitions, checks, findings } = engine;
-    this.#breadthFirst = new BreadthFirst(space, engine, {
+    this.#breadthFirst = new BreadthFirst(engine, {
       deadlock: options.deadlock,
       worker: 0,
       sample: null,
       isFull: () => this.#isFull,
     });
-    this.#marking = new Marking(space, memory, transitions, checks, findings);
+    this.#marking = new Marking(engine);
   }
 
   get #isFull(): boolean {

@@ -105,6 +105,13 @@ export function statsOf({ stats, statsStride }: SharedMemory, worker: number): F
   return stats.subarray(worker * statsStride, (worker + 1) * statsStride);
 }
 
+/** Returns the sum of one counter over all workers. */
+export function total({ stats, statsStride }: SharedMemory, at: number): number {
+  let sum = 0;
+  for (let row = at; row < stats.length; row += statsStride) sum += stats[row];
+  return sum;
+}
+
 export interface SharedMemory {
   readonly control: Int32Array;
   /** See headerOf. */
@@ -168,20 +175,15 @@ function words(bytes: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(Math.max(4096, Math.floor(bytes / 4) * 4)));
 }
 
-/**
- * Returns the words that a savepoint needs: for copies of all that changes in place during a search, and for states
- * that were put off; see savepoint.ts.
- */
-export function savepointWords({
-  statsStride,
-  headers,
-  partCounts,
-  tables,
-  files,
-}: Pick<SharedMemory, "statsStride" | "headers" | "partCounts" | "tables" | "files">): number {
-  const copied =
-    2 * statsStride + CONTROL_WORDS + headers.length + partCounts.length + tables.length + files.length;
-  return HEADER_WORDS + copied + DEFERRED_MAX;
+/** Returns the words that a savepoint needs for its header and its copies; see savepoint.ts. */
+export function copiedWords(memory: Omit<SharedMemory, "audited" | "deferred" | "saved">): number {
+  const { statsStride, headers, partCounts, tables, files } = memory;
+  const copies = headers.length + partCounts.length + tables.length + files.length;
+  return HEADER_WORDS + 2 * statsStride + CONTROL_WORDS + copies;
+}
+
+export function savepointWords(memory: Parameters<typeof copiedWords>[0]): number {
+  return copiedWords(memory) + DEFERRED_MAX;
 }
 
 function powerOfTwoBelow(bytes: number): number {
@@ -275,11 +277,11 @@ export function buffersOf(memory: SharedMemory): MemoryBuffers {
 }
 
 export function memoryOf(buffers: MemoryBuffers): SharedMemory {
-  const view = (name: string, region: number | SharedArrayBuffer): unknown => {
+  const arrayOf = (name: string, region: number | SharedArrayBuffer): unknown => {
     if (typeof region === "number") return region;
     if (name === "stats") return new Float64Array(region);
     return name === "marks" ? new Uint8Array(region) : new Int32Array(region);
   };
-  const entries = Object.entries(buffers).map(([name, region]) => [name, view(name, region)]);
+  const entries = Object.entries(buffers).map(([name, region]) => [name, arrayOf(name, region)]);
   return Object.fromEntries(entries) as unknown as SharedMemory;
 }

@@ -9,7 +9,7 @@
  *
  * A savepoint has no indexes and nothing else that is derived, and nothing that a worker knows by itself.
  */
-import { CONTROL_WORDS, DEFERRED_WORDS, HEADER_WORDS, type SharedMemory } from "./memory.ts";
+import { CONTROL_WORDS, copiedWords, DEFERRED_WORDS, HEADER_WORDS, type SharedMemory } from "./memory.ts";
 
 /**
  * The words before the copies. `taken` and `rewritten`: counted up before and after the copies are made, and before and
@@ -44,10 +44,13 @@ export interface Saved {
 export class Savepoint {
   readonly #memory: SharedMemory;
   readonly #words: Int32Array;
+  /** The end of the copies, where the ids of deferred states begin. */
+  readonly #copiedEnd: number;
 
   constructor(memory: SharedMemory) {
     this.#memory = memory;
     this.#words = memory.saved;
+    this.#copiedEnd = copiedWords(memory);
   }
 
   /** Changes with every savepoint, and is 0 before the first. */
@@ -186,20 +189,6 @@ export class Savepoint {
       deferred: next(words[HEADER.deferred]),
       isAtStart: words[HEADER.isAtStart] === 1,
     };
-  }
-
-  /** The end of the copies, where the states that were put off begin. */
-  get #copiedEnd(): number {
-    const { statsStride, headers, partCounts, tables, files } = this.#memory;
-    return (
-      HEADER_WORDS +
-      2 * statsStride +
-      CONTROL_WORDS +
-      headers.length +
-      partCounts.length +
-      tables.length +
-      files.length
-    );
   }
 }
 

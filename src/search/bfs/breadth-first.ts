@@ -53,8 +53,7 @@ export class BreadthFirst implements Pass {
   readonly #ids: Int32Array;
 
   constructor(
-    space: StateSpace,
-    { memory, parts, transitions, checks, findings }: Engine,
+    { space, memory, parts, transitions, checks, findings }: Engine,
     options: {
       readonly deadlock: boolean;
       readonly worker: number;

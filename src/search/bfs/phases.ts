@@ -20,7 +20,7 @@ import { finerPlans, STORED_MAX } from "./slow-collections.ts";
 
 export function bfsPhases(context: WorkerContext, { worker, onSteps }: WorkerSetup): Phases {
   const { engine, control, options, disk } = context;
-  const breadthFirst = new BreadthFirst(engine.space, engine, {
+  const breadthFirst = new BreadthFirst(engine, {
     deadlock: options.deadlock,
     worker,
     sample: options.sample ?? null,

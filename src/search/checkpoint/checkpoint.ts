@@ -62,26 +62,14 @@ export interface CheckpointSchema {
   readonly slotCount: number;
 }
 
-export function schemaOf({
-  model,
-  parts,
-  checks,
-  transitions,
-  ignored,
-  findings,
-  values,
-}: Engine): CheckpointSchema {
+export function schemaOf(engine: Engine): CheckpointSchema {
+  const { model, parts, checks, transitions, ignored, findings, values } = engine;
   const renamed = new Set(parts.names.sets);
   const kinds = parts.persisted;
   return {
     model: {
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),
-      variables: model.variables.map(({ name, role, firstSlot, slotCount }) => [
-        name,
-        role,
-        firstSlot,
-        slotCount,
-      ]),
+      variables: model.variables.map((one) => [one.name, one.role, one.firstSlot, one.slotCount]),
       actions: model.actions.map(({ name }) => name),
       instances: transitions.instances.length,
       checks: checks.all.map(({ kind, name, instances }) => [kind, name, instances.length]),
@@ -139,11 +127,11 @@ export function storedSearch(schema: CheckpointSchema, saved: Saved): StoredSear
 
 /** The words of a checkpoint, in order; an array may have other words when the next is asked for. */
 export function* storedWords(
-  { kinds }: CheckpointSchema,
+  schema: CheckpointSchema,
   memory: SharedMemory,
   saved: Saved,
 ): Generator<Int32Array> {
-  yield* PartStore.contentsIn(memory, saved, kinds);
+  yield* PartStore.contentsIn(memory, saved, schema.kinds);
   yield beginningOf(memory.levels, 2 * saved.control[CONTROL.levelCount]);
   yield PairTable.storedIn(memory.inner, headerOf(saved, "inner"));
   yield PairTable.storedIn(memory.roots, headerOf(saved, "roots"));
@@ -170,11 +158,8 @@ function isAdded({ tables }: StoredSearch, name: string): boolean {
 }
 
 /** Serial, before the search: puts what another process had in its place, but for the states. */
-export function restore(
-  { memory, parts, checks }: Engine,
-  { tables }: CheckpointSchema,
-  { search, fill }: Checkpoint,
-): void {
+export function restore(engine: Engine, { tables }: CheckpointSchema, { search, fill }: Checkpoint): void {
+  const { memory, parts, checks } = engine;
   const { control, levels, stats } = memory;
   for (const [name, at] of Object.entries(PERSISTED)) control[at] = search.control[name];
   for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
@@ -198,17 +183,11 @@ function wordsFrom(fill: Checkpoint["fill"]): (count: number) => Int32Array {
 }
 
 /** Serial, after `restore` and when the engine has a layout: its states. False if there is no room for them. */
-export function restoreStates(
-  { space, memory }: Engine,
-  { search, fill }: Checkpoint,
-  slots: number,
-): boolean {
-  const { innerPairs, rootPairs, tables } = search;
-  const inner = memory.inner.length < 2 * innerPairs ? null : beginningOf(memory.inner, 2 * innerPairs);
-  const roots = memory.roots.length < 2 * rootPairs ? null : beginningOf(memory.roots, 2 * rootPairs);
-  if (inner === null || roots === null) return false;
-  fill(inner);
-  fill(roots);
+export function restoreStates({ space, memory }: Engine, checkpoint: Checkpoint, slots: number): boolean {
+  const { innerPairs, rootPairs, tables } = checkpoint.search;
+  if (memory.inner.length < 2 * innerPairs || memory.roots.length < 2 * rootPairs) return false;
+  checkpoint.fill(beginningOf(memory.inner, 2 * innerPairs));
+  checkpoint.fill(beginningOf(memory.roots, 2 * rootPairs));
   return space.table.restore(layoutIn(tables["layout of states"]), { innerPairs, rootPairs, slots });
 }
 

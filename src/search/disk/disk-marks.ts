@@ -70,8 +70,7 @@ export class DiskMarks {
     const { roots, inner } = this.#space.table;
     files.base = [roots.idCount, inner.idCount];
     for (const file of files.sources) file.noSource();
-    for (const file of files.all(HOLDS.states))
-      if (file.depthFirst <= depth && depth <= file.depthLast) file.beSource();
+    for (const file of files.ofLevel(depth)) file.beSource();
     this.#disk.beginTaking();
     return PHASE.take;
   }

@@ -169,9 +169,7 @@ export class DiskSearch {
 
   /** States of a level: all, or the first so many, which a hash has chosen. */
   *statesAt(depth: number, count: number): Iterable<Int32Array> {
-    const files = this.#disk.files
-      .all(HOLDS.states)
-      .filter((file) => file.depthFirst <= depth && depth <= file.depthLast);
+    const files = this.#disk.files.ofLevel(depth);
     let left = count;
     for (const ids of this.#disk.statesIn(files, (file, label) => file.depthFirst + label === depth)) {
       if (left-- <= 0) return;

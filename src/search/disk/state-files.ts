@@ -90,15 +90,8 @@ export class StateFile {
     return { number, holds, depthFirst, depthLast, isSource, isJoined, partitions };
   }
 
-  restore({
-    number,
-    holds,
-    depthFirst,
-    depthLast,
-    isSource,
-    isJoined,
-    partitions,
-  }: CheckpointStateFile): void {
+  restore(stored: CheckpointStateFile): void {
+    const { number, holds, depthFirst, depthLast, isSource, isJoined, partitions } = stored;
     this.#numbers.fill(0);
     this.#numbers.set([number, HOLDS[holds], depthFirst, depthLast, isSource ? 1 : 0, isJoined ? 1 : 0]);
     for (const [partition, numbers] of partitions.entries()) this.#numbers.set(numbers, this.#at(partition));
@@ -256,6 +249,10 @@ export class StateFiles {
       if (file.number > 0 && (holds === undefined || file.holds === holds)) found.push(file);
     }
     return found.sort((a, b) => a.number - b.number);
+  }
+
+  ofLevel(depth: number): StateFile[] {
+    return this.all(HOLDS.states).filter((file) => file.depthFirst <= depth && depth <= file.depthLast);
   }
 
   /** Those from which states are taken into memory, what was there before first. */

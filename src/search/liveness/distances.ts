@@ -3,10 +3,8 @@
  * happen, and of these ways with the fewest faults. Levels are gone through backwards, again and again until nothing gets
  * nearer; mostly that is twice.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { SharedMemory } from "../../engine/store/memory.ts";
 import { LIVENESS } from "./control.ts";
-import type { Nodes, TemporalProperty } from "./nodes.ts";
+import type { TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 /** A distance is one number: a step costs as much as all faults that are told apart. */
@@ -19,14 +17,9 @@ export const AT_END = 1;
 export class Distances extends TemporalPass {
   /** Which property it is about. */
   property: TemporalProperty | null = null;
-  readonly #ids: Int32Array;
+  readonly #ids = new Int32Array(this.space.from.length);
   /** By slot and value: whether what was promised is still open. */
   #open = new Uint8Array(0);
-
-  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes) {
-    super(space, memory, nodes);
-    this.#ids = new Int32Array(space.from.length);
-  }
 
   wants(state: number): boolean {
     const { nodes, space } = this;

@@ -6,10 +6,10 @@
  * breaks a property: the real system would go on. If a property holds only so, it is not decided.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import type { TemporalDecision } from "../../engine/properties/findings.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { FairComponents, type FairGraph } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
@@ -46,18 +46,12 @@ export class FairSccCheck {
   /** States in which nobody fair can go on, with what refuses somebody, as bits. */
   #stops: ReadonlyMap<number, number> | null = null;
 
-  constructor(
-    space: StateSpace,
-    memory: SharedMemory,
-    nodes: Nodes,
-    steps: FairSteps,
-    names: ScalarsetMembers,
-  ) {
+  constructor({ space, memory, parts }: Engine, nodes: Nodes, steps: FairSteps) {
     this.#space = space;
     this.#memory = memory;
     this.#nodes = nodes;
     this.#steps = steps;
-    this.#renamings = new KnownRenamings(names, steps, nodes);
+    this.#renamings = new KnownRenamings(parts.names, steps, nodes);
     this.#ids = new Int32Array(space.from.length);
   }
 
@@ -238,15 +232,10 @@ export class FairSccCheck {
         by.push(change.process);
       }
       firstStep.push(to.length);
-      for (const one of going.possible) {
+      for (const one of [...going.possible, ...going.refused.keys()]) {
         process.push(one);
-        isRefused.push(0);
-        refusedBy.push(0);
-      }
-      for (const [one, bits] of going.refused) {
-        process.push(one);
-        isRefused.push(1);
-        refusedBy.push(bits);
+        isRefused.push(going.refused.has(one) ? 1 : 0);
+        refusedBy.push(going.refused.get(one) ?? 0);
       }
       firstProcess.push(process.length);
     }

@@ -40,6 +40,11 @@ interface Place {
   readonly change: Change | null;
 }
 
+interface Scope {
+  readonly instance: CheckInstance;
+  readonly isInside: (to: Int32Array) => boolean;
+}
+
 export class LassoSearch {
   readonly #context: TraceContext;
   readonly #nodes: Nodes;
@@ -130,61 +135,50 @@ export class LassoSearch {
 
   #loop(ids: Int32Array, instance: CheckInstance, node: number): Step[] {
     const component = this.#decision.componentOf.get(node)!;
-    const isInside = (to: Int32Array): boolean =>
-      this.#decision.componentOf.get(this.#nodeAt(to, instance)) === component;
+    const scope: Scope = {
+      instance,
+      isInside: (to) => this.#decision.componentOf.get(this.#nodeAt(to, instance)) === component,
+    };
     const isHome = (place: Place): boolean => place.ids.every((part, at) => part === ids[at]);
     const isDone = (place: Place): boolean =>
       place.waiting.length === 0 &&
       place.owed.every((process) => place.served.includes(process)) &&
       place.hasRecurred;
     const start = this.#enter(null, null, ids, instance);
-    const shortest = this.#hunt(start, isInside, instance, (place) => isHome(place) && isDone(place));
+    const shortest = this.#hunt(start, scope, (place) => isHome(place) && isDone(place));
     if (shortest !== null) return stepsTo(shortest);
     let here = start;
     do {
-      while (!isDone(here))
-        here = this.#nearest(here, isInside, instance, (later) => isNearerToFair(here, later));
-      here = this.#nearest(here, isInside, instance, isHome);
+      while (!isDone(here)) here = this.#nearest(here, scope, (later) => isNearerToFair(here, later));
+      here = this.#nearest(here, scope, isHome);
       // On the way home others may have become possible to whom a turn is owed.
     } while (!isDone(here));
     return stepsTo(here);
   }
 
-  #nearest(
-    from: Place,
-    isInside: (to: Int32Array) => boolean,
-    instance: CheckInstance,
-    isGoal: (place: Place) => boolean,
-  ): Place {
-    const found = this.#hunt(from, isInside, instance, isGoal, Number.POSITIVE_INFINITY, false);
+  #nearest(from: Place, scope: Scope, isGoal: (place: Place) => boolean): Place {
+    const found = this.#hunt(from, scope, isGoal, false);
     if (found !== null) return found;
     throw new Error(`the loop that breaks ${this.#property.check.name} does not close`);
   }
 
   /** Breadth-first to the nearest place that will do; null if there are too many. `isExact`: also by whose turn it was. */
-  #hunt(
-    from: Place,
-    isInside: (to: Int32Array) => boolean,
-    instance: CheckInstance,
-    isGoal: (place: Place) => boolean,
-    placesMax = PLACES_MAX,
-    isExact = true,
-  ): Place | null {
+  #hunt(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
     let level = [from];
     while (level.length > 0) {
       const next: Place[] = [];
       for (const place of level) {
-        const changes = place.going.changes.filter(({ to }) => isInside(to));
+        const changes = place.going.changes.filter(({ to }) => scope.isInside(to));
         changes.sort((a, b) => compareSteps(this.#context, a, b));
         for (const change of changes) {
-          const made = this.#enter(place, change, change.to, instance);
+          const made = this.#enter(place, change, change.to, scope.instance);
           if (isGoal(made)) return made;
           const key = keyOf(made, isExact);
           if (seen.has(key)) continue;
           seen.add(key);
           next.push(made);
-          if (seen.size > placesMax) return null;
+          if (isExact && seen.size > PLACES_MAX) return null;
         }
       }
       level = next;

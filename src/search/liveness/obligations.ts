@@ -2,24 +2,15 @@
  * Follows what was promised: from where `eventually` begins and where `leadsTo` is triggered, along all steps, until it has
  * happened. All properties at once, a bit for each node.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { Nodes, TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class Obligations extends TemporalPass {
-  readonly #pending: readonly TemporalProperty[];
-  readonly #ids: Int32Array;
+  readonly #pending = this.nodes.properties.filter(({ firstBit }) => firstBit >= 0);
+  readonly #ids = new Int32Array(this.space.from.length);
   /** By slot: bits of what has been promised and has not happened. */
   #open = new Int32Array(0);
   /** States that something new was promised in when their turn was over. */
   readonly #late: number[] = [];
-
-  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes) {
-    super(space, memory, nodes);
-    this.#pending = nodes.properties.filter(({ firstBit }) => firstBit >= 0);
-    this.#ids = new Int32Array(space.from.length);
-  }
 
   wants(state: number): boolean {
     const { nodes, space } = this;

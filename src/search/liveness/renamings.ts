@@ -24,60 +24,42 @@ export class KnownRenamings {
       composed: (first, second) => {
         if (first === 0) return second;
         if (second === 0) return first;
-        return memoized(this.#composed, first, second, () => {
-          const both = this.#names.composed(this.#permutation(first), this.#permutation(second));
-          this.#permutations.set(both.rank, both);
-          return both.rank;
-        });
+        return memoized(memoized(this.#composed, first, newRow), second, () =>
+          this.#rankOf(this.#names.composed(this.#permutation(first), this.#permutation(second))),
+        );
       },
-      inverse: (rank) => this.inverse(rank),
-      process: (process, rank) =>
-        rank === 0
-          ? process
-          : memoized(this.#processes, rank, process, () =>
-              this.#steps.renamed(process, this.#permutation(rank)),
-            ),
+      inverse: (rank) => {
+        if (rank === 0) return 0;
+        return memoized(this.#inverse, rank, () =>
+          this.#rankOf(this.#names.inverseOf(this.#permutation(rank))),
+        );
+      },
+      process: (process, rank) => {
+        if (rank === 0) return process;
+        const row = memoized(this.#processes, rank, newRow);
+        return memoized(row, process, () => this.#steps.renamed(process, this.#permutation(rank)));
+      },
       values: (rank) => this.#nodes.moved(property, rank),
     };
   }
 
-  inverse(rank: number): number {
-    if (rank === 0) return 0;
-    let inverse = this.#inverse.get(rank);
-    if (inverse === undefined) {
-      const back = this.#names.inverseOf(this.#permutation(rank));
-      this.#permutations.set(back.rank, back);
-      inverse = back.rank;
-      this.#inverse.set(rank, inverse);
-    }
-    return inverse;
+  #rankOf(permutation: Permutation): number {
+    this.#permutations.set(permutation.rank, permutation);
+    return permutation.rank;
   }
 
   #permutation(rank: number): Permutation {
-    let known = this.#permutations.get(rank);
-    if (known === undefined) {
-      known = this.#names.permutationOf(rank);
-      this.#permutations.set(rank, known);
-    }
-    return known;
+    return memoized(this.#permutations, rank, () => this.#names.permutationOf(rank));
   }
 }
 
-function memoized(
-  all: Map<number, Map<number, number>>,
-  first: number,
-  second: number,
-  make: () => number,
-): number {
-  let row = all.get(first);
-  if (row === undefined) {
-    row = new Map();
-    all.set(first, row);
+const newRow = () => new Map<number, number>();
+
+function memoized<T>(known: Map<number, T>, key: number, make: () => T): T {
+  let value = known.get(key);
+  if (value === undefined) {
+    value = make();
+    known.set(key, value);
   }
-  let made = row.get(second);
-  if (made === undefined) {
-    made = make();
-    row.set(second, made);
-  }
-  return made;
+  return value;
 }

@@ -35,13 +35,14 @@ export class TemporalSearch {
   /** Filled only in the worker of rank 0. */
   readonly #decisions = new Map<TemporalProperty, Decision>();
 
-  constructor({ model, memory, space, parts, transitions, checks, findings }: Engine) {
+  constructor(engine: Engine) {
+    const { model, memory, space, parts, transitions, checks, findings } = engine;
     this.#memory = memory;
     this.#space = space;
     this.#findings = findings;
     this.#nodes = new Nodes(model, checks, parts.names, memory);
     this.#steps = new FairSteps(model, parts, transitions, checks);
-    this.#fairScc = new FairSccCheck(space, memory, this.#nodes, this.#steps, parts.names);
+    this.#fairScc = new FairSccCheck(engine, this.#nodes, this.#steps);
     this.#distances = new Distances(space, memory, this.#nodes);
     this.inDegrees = new InDegrees(space, memory, this.#nodes, model);
     this.trimming = new Trimming(space, memory, this.#nodes);
@@ -168,13 +169,8 @@ export class TemporalSearch {
     const property = this.propertyOf(target);
     const length = this.#memory.control[TRACE.targetDepth];
     const path = markedPath({ ...target, levelDepth: length, length }, context);
-    const search = new LassoSearch(
-      context,
-      this.#nodes,
-      this.#steps,
-      property,
-      this.#decisions.get(property)!,
-    );
+    const decision = this.#decisions.get(property)!;
+    const search = new LassoSearch(context, this.#nodes, this.#steps, property, decision);
     const { start, steps, loopTo, instance } = search.find(path);
     const states = [start, ...steps.map(({ to }) => to)];
     const stepper = new Stepper(context.transitions.values.declared);

@@ -14,7 +14,7 @@ import type { GraphLasso, StateGraph, View } from "../../spec/model/front-end.ts
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKey } from "../bfs/view-filter.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
-import type { Step } from "../trace/counterexample.ts";
+import { isInside, type Step } from "../trace/counterexample.ts";
 
 /** A limit or an interrupt has ended the search. */
 export class Ended extends Error {}
@@ -103,7 +103,7 @@ export class WholeGraph {
       const wanted = keyOf(this.#idsOf(this.#made.items[step]));
       const found = this.#engine.transitions
         .successors(states.at(-1)!)
-        .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
+        .filter(({ to }) => keyOf(to) === wanted && isInside(this.#engine.checks, to));
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
@@ -159,7 +159,7 @@ export class WholeGraph {
     });
     if (state !== next) return state;
     for (let at = 0; at < width; at++) this.#ids.push(ids[at]);
-    this.#standsFor.push(this.#isInside(ids) ? this.#firstWithView(ids, state) : -1);
+    this.#standsFor.push(isInside(this.#engine.checks, ids) ? this.#firstWithView(ids, state) : -1);
     return state;
   }
 
@@ -168,12 +168,5 @@ export class WholeGraph {
     const key = viewKey(this.#engine, this.#view, ids);
     if (!this.#views.has(key)) this.#views.set(key, state);
     return this.#views.get(key)!;
-  }
-
-  #isInside(ids: Int32Array): boolean {
-    const { checks } = this.#engine;
-    return checks.all.every(
-      (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
-    );
   }
 }

@@ -9,7 +9,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
-import { type Outcomes, ResultData } from "../result-data.ts";
+import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
@@ -86,7 +86,6 @@ export function searchInOrder(
     if (stop !== STOP.none || !isOpen || end === "periodic") return "undecided";
     return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
   };
-  const cut = (name: string) => ({ name, kind: "constraint" as const, limit: null, hit: true });
   const cause = found.asymmetry
     ? `${found.asymmetry.construct} may tell its members apart; --trust-symmetry applies it`
     : `with ${order!.name} it needs a spec without temporal properties, and --trust-symmetry if formulas print or write`;
@@ -94,40 +93,29 @@ export function searchInOrder(
   const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
     ...base,
-    ...{
-      stop,
-      levels,
-      isSampled,
-      actions: found.actions,
-      inOrder: order!.name,
-      hasFindings: found.findings.length > 0,
-    },
-    ...{
-      generated: counts.generated,
-      distinct: counts.distinct,
-      queued: counts.queue,
-      depth: found.longest ?? counts.diameter - 1,
-      walkCount: counts.traces ?? 0,
-    },
+    stop,
+    levels,
+    isSampled,
+    actions: found.actions,
+    inOrder: order!.name,
+    hasFindings: found.findings.length > 0,
+    generated: counts.generated,
+    distinct: counts.distinct,
+    queued: counts.queue,
+    depth: found.longest ?? counts.diameter - 1,
+    walkCount: counts.traces ?? 0,
     properties: base.properties.map(({ why, ...one }) => ({ ...one, verdict: verdictOf(one) })),
     bounds: [
-      ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? cut(bound.name) : bound)),
-      ...(end === "exit" ? [cut(EXIT_BOUND)] : []),
+      ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? constraintBound(bound.name) : bound)),
+      ...(end === "exit" ? [constraintBound(EXIT_BOUND)] : []),
     ],
     symmetry: found.isSymmetric ? base.symmetry : [],
-    specWarnings: [
-      ...base.specWarnings,
-      ...(lacksSymmetry
-        ? [
-            {
-              kind: "field" as const,
-              name: "SYMMETRY",
-              message,
-              location: found.asymmetry?.place ?? order!.location,
-            },
-          ]
-        : []),
-    ],
+    specWarnings: lacksSymmetry
+      ? [
+          ...base.specWarnings,
+          { kind: "field", name: "SYMMETRY", message, location: found.asymmetry?.place ?? order!.location },
+        ]
+      : base.specWarnings,
     ...(end === "periodic" && {
       failure: { kind: "condition", message: "_PERIODIC is false", action: null, location: order!.location },
     }),

@@ -9,20 +9,17 @@
  * run. Each step is found again through the spec's functions before it is printed.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import { ask, runAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { compareBytes } from "../../engine/parts/codec.ts";
-import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Check, Checks } from "../../engine/properties/checks.ts";
-import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { SharedMemory } from "../../engine/store/memory.ts";
-import type { CompiledOutcome, Run, Transitions } from "../../engine/transitions/transitions.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
+import type { CompiledOutcome, Run } from "../../engine/transitions/transitions.ts";
 import type { Audit } from "../../guard/audit/audit.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model/model.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import type { FailedPath, Failure } from "../../walk/causes.ts";
@@ -34,14 +31,8 @@ import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 import { shortened } from "./shorten.ts";
 
 /** Where a trace's states come from and who judges them. */
-export interface TraceContext {
-  readonly model: Model;
-  readonly memory: SharedMemory;
-  readonly parts: PartStore;
-  readonly transitions: Transitions;
-  readonly checks: Checks;
-  readonly findings: Findings;
-  readonly space: StateSpace;
+export interface TraceContext
+  extends Pick<Engine, "model" | "memory" | "parts" | "transitions" | "checks" | "findings" | "space"> {
   readonly initialStates: readonly Int32Array[];
   /** The mark of a state so many steps from the start: its cost + 1, or 0 when no shortest path leads through it. */
   readonly markOf: (ids: Int32Array, depth: number) => number;
@@ -249,16 +240,17 @@ function followed(
     made.push(next);
     const action = next.instance.action.ordinal;
     if (finding.check !== null && context.findings.violates(finding, action, ids, next.to)) return made;
-    const isOutside = ({ kind }: Check): boolean => kind === "constraint";
-    if (
-      context.checks.all
-        .filter(isOutside)
-        .some((check) => context.checks.evaluate(check, next.to, next.to, null) !== 0)
-    )
-      return null;
+    if (!isInside(context.checks, next.to)) return null;
     ids = next.to;
   }
   return finding.check === null && endsSo(finding, context, ids) ? made : null;
+}
+
+/** Returns whether a state satisfies all constraints. */
+export function isInside(checks: Checks, ids: Int32Array): boolean {
+  return checks.all.every(
+    (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
+  );
 }
 
 /** The step of the same action with the same arguments, from another state; null if it is not possible there. */
@@ -332,12 +324,8 @@ export function traceOf(
   const values = states.map((ids) => context.transitions.values.all(ids));
   const made = steps.map((step, at) => {
     expectRepeatable(context, states[at], step);
-    return madeAgain(
-      stepper,
-      values[at],
-      { ...step, instance: stepper.instances[step.instance.declared] },
-      values[at + 1],
-    );
+    const instance = stepper.instances[step.instance.declared];
+    return madeAgain(stepper, values[at], { ...step, instance }, values[at + 1]);
   });
   const aliases = stepper.model.frontEnd?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({

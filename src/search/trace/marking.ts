@@ -3,6 +3,8 @@
  * shows the finding, or that has a marked successor in the next level. A mark is one more than the fewest faults on the
  * way; 0 is "unmarked". See counterexample.ts.
  */
+
+import type { Engine } from "../../engine/engine.ts";
 import type { Check, Checks } from "../../engine/properties/checks.ts";
 import type { Finding, Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
@@ -23,13 +25,7 @@ export class Marking implements Pass {
   readonly #checks: Checks;
   readonly #findings: Findings;
 
-  constructor(
-    space: StateSpace,
-    memory: SharedMemory,
-    transitions: Transitions,
-    checks: Checks,
-    findings: Findings,
-  ) {
+  constructor({ space, memory, transitions, checks, findings }: Engine) {
     this.#space = space;
     this.#memory = memory;
     this.#transitions = transitions;

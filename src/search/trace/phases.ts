@@ -19,8 +19,8 @@ import { Marking } from "./marking.ts";
 
 export function tracePhases(context: WorkerContext): Phases {
   const { control } = context;
-  const { space, memory, transitions, checks, findings } = context.engine;
-  const marking = new Marking(space, memory, transitions, checks, findings);
+  const { space, checks } = context.engine;
+  const marking = new Marking(context.engine);
   return {
     [PHASE.mark]: {
       refresh() {
