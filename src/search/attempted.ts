@@ -4,11 +4,11 @@ import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../engine/parts/part-store.ts";
 
 /** As `supposing`; but that there is no more room for values says nothing of the spec, and ends the search. */
-export function attempted<T>(run: () => T): T | null {
+export function attempted<T>(evaluate: () => T): T | null {
   let full: CapacityError | null = null;
   const made = supposing(() => {
     try {
-      return run();
+      return evaluate();
     } catch (error) {
       if (error instanceof CapacityError) full = error;
       throw error;

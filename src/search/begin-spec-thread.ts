@@ -4,11 +4,11 @@ import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/ou
 import { specConsole } from "../guard/patches/spec-console.ts";
 import { refuseMisuse } from "../spec/collections.ts";
 import { SpecError } from "../spec/errors.ts";
-import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
+import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 
 /** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
-  tellCalls(calls, thread);
+  publishCalls(calls, thread);
   watchCalls({
     begins(kind, name) {
       callBegins(knownWords(kind, name));

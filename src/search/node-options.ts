@@ -8,11 +8,11 @@ const OF_THE_PROGRAM =
 
 /** Returns the options for a process. Those of V8, such as the size of the heap, are kept. */
 export function inheritedArguments(execArgv: readonly string[]): string[] {
-  let isKept = true;
+  let isInherited = true;
   return execArgv.filter((word) => {
     // Any other word is the value of the option before it.
-    if (word.startsWith("-")) isKept = !OF_THE_PROGRAM.test(word);
-    return isKept;
+    if (word.startsWith("-")) isInherited = !OF_THE_PROGRAM.test(word);
+    return isInherited;
   });
 }
 
@@ -20,8 +20,8 @@ const INPUT_TYPE = /(?:^|\s)"?--input[-_]type(?:=|"?\s+)"?[\w-]+"?/g;
 
 /** Returns the environment for a process or a thread: the given object, unless NODE_OPTIONS has `--input-type`. */
 export function inheritedEnvironment(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  const kept = environment.NODE_OPTIONS?.replaceAll(INPUT_TYPE, "");
-  return kept === environment.NODE_OPTIONS ? environment : { ...environment, NODE_OPTIONS: kept };
+  const inherited = environment.NODE_OPTIONS?.replaceAll(INPUT_TYPE, "");
+  return inherited === environment.NODE_OPTIONS ? environment : { ...environment, NODE_OPTIONS: inherited };
 }
 
 /** Returns options for `new Worker`. A thread has the options of V8 anyway. */

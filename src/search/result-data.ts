@@ -22,7 +22,7 @@ const SLOW_VALUES_MIN = 20_000;
 const STATES_PER_SLOW_VALUE = 10;
 
 /** The same for the runs of a function that go through all of a split collection, which cost more than a value. */
-const SLOW_RUNS_MIN = 5000;
+const SLOW_EVALUATIONS_MIN = 5000;
 
 /** The values of a split variable are collected from all states, which takes too long for more than these. */
 const JOINED_STATES_MAX = 100_000;
@@ -103,13 +103,13 @@ export function constraintBound(name: string, hit = true): BoundResult {
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
-  readonly #knowsRuns: boolean;
+  readonly #seesAllEvaluations: boolean;
 
   /** `knowsRuns`: false if functions also ran in processes that share no memory with this one. */
-  constructor(engine: Engine, options: SearchOptions, knowsRuns = true) {
+  constructor(engine: Engine, options: SearchOptions, seesAllEvaluations = true) {
     this.#engine = engine;
     this.#options = options;
-    this.#knowsRuns = knowsRuns;
+    this.#seesAllEvaluations = seesAllEvaluations;
   }
 
   /** Returns what all workers together have counted. */
@@ -118,7 +118,7 @@ export class ResultData {
   }
 
   outcomes(
-    told: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "crossChecked">,
+    given: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "crossChecked">,
   ): Outcomes {
     const { model, memory, parts, transitions, checks, findings, space, values, wholeReads } = this.#engine;
     const { control, levels } = memory;
@@ -127,7 +127,7 @@ export class ResultData {
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
     return {
       stop: this.stop,
-      ...told,
+      ...given,
       generated: this.total(STATS.generated),
       distinct,
       queued: distinct - this.total(STATS.expanded),
@@ -151,7 +151,7 @@ export class ResultData {
           ? model.frontEnd.slips.remarksOf(findings.slips).map((remark) => ({ kind: "field", ...remark }))
           : specWarningsIn(
               values.declared,
-              (variable) => this.#valuesOf(variable, told.isOnDisk),
+              (variable) => this.#valuesOf(variable, given.isOnDisk),
               (variable) => transitions.groups.isRead(variable),
               (action) => transitions.refused.everMissedMessage(action),
             ),
@@ -159,7 +159,7 @@ export class ResultData {
       // A new value of a link costs an operation, and no run.
       slowVariables: this.#withManyValues(({ rules }) => rules === null),
       crowdedVariables: this.#withManyValues(({ isBucket, owners }) => isBucket && owners.length === 0),
-      wholeReaders: wholeReads.readers(Math.max(SLOW_RUNS_MIN, distinct / STATES_PER_SLOW_VALUE)),
+      wholeReaders: wholeReads.readers(Math.max(SLOW_EVALUATIONS_MIN, distinct / STATES_PER_SLOW_VALUE)),
       splitVariables: model.variables
         .filter(({ firstSlot }) => values.isSplitAt(firstSlot))
         .map(({ name }) => name),
@@ -281,7 +281,7 @@ export class ResultData {
       ({ ordinal }) => !check.except.has(ordinal) && this.total(STATS.first + 2 * ordinal + 1) > 0,
     );
     if (made.length === 0) return "no action whose steps it is about ever happens";
-    return !this.#knowsRuns || made.some((action) => transitions.refused.everWrote(action))
+    return !this.#seesAllEvaluations || made.some((action) => transitions.refused.everWrote(action))
       ? null
       : "no action whose steps it is about ever changes anything";
   }

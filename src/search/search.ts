@@ -87,7 +87,7 @@ class Search {
   #started = 0;
   readonly #finished = new Set<Worker>();
   /** Numbers of the workers that have told all but causes. */
-  readonly #told = new Set<number>();
+  readonly #reported = new Set<number>();
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   #outcomes: Outcomes | null = null;
   /** From all workers, so a variable may be listed more than once. */
@@ -213,7 +213,7 @@ class Search {
         if (error !== null) return this.#fail(`a worker thread did not start: ${error.message}`);
         this.#workers.push(thread);
         if ("ask" in spec) spec.ask.then((ask) => thread.postMessage(ask), this.#end);
-        thread.on("message", (message: WorkerMessage) => this.#hear(message, thread));
+        thread.on("message", (message: WorkerMessage) => this.#receive(message, thread));
         thread.on("error", (thrown: unknown) => {
           if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") this.#fail(NO_HEAP);
           else this.#end(thrown);
@@ -239,7 +239,7 @@ class Search {
     return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined];
   }
 
-  #hear(message: WorkerMessage, from: Worker): void {
+  #receive(message: WorkerMessage, from: Worker): void {
     switch (message.type) {
       case "loaded": {
         const { loaded } = message;
@@ -252,10 +252,10 @@ class Search {
         if ((this.#options.others ?? "needed") !== "needed") this.#startUntil(this.#options.workers);
         return;
       }
-      case "outline":
+      case "schema":
         if (this.#checkpoints !== null) this.#checkpoints.schema = message.schema;
         return;
-      case "anew":
+      case "restart":
         this.#watch.secondsBefore = 0;
         this.#hooks.onBegunAnew?.(message.why);
         return;
@@ -269,10 +269,10 @@ class Search {
       case "outcomes":
         this.#outcomes = message.outcomes;
         return;
-      case "told":
+      case "reported":
         this.#changes.push(...message.changes);
         // Until all have, one may still tell of a broken rule.
-        if (this.#told.add(message.worker).size >= this.#taking) this.#watch.explaining = this.#told;
+        if (this.#reported.add(message.worker).size >= this.#taking) this.#watch.explaining = this.#reported;
         return;
       case "violation":
         this.#violations[message.place] = message.violation;

@@ -18,7 +18,7 @@ export function callMemory(threads: number): SharedArrayBuffer {
 
 // --- the thread that runs the spec -----------------------------------------------------------------------
 
-class CallTeller {
+class CallWriter {
   readonly #words: Int32Array;
   readonly #name: Uint8Array;
   readonly #encoded = new Map<string, Uint8Array>();
@@ -46,19 +46,19 @@ class CallTeller {
   }
 }
 
-let teller: CallTeller | null = null;
+let writer: CallWriter | null = null;
 
 /** From now on this thread writes what it is in to a slot. */
-export function tellCalls(memory: SharedArrayBuffer, thread: number): void {
-  teller = new CallTeller(memory, thread);
+export function publishCalls(memory: SharedArrayBuffer, thread: number): void {
+  writer = new CallWriter(memory, thread);
 }
 
 export function callBegins(name: string): void {
-  teller?.begins(name);
+  writer?.begins(name);
 }
 
 export function callEnds(): void {
-  teller?.ends();
+  writer?.ends();
 }
 
 /** Runs something of the spec, perhaps a promise, which is told by its name meanwhile. */

@@ -46,11 +46,11 @@ export function stoppedAt(
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not shown to be right`).join("");
-  const told = `${why}: ${where}; no verdict${claims}`;
+  const text = `${why}: ${where}; no verdict${claims}`;
   const message =
     unended === null
-      ? [told, growing || advice].filter((text) => text !== "").join(". ")
-      : `${told}, because ${unended} did not return`;
+      ? [text, growing || advice].filter((part) => part !== "").join(". ")
+      : `${text}, because ${unended} did not return`;
   return {
     by,
     message,
@@ -61,8 +61,8 @@ export function stoppedAt(
 }
 
 function undecidedText(undecided: readonly Undecided[]): string {
-  const told = undecided.map(({ property, bounds }) => `${property} (${bounds.join(", ")})`);
-  return `${told.join("; ")}: not broken only because bounds end every run; no verdict. Let runs go on as the protocol does, or end them by a rule of it`;
+  const text = undecided.map(({ property, bounds }) => `${property} (${bounds.join(", ")})`);
+  return `${text.join("; ")}: not broken only because bounds end every run; no verdict. Let runs go on as the protocol does, or end them by a rule of it`;
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {

@@ -67,7 +67,7 @@ export class Watch {
   #memory: SharedMemory | null = null;
   #usageBefore = process.cpuUsage();
   #peakBytes = 0;
-  #toldAt = 0;
+  #reportedAt = 0;
   readonly #levels: number[] = [];
   /** See Progress. */
   growing = "";
@@ -140,10 +140,10 @@ export class Watch {
     )
       return this.#watched.conclude(true);
     if (this.#askedAt !== null) this.#giveUpIfStuck(now, this.#askedAt);
-    if (now - this.#toldAt < PROGRESS_MS) return;
-    this.#toldAt = now;
+    if (now - this.#reportedAt < PROGRESS_MS) return;
+    this.#reportedAt = now;
     if (this.#memory === null) return;
-    this.#tellProgress(this.#memory, resident);
+    this.#reportProgress(this.#memory, resident);
     this.#watched.useWorkers(1 + Math.floor(this.#secondsLeft(this.#memory) / WORKER_SECONDS));
   }
 
@@ -221,7 +221,7 @@ export class Watch {
     if (now - askedAt > grace) giveUp(null);
   }
 
-  #tellProgress(memory: SharedMemory, memoryBytes: number): void {
+  #reportProgress(memory: SharedMemory, memoryBytes: number): void {
     const { onProgress } = this.#hooks;
     if (onProgress === undefined) return;
     const { control } = memory;

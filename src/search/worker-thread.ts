@@ -36,14 +36,14 @@ export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }
   | { readonly type: "refused"; readonly why: unknown }
   /** For checkpoints; after "loaded". */
-  | { readonly type: "outline"; readonly schema: CheckpointSchema }
+  | { readonly type: "schema"; readonly schema: CheckpointSchema }
   /** The search was to go on from a checkpoint, and begins. */
-  | { readonly type: "anew"; readonly why: string }
+  | { readonly type: "restart"; readonly why: string }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "outcomes"; readonly outcomes: Outcomes }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
   /** This worker has told all that the verdict rests on; causes may follow. */
-  | { readonly type: "told"; readonly worker: number; readonly changes: readonly OuterChange[] }
+  | { readonly type: "reported"; readonly worker: number; readonly changes: readonly OuterChange[] }
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
   /** The first rule that one worker saw broken; the first of all workers is told. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
@@ -83,7 +83,7 @@ export type Prepared =
   | { readonly refused: unknown };
 
 const setup = workerData as WorkerData;
-const tell = (message: WorkerMessage): void => parentPort!.postMessage(message);
+const post = (message: WorkerMessage): void => parentPort!.postMessage(message);
 
 /** Null until the spec is loaded. */
 let model: Model | null = null;
@@ -131,7 +131,7 @@ async function begin(): Promise<SharedMemory | null> {
   }
   const prepared = await prepare(setup.spec);
   if ("refused" in prepared) {
-    tell({ type: "refused", why: prepared.refused });
+    post({ type: "refused", why: prepared.refused });
     return null;
   }
   model = splitModel(prepared.model, setup.options.plans);
@@ -143,7 +143,7 @@ async function begin(): Promise<SharedMemory | null> {
   const { spec, told } = prepared;
   const isOrdered = orderOf(model, setup.options) !== null;
   if (!isOrdered) copy = await loadCopy(spec);
-  tell({
+  post({
     type: "loaded",
     loaded: { spec, buffers: buffersOf(memory), actions: actions.map(({ name }) => name), told, isOrdered },
   });
@@ -162,26 +162,26 @@ try {
       model!,
       { memory, options, worker, storage, openCheckpoint: open, copy },
       {
-        restart: (why) => tell({ type: "anew", why }),
-        growing: (growing) => tell({ type: "growing", growing }),
-        outcomes: (outcomes) => tell({ type: "outcomes", outcomes }),
-        violation: (place, violation) => tell({ type: "violation", place, violation }),
-        causes: (place, causes) => tell({ type: "causes", place, causes }),
-        refusal: ({ place, error }) => tell({ type: "refusal", place, failure: failureOf(error, model) }),
+        restart: (why) => post({ type: "restart", why }),
+        growing: (growing) => post({ type: "growing", growing }),
+        outcomes: (outcomes) => post({ type: "outcomes", outcomes }),
+        violation: (place, violation) => post({ type: "violation", place, violation }),
+        causes: (place, causes) => post({ type: "causes", place, causes }),
+        refusal: ({ place, error }) => post({ type: "refusal", place, failure: failureOf(error, model) }),
       },
     );
-    if (worker === 0 && checkpoint !== undefined) tell({ type: "outline", schema: program.schema });
+    if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
     if (options.plans !== undefined) refuseEqualDefaults(() => true);
     program.run();
-    tell({ type: "told", worker, changes: outerChanges() });
+    post({ type: "reported", worker, changes: outerChanges() });
     program.reportCauses();
     // A promise that the spec left rejected, or a timer that is due, ends the thread now, so that this does not depend
     // on who is first.
     await new Promise((resume) => setTimeout(resume));
-    tell({ type: "finished" });
+    post({ type: "finished" });
   }
 } catch (error) {
-  if (error instanceof CapacityError) tell({ type: "capacity", full: error.full });
-  else if (error instanceof SplitWanted) tell({ type: "split", plans: error.plans });
-  else tell({ type: "failed", failure: failureOf(error, model) });
+  if (error instanceof CapacityError) post({ type: "capacity", full: error.full });
+  else if (error instanceof SplitWanted) post({ type: "split", plans: error.plans });
+  else post({ type: "failed", failure: failureOf(error, model) });
 }

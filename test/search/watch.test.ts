@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../src/engine/store/memory.ts";
 import { PHASE } from "../../src/search/phase.ts";
-import { callBegins, callMemory, tellCalls } from "../../src/search/spec-calls.ts";
+import { callBegins, callMemory, publishCalls } from "../../src/search/spec-calls.ts";
 import { Watch } from "../../src/search/watch.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
@@ -14,7 +14,7 @@ test("a search that is given up while it works out a trace has the limit as its 
   control[CONTROL.explored] = 1;
   control[CONTROL.phase] = PHASE.mark;
   const calls = callMemory(1);
-  tellCalls(calls, 0);
+  publishCalls(calls, 0);
   callBegins("action Slow");
   const giveUp = vi.fn();
   const options = { ...DEFAULTS, secondsMax: 1, memoryBytesMax: 2 ** 40 };

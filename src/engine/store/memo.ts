@@ -121,15 +121,15 @@ export class Memo {
       this.reset(old);
       return;
     }
-    const kept = words.slice(0, old * stride);
+    const copy = words.slice(0, old * stride);
     this.reset(old * 4);
     this.refresh();
     for (let at = 0; at < old; at++) {
       const base = at * stride;
-      if (kept[base] <= 0) continue;
-      let to = hashKeys(kept[base] - 1, ~kept[base + 1]) & this.mask;
+      if (copy[base] <= 0) continue;
+      let to = hashKeys(copy[base] - 1, ~copy[base + 1]) & this.mask;
       while (words[to * stride] !== 0) to = (to + 1) & this.mask;
-      for (let n = 0; n < stride; n++) words[to * stride + n] = kept[base + n];
+      for (let n = 0; n < stride; n++) words[to * stride + n] = copy[base + n];
       header[HEADER.entries]++;
     }
   }

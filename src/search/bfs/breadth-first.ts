@@ -19,11 +19,11 @@ import { BatchChecks } from "./batch-checks.ts";
 import { BFS } from "./control.ts";
 
 /** One more than a random number can be. */
-const ALL_KEPT = 2 ** 32;
+const DRAW_END = 2 ** 32;
 
 /** Below which of the random numbers the states of a level are kept. */
-function keptOf({ width }: Sample, levelWidth: number): number {
-  return levelWidth <= width ? ALL_KEPT : Math.floor((width / levelWidth) * ALL_KEPT);
+function drawLimitOf({ width }: Sample, levelWidth: number): number {
+  return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
 }
 
 export class BreadthFirst implements Pass {
@@ -44,12 +44,12 @@ export class BreadthFirst implements Pass {
   // Of the batch: what happens when it counts.
   #boundTerminal = 0;
   #faultTerminal = 0;
-  #idle = 0;
+  #stuttering = 0;
   readonly #staged: (() => void)[] = [];
 
   // Which states a search that leaves some out goes on from: those whose hash is below this.
   readonly #sample: Sample | null;
-  #keptBelow = ALL_KEPT;
+  #drawLimit = DRAW_END;
   readonly #ids: Int32Array;
 
   constructor(
@@ -83,7 +83,7 @@ export class BreadthFirst implements Pass {
   /** After a barrier. */
   refresh(): void {
     this.#batchChecks.refresh();
-    this.#keptBelow = this.#sample === null ? ALL_KEPT : keptOf(this.#sample, this.#levelWidth());
+    this.#drawLimit = this.#sample === null ? DRAW_END : drawLimitOf(this.#sample, this.#levelWidth());
   }
 
   #levelWidth(): number {
@@ -92,7 +92,7 @@ export class BreadthFirst implements Pass {
   }
 
   wants(state: number): boolean {
-    return this.#keptBelow === ALL_KEPT || this.#drawn(state) < this.#keptBelow;
+    return this.#drawLimit === DRAW_END || this.#drawn(state) < this.#drawLimit;
   }
 
   /** A random number for a state, from 0 to ALL_KEPT: by content, so that it is the same for any number of workers. */
@@ -121,7 +121,7 @@ export class BreadthFirst implements Pass {
   }
 
   onStuttering(ids: Int32Array): void {
-    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#idle++;
+    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#stuttering++;
   }
 
   onError(_: number, action: number): void {
@@ -166,7 +166,7 @@ export class BreadthFirst implements Pass {
   clear(): void {
     this.#boundTerminal = 0;
     this.#faultTerminal = 0;
-    this.#idle = 0;
+    this.#stuttering = 0;
     this.#staged.length = 0;
   }
 
@@ -176,7 +176,7 @@ export class BreadthFirst implements Pass {
     stats[STATS.expanded] += parentCount;
     stats[STATS.boundTerminal] += this.#boundTerminal;
     stats[STATS.faultTerminal] += this.#faultTerminal;
-    stats[STATS.idle] += this.#idle;
+    stats[STATS.idle] += this.#stuttering;
     for (let action = 0; action < generated.length; action++) {
       stats[STATS.generated] += generated[action];
       stats[STATS.first + 2 * action] += enabled[action];

@@ -36,7 +36,7 @@ const STEPS_MIN = 8;
 const LOOKS = [0.5, 0.625, 0.75, 0.875, 1];
 
 /** The number of values that the message lists. */
-const TOLD = 3;
+const LISTED = 3;
 
 /**
  * Largest number of states of one depth that are read if every run must give the same message; otherwise a sample of
@@ -61,14 +61,14 @@ export function growing(
   const depths = LOOKS.map((share) => Math.round(states.depth * share));
   if (isExact && Math.max(...depths.map(states.width)) > STATES_MAX) return "";
   const looks = depths.map((depth) => greatestAt(states, depth, isExact));
-  const steps = depths.slice(-TOLD).join(", ");
+  const steps = depths.slice(-LISTED).join(", ");
   const named: string[] = [];
   for (const { ordinal } of states.variables) {
     if (named.length === NAMED_MAX) break;
     for (const what of looks[0][ordinal].keys()) {
       const values = looks.map((greatest) => greatest[ordinal].get(what) ?? 0);
       if (!keepsGrowing(values)) continue;
-      const last = values.slice(-TOLD).join(", ");
+      const last = values.slice(-LISTED).join(", ");
       named.push(`${what} (${last}${named.length === 0 ? ` after ${steps} steps` : ""})`);
       break;
     }

@@ -121,7 +121,7 @@ export function storedSearch(schema: CheckpointSchema, saved: Saved): StoredSear
     },
     innerPairs: PairTable.countIn(headerOf(saved, "inner")),
     rootPairs: PairTable.countIn(headerOf(saved, "roots")),
-    files: control[DISK.onDisk] === 0 ? null : StateFiles.keptIn(files, slotCount),
+    files: control[DISK.onDisk] === 0 ? null : StateFiles.storedIn(files, slotCount),
   };
 }
 

@@ -30,11 +30,11 @@ export class DirectoryWatch {
   }
 
   /** `kept`: numbers of the files that the last checkpoint names. */
-  look(now: number, kept: ReadonlySet<number>): void {
+  look(now: number, checkpointed: ReadonlySet<number>): void {
     if (this.#memory.control[DISK.onDisk] === 0 || this.#looking !== null) return;
     if (now < this.#lookedAt + LOOK_MS) return;
     this.#lookedAt = now;
-    this.#looking = this.#look(kept)
+    this.#looking = this.#look(checkpointed)
       // What cannot be asked of this system, or removed from it, is told when something cannot be written.
       .catch(() => {})
       .finally(() => {
@@ -43,11 +43,11 @@ export class DirectoryWatch {
   }
 
   /** When the workers have ended: what no checkpoint names, and the last savepoint does not either, is in the way. */
-  async end(kept: ReadonlySet<number>): Promise<void> {
+  async end(checkpointed: ReadonlySet<number>): Promise<void> {
     await this.#looking;
     const saved = this.#savepoint.read();
-    const named = saved === null ? kept : StateFiles.namedIn(this.#savepoint.of(saved).files).numbers;
-    await this.#remove((number) => !named.has(number) && !kept.has(number)).catch(() => {});
+    const named = saved === null ? checkpointed : StateFiles.namedIn(this.#savepoint.of(saved).files).numbers;
+    await this.#remove((number) => !named.has(number) && !checkpointed.has(number)).catch(() => {});
   }
 
   async #remove(isUnused: (number: number) => boolean): Promise<void> {
@@ -57,13 +57,13 @@ export class DirectoryWatch {
     }
   }
 
-  async #look(kept: ReadonlySet<number>): Promise<void> {
+  async #look(checkpointed: ReadonlySet<number>): Promise<void> {
     const { version } = this.#savepoint;
     const saved = version === this.#tidied ? null : this.#savepoint.read();
     if (saved !== null) {
       this.#tidied = version;
       const { numbers, next } = StateFiles.namedIn(this.#savepoint.of(saved).files);
-      await this.#remove((number) => number < next && !numbers.has(number) && !kept.has(number));
+      await this.#remove((number) => number < next && !numbers.has(number) && !checkpointed.has(number));
     }
     const { bavail, bsize } = await statfs(this.#directory);
     const { control } = this.#memory;

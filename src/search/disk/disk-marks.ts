@@ -55,10 +55,10 @@ export class DiskMarks {
   #nextBase(): PhaseId {
     const { files } = this.#disk;
     this.#disk.empty();
-    for (const file of files.sources) file.noSource();
+    for (const file of files.sources) file.stopAsSource();
     const [above] = this.#markedAt(this.#depth + 1);
     if (above === undefined) return this.#firstPart();
-    above.goOnAsSource();
+    above.resumeAsSource();
     this.#disk.beginTaking();
     return PHASE.take;
   }
@@ -69,15 +69,15 @@ export class DiskMarks {
     const depth = this.#depth;
     const { roots, inner } = this.#space.table;
     files.base = [roots.idCount, inner.idCount];
-    for (const file of files.sources) file.noSource();
-    for (const file of files.ofLevel(depth)) file.beSource();
+    for (const file of files.sources) file.stopAsSource();
+    for (const file of files.ofLevel(depth)) file.startAsSource();
     this.#disk.beginTaking();
     return PHASE.take;
   }
 
   afterJoin(): PhaseId | null {
     this.#disk.files.endJoin();
-    return this.#goOn();
+    return this.#continue();
   }
 
   get #takesBase(): boolean {
@@ -93,10 +93,10 @@ export class DiskMarks {
   }
 
   afterWrite(): PhaseId | null {
-    return this.#markedAt(this.#depth).length >= FILES_JOINED ? PHASE.join : this.#goOn();
+    return this.#markedAt(this.#depth).length >= FILES_JOINED ? PHASE.join : this.#continue();
   }
 
-  #goOn(): PhaseId | null {
+  #continue(): PhaseId | null {
     const { roots, inner } = this.#space.table;
     const [rootCount, innerCount] = this.#disk.files.base;
     if (this.#disk.hasSource) {

@@ -75,7 +75,7 @@ export class DiskSearch {
         files.order = disk.partsInOrder();
         files.add(HOLDS.states, 0, depth);
       }
-      if (hasRest) files.add(HOLDS.rest, depth, depth).beSource();
+      if (hasRest) files.add(HOLDS.rest, depth, depth).startAsSource();
       if (table.roots.idCount > end) files.add(HOLDS.candidates, depth + 1, depth + 1);
     });
     disk.refresh();
@@ -129,10 +129,10 @@ export class DiskSearch {
   afterMerge(): void {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
-    for (const file of files.sources) file.noSource();
+    for (const file of files.sources) file.stopAsSource();
     const level = files.all(HOLDS.states).at(-1)!;
     this.#memory.stats[STATS.distinct] += level.count;
-    level.beSource();
+    level.startAsSource();
   }
 
   /** Files that should be one. */

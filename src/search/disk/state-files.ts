@@ -80,7 +80,7 @@ export class StateFile {
     this.#numbers = numbers;
   }
 
-  get kept(): CheckpointStateFile {
+  get stored(): CheckpointStateFile {
     const { number, depthFirst, depthLast, isSource, isJoined } = this;
     const holds = HOLD_NAMES.find((name) => HOLDS[name] === this.holds)!;
     const partitions = Array.from({ length: PARTITIONS }, (_, partition) => {
@@ -128,17 +128,17 @@ export class StateFile {
     return this.#numbers[FILE.isSource] === 1;
   }
 
-  goOnAsSource(): void {
+  resumeAsSource(): void {
     this.#numbers[FILE.isSource] = 1;
   }
 
   /** From the beginning of each partition. */
-  beSource(): void {
-    this.goOnAsSource();
+  startAsSource(): void {
+    this.resumeAsSource();
     for (let partition = 0; partition < PARTITIONS; partition++) this.setTaken(partition, 0);
   }
 
-  noSource(): void {
+  stopAsSource(): void {
     this.#numbers[FILE.isSource] = 0;
   }
 
@@ -146,7 +146,7 @@ export class StateFile {
     return this.#numbers[FILE.isJoined] === 1;
   }
 
-  beJoined(): void {
+  markJoined(): void {
     this.#numbers[FILE.isJoined] = 1;
   }
 
@@ -291,7 +291,7 @@ export class StateFiles {
 
   /** Serial: some files are to be made into a new one, which is the last of all. */
   beginJoin(files: readonly StateFile[]): void {
-    for (const file of files) file.beJoined();
+    for (const file of files) file.markJoined();
     this.add(
       files[0].holds,
       Math.min(...files.map(({ depthFirst }) => depthFirst)),
@@ -317,12 +317,12 @@ export class StateFiles {
    * What another process needs to know of the files in a copy that a savepoint has made. `slotCount`: of how many parts a
    * state consists.
    */
-  static keptIn(files: Int32Array, slotCount: number): CheckpointFiles {
+  static storedIn(files: Int32Array, slotCount: number): CheckpointFiles {
     const copy = new StateFiles({ files: files.slice() });
     return {
       last: copy.next,
       order: [...copy.#order.subarray(0, slotCount)],
-      files: copy.all().map((file) => file.kept),
+      files: copy.all().map((file) => file.stored),
     };
   }
 

@@ -222,8 +222,8 @@ export class FairSccCheck {
     const [firstProcess, process, isRefused, refusedBy]: number[][] = [[0], [], [], []];
     for (const state of states) {
       table.load(state, this.#ids);
-      const going = this.#steps.of(this.#ids);
-      for (const change of going.changes) {
+      const outgoing = this.#steps.of(this.#ids);
+      for (const change of outgoing.changes) {
         const found = this.#space.locate(change.to);
         const number = found.state < 0 ? 0 : words[this.#nodes.countAt(found.state)];
         if (number <= 0) continue;
@@ -232,10 +232,10 @@ export class FairSccCheck {
         by.push(change.process);
       }
       firstStep.push(to.length);
-      for (const one of [...going.possible, ...going.refused.keys()]) {
+      for (const one of [...outgoing.possible, ...outgoing.refused.keys()]) {
         process.push(one);
-        isRefused.push(going.refused.has(one) ? 1 : 0);
-        refusedBy.push(going.refused.get(one) ?? 0);
+        isRefused.push(outgoing.refused.has(one) ? 1 : 0);
+        refusedBy.push(outgoing.refused.get(one) ?? 0);
       }
       firstProcess.push(process.length);
     }

@@ -21,7 +21,7 @@ import type { Model } from "../../spec/model/model.ts";
 export const CONSTRAINT_BIT = 1 << 31;
 
 /** In place of a process: nobody fair. */
-const NOBODY = -1;
+const NOT_FAIR = -1;
 
 export interface Change {
   readonly instance: Instance;
@@ -30,7 +30,7 @@ export interface Change {
   readonly process: number;
 }
 
-export interface Going {
+export interface StateSteps {
   /** All steps that change the state and stay within the constraints. */
   readonly changes: readonly Change[];
   /** Processes that are possible. */
@@ -76,27 +76,27 @@ export class FairSteps {
     );
   }
 
-  of(ids: Int32Array): Going {
+  of(ids: Int32Array): StateSteps {
     const changes: Change[] = [];
     const possible = new Set<number>();
     const refused = new Map<number, number>();
     const refuse = (process: number, by: number): void => {
-      if (process !== NOBODY) refused.set(process, (refused.get(process) ?? 0) | by);
+      if (process !== NOT_FAIR) refused.set(process, (refused.get(process) ?? 0) | by);
     };
     for (const instance of this.#transitions.instances) {
       if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
-      for (const run of this.#transitions.knownRunsOf(instance, ids)) {
-        if (run.isRangeBounded && this.#fairness[ordinal] !== null)
+      for (const evaluation of this.#transitions.knownRunsOf(instance, ids)) {
+        if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
             `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
             name,
           );
-        for (const outcome of run.outcomes) {
-          const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOBODY;
+        for (const outcome of evaluation.outcomes) {
+          const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOT_FAIR;
           const to = this.#transitions.applyTo(outcome.steps, ids);
           if (to === null) {
-            const by = process === NOBODY ? 0 : this.#transitions.refusalOf(outcome.steps, ids);
+            const by = process === NOT_FAIR ? 0 : this.#transitions.refusalOf(outcome.steps, ids);
             if (by !== 0) refuse(process, by);
           } else if (to.some((part, at) => part !== ids[at])) {
             if (this.#isInside(to)) {
@@ -105,10 +105,11 @@ export class FairSteps {
             } else refuse(process, CONSTRAINT_BIT);
           }
         }
-        for (const argument of run.bounded) refuse(this.#processOf(instance, argument), run.boundsHit);
+        for (const argument of evaluation.bounded)
+          refuse(this.#processOf(instance, argument), evaluation.boundsHit);
       }
     }
-    possible.delete(NOBODY);
+    possible.delete(NOT_FAIR);
     for (const process of possible) refused.delete(process);
     return { changes, possible, refused };
   }
@@ -140,7 +141,7 @@ export class FairSteps {
   #processOf(instance: Instance, argument: unknown): number {
     const { action } = instance;
     const fairness = this.#fairness[action.ordinal]!;
-    if (fairness === null) return NOBODY;
+    if (fairness === null) return NOT_FAIR;
     const isStrong = fairness.strength === "strong";
     if (fairness.per !== "instance") {
       const { per, actions } = fairness;

@@ -23,7 +23,7 @@ import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 /** The first levels are judged after the search has stored this many states, and after each fourfold increase. */
 const EARLY_FROM = 1_000_000;
 /** The stored states for each one that is judged early. It keeps all early work below a sixth of the final decision. */
-const STORED_PER_JUDGED = 8;
+const STORED_PER_CHECKED = 8;
 
 export class FormulaSearch {
   readonly #engine: Engine;
@@ -72,7 +72,7 @@ export class FormulaSearch {
 
   get #firstLevels(): FirstLevels {
     const { control } = this.#engine.memory;
-    const statesMax = Math.max(EARLY_FROM, control[BFS.storedBefore]) / STORED_PER_JUDGED;
+    const statesMax = Math.max(EARLY_FROM, control[BFS.storedBefore]) / STORED_PER_CHECKED;
     return { levelsMax: control[CONTROL.levelCount] - 1, statesMax };
   }
 

@@ -13,7 +13,7 @@ export class InDegrees extends TemporalPass {
   /** By ordinal: whether an action is fair. */
   readonly #isFair: Uint8Array;
   /** By slot: whether a fair action leads on. */
-  #goesOn = new Uint8Array(0);
+  #hasFairStep = new Uint8Array(0);
 
   constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, { actions, fairness }: Model) {
     super(space, memory, nodes);
@@ -24,16 +24,17 @@ export class InDegrees extends TemporalPass {
   work(): void {
     const { space, nodes } = this;
     const { marks } = this.memory;
-    if (this.#goesOn.length < space.parents.length) this.#goesOn = new Uint8Array(space.parents.length);
-    const goesOn = this.#goesOn.fill(0, 0, space.parentCount);
+    if (this.#hasFairStep.length < space.parents.length)
+      this.#hasFairStep = new Uint8Array(space.parents.length);
+    const hasFairStep = this.#hasFairStep.fill(0, 0, space.parentCount);
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
       const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       Atomics.add(nodes.words, nodes.countAt(target), 1);
-      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) goesOn[space.parentOf[k]] = 1;
+      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) hasFairStep[space.parentOf[k]] = 1;
     }
     for (let slot = 0; slot < space.parentCount; slot++)
-      if (goesOn[slot] === 0) marks[space.parents[slot]] = 1;
+      if (hasFairStep[slot] === 0) marks[space.parents[slot]] = 1;
   }
 }

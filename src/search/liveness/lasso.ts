@@ -7,10 +7,10 @@
  * somebody has had his turn, again and again, and then home.
  */
 import type { CheckInstance } from "../../engine/properties/checks.ts";
-import { compareSteps, type Step, type TraceContext, Way } from "../trace/counterexample.ts";
+import { compareSteps, type Step, type TraceContext, TracePrefix } from "../trace/counterexample.ts";
 import { AT_END, FAULT_COST, STEP_COST } from "./distances.ts";
 import { type Decision, nodeOf } from "./fair-scc-check.ts";
-import type { Change, FairSteps, Going } from "./fair-steps.ts";
+import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 
 /** Places that are looked at for the shortest loop. */
@@ -28,7 +28,7 @@ export interface Lasso {
 /** Where a loop has come to, and whose turn it must still be before it may close. */
 interface Place {
   readonly ids: Int32Array;
-  readonly going: Going;
+  readonly outgoing: StateSteps;
   /** Weakly fair, and possible ever since the loop began. */
   readonly waiting: readonly number[];
   /** Strongly fair, and possible somewhere in the loop; and those of them that have had their turn. */
@@ -51,7 +51,7 @@ export class LassoSearch {
   readonly #steps: FairSteps;
   readonly #property: TemporalProperty;
   readonly #decision: Decision;
-  readonly #going = new Map<string, Going>();
+  readonly #outgoing = new Map<string, StateSteps>();
 
   constructor(
     context: TraceContext,
@@ -70,19 +70,19 @@ export class LassoSearch {
   /** `path`: to where the property begins to be broken. */
   find({ start, steps }: { readonly start: Int32Array; readonly steps: readonly Step[] }): Lasso {
     const instance = this.#brokenIn(steps.at(-1)?.to ?? start);
-    const way = new Way(this.#context);
-    for (const step of steps) way.push(step);
+    const prefix = new TracePrefix(this.#context);
+    for (const step of steps) prefix.push(step);
     let ids = steps.at(-1)?.to ?? start;
     for (let distance = this.#distance(ids, instance); distance !== AT_END; ) {
-      const step = this.#nearer(ids, instance, distance, way);
-      way.push(step);
+      const step = this.#nearer(ids, instance, distance, prefix);
+      prefix.push(step);
       ids = step.to;
       distance = this.#distance(ids, instance);
     }
-    const loopTo = way.steps.length;
+    const loopTo = prefix.steps.length;
     const node = this.#nodeAt(ids, instance);
     const loop = this.#decision.ends.has(node) ? [] : this.#loop(ids, instance, node);
-    return { start, steps: way.steps.concat(loop), loopTo, instance };
+    return { start, steps: prefix.steps.concat(loop), loopTo, instance };
   }
 
   /** The node of a state under its real names. */
@@ -117,7 +117,7 @@ export class LassoSearch {
     return best;
   }
 
-  #nearer(ids: Int32Array, instance: CheckInstance, distance: number, before: Way): Step {
+  #nearer(ids: Int32Array, instance: CheckInstance, distance: number, before: TracePrefix): Step {
     const leap = before.leap();
     let best: Change | null = null;
     for (const change of this.#steps.of(ids).changes) {
@@ -145,7 +145,7 @@ export class LassoSearch {
       place.owed.every((process) => place.served.includes(process)) &&
       place.hasRecurred;
     const start = this.#enter(null, null, ids, instance);
-    const shortest = this.#hunt(start, scope, (place) => isHome(place) && isDone(place));
+    const shortest = this.#search(start, scope, (place) => isHome(place) && isDone(place));
     if (shortest !== null) return stepsTo(shortest);
     let here = start;
     do {
@@ -157,19 +157,19 @@ export class LassoSearch {
   }
 
   #nearest(from: Place, scope: Scope, isGoal: (place: Place) => boolean): Place {
-    const found = this.#hunt(from, scope, isGoal, false);
+    const found = this.#search(from, scope, isGoal, false);
     if (found !== null) return found;
     throw new Error(`the loop that breaks ${this.#property.check.name} does not close`);
   }
 
   /** Breadth-first to the nearest place that will do; null if there are too many. `isExact`: also by whose turn it was. */
-  #hunt(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
+  #search(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
     let level = [from];
     while (level.length > 0) {
       const next: Place[] = [];
       for (const place of level) {
-        const changes = place.going.changes.filter(({ to }) => scope.isInside(to));
+        const changes = place.outgoing.changes.filter(({ to }) => scope.isInside(to));
         changes.sort((a, b) => compareSteps(this.#context, a, b));
         for (const change of changes) {
           const made = this.#enter(place, change, change.to, scope.instance);
@@ -188,10 +188,10 @@ export class LassoSearch {
 
   #enter(before: Place | null, change: Change | null, ids: Int32Array, instance: CheckInstance): Place {
     const key = ids.join();
-    const going = this.#going.get(key) ?? this.#steps.of(ids);
-    this.#going.set(key, going);
+    const outgoing = this.#outgoing.get(key) ?? this.#steps.of(ids);
+    this.#outgoing.set(key, outgoing);
     const { kind, check } = this.#property;
-    const here = [...going.possible, ...going.refused.keys()];
+    const here = [...outgoing.possible, ...outgoing.refused.keys()];
     const by = change?.process ?? -1;
     const strong = here.filter((process) => this.#steps.isStrong(process));
     const waiting = here.filter(
@@ -203,7 +203,7 @@ export class LassoSearch {
     const served = before?.served ?? [];
     return {
       ids,
-      going,
+      outgoing,
       waiting: waiting.sort(inOrder),
       owed: [...new Set([...(before?.owed ?? []), ...strong])].sort(inOrder),
       served:

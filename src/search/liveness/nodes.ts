@@ -92,7 +92,7 @@ export class Nodes {
   }
 
   /** Notes that something was promised in a node. */
-  promise({ firstBit }: TemporalProperty, state: number, value: number): void {
+  setPending({ firstBit }: TemporalProperty, state: number, value: number): void {
     const bit = firstBit + value;
     Atomics.or(this.words, this.bitsAt(state) + (bit >>> 5), 1 << (bit & 31));
   }

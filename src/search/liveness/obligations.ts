@@ -36,7 +36,7 @@ export class Obligations extends TemporalPass {
         if (!isPending) continue;
         const bit = firstBit + value;
         // For whoever looks at the state later: it may end here.
-        nodes.promise(property, state, value);
+        nodes.setPending(property, state, value);
         if (nodes.isTrue(check, instance, ids)) continue;
         open[at + (bit >>> 5)] |= 1 << (bit & 31);
         isOpen = true;

@@ -82,7 +82,8 @@ export class TemporalSearch {
     for (const property of this.#nodes.properties)
       if (property.kind === "eventually")
         for (let state = first; state < end; state++)
-          for (const { ordinal } of property.check.instances) this.#nodes.promise(property, state, ordinal);
+          for (const { ordinal } of property.check.instances)
+            this.#nodes.setPending(property, state, ordinal);
     takeRange(this.#memory, 0, count);
     return PHASE.count;
   }
@@ -175,7 +176,7 @@ export class TemporalSearch {
     const states = [start, ...steps.map(({ to }) => to)];
     const stepper = new Stepper(context.transitions.values.declared);
     const { trace, values } = traceOf(context, stepper, states, steps);
-    const run: LassoTrace = {
+    const lasso: LassoTrace = {
       states: values,
       steps: steps.map((step) => ({
         instance: stepper.instances[step.instance.declared],
@@ -193,7 +194,7 @@ export class TemporalSearch {
       trace,
       reads: [],
       location: declared.location,
-      ending: endingOf(stepper, declared, instance.bound, run),
+      ending: endingOf(stepper, declared, instance.bound, lasso),
     };
   }
 }

@@ -47,7 +47,7 @@ export class WholeGraph {
     const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
     let [levels, levelEnd] = [0, 0];
     for (let state = 0; state < this.#standsFor.length; state++) {
-      this.#heed();
+      this.#throwIfStopped();
       if (state === levelEnd) {
         levelEnd = this.#standsFor.length;
         if (only !== null && (++levels > only.levelsMax || levelEnd > only.statesMax)) this.#leaveOut(state);
@@ -78,9 +78,9 @@ export class WholeGraph {
       by: this.#by.toArray(),
       instances: transitions.instances,
       partAt,
-      heed: () => this.#heed(),
+      heed: () => this.#throwIfStopped(),
       ask: (test, before, after, onRead) => {
-        this.#heed();
+        this.#throwIfStopped();
         const source = (state: number, side: number) => (slot: number) => {
           onRead?.(slot, side);
           return parts.value(parts.kindAt[slot], partAt(state, slot));
@@ -118,7 +118,7 @@ export class WholeGraph {
     return { states, steps };
   }
 
-  #heed(): void {
+  #throwIfStopped(): void {
     if (this.#engine.memory.control[CONTROL.interrupt] !== STOP.none) throw new Ended();
   }
 

@@ -69,14 +69,14 @@ export function markedPath(
   context: TraceContext,
 ): { readonly start: Int32Array; readonly steps: readonly Step[] } {
   const start = firstState(finding, context);
-  const way = new Way(context);
+  const prefix = new TracePrefix(context);
   let ids = start;
-  while (way.steps.length < finding.length) {
-    const step = nextStep(finding, context, ids, way);
-    way.push(step);
+  while (prefix.steps.length < finding.length) {
+    const step = nextStep(finding, context, ids, prefix);
+    prefix.push(step);
     ids = step.to;
   }
-  return { start, steps: way.steps };
+  return { start, steps: prefix.steps };
 }
 
 function firstState(finding: Finding, context: TraceContext): Int32Array {
@@ -110,7 +110,7 @@ function lost({ parts }: TraceContext, what: string): Error {
   );
 }
 
-function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: Way): Step {
+function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: TracePrefix): Step {
   const depth = before.steps.length;
   const leap = before.leap();
   const last = depth === finding.levelDepth;
@@ -141,7 +141,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
 }
 
 /** The steps of a trace up to now, and the nodes that took them. */
-export class Way {
+export class TracePrefix {
   readonly steps: Step[] = [];
   readonly #context: TraceContext;
   readonly #nodes = new Set<Id | null>();
@@ -402,13 +402,13 @@ function why(
       return { read: [], by: "state", instance: "", error: null, failure: null };
     for (const instance of values.isSplit ? stepper.instances : context.transitions.instances) {
       if (instance.action.ordinal !== finding.action) continue;
-      for (const run of values.isSplit
-        ? wholeRuns(instance, values.whole(after))
+      for (const evaluation of values.isSplit
+        ? wholeEvaluations(instance, values.whole(after))
         : context.transitions.runsOf(instance, after)) {
-        if (run.error === null) continue;
-        const called = callText(instance, run.argument);
-        const failure = { instance, argument: run.argument };
-        return { read: run.reads, by: "action", instance: called, error: run.error, failure };
+        if (evaluation.error === null) continue;
+        const called = callText(instance, evaluation.argument);
+        const failure = { instance, argument: evaluation.argument };
+        return { read: evaluation.reads, by: "action", instance: called, error: evaluation.error, failure };
       }
     }
     throw new (values.isSplit ? RuleError : Error)(
@@ -436,7 +436,7 @@ function why(
 }
 
 /** Runs an action on whole values: a trace names variables, not the parts into which a search has split them. */
-function wholeRuns(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
+function wholeEvaluations(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
   return messagesFor(instance, partAt).map((message) => {
     const recorder = new Recorder();
     return { ...runAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };

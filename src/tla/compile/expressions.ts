@@ -312,7 +312,7 @@ export class ExpressionWriter {
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
     const code = this.#unit.refer(this.#unit.linker.operator(definition));
     return free.size === 0 && level <= LEVEL.state && !hasEffect
-      ? `s.remembered(${code})`
+      ? `s.memoized(${code})`
       : `${code}.run(s,${this.passed(term)})`;
   }
 
